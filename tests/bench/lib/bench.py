@@ -14,16 +14,16 @@ class Bench:
         self.api, self.folder, self.private, self.options, self.figures = api, folder, private, options, figures
         self.kubeconfig = operator_kubeconfig(api, private)
 
-    def start(self, kind, kubeconfig=None):
+    def start(self, kind, kubeconfig=None, flags=()):
         """Starts an operator; nothing is awaited."""
         return Operator(kind, self.options["binaries"], kubeconfig or self.kubeconfig, self.folder, self.options["workers"],
-                        self.options["transport"])
+                        self.options["transport"], flags)
 
     @contextlib.contextmanager
-    def running(self, kind, kubeconfig=None):
+    def running(self, kind, kubeconfig=None, flags=()):
         """An operator that leads, until the block ends."""
         free_lease(self.api)
-        operator = self.start(kind, kubeconfig)
+        operator = self.start(kind, kubeconfig, flags)
         try:
             operator.wait(operator.leading, 60, "does not lead")
             yield operator

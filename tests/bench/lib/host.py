@@ -91,14 +91,15 @@ def sizes(figures, folder):
 class Raised:
     """The local cluster, from here to the end of the block."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, nodes=None):
         self._log = os.path.join(folder, "cluster.log")
+        self._size = ["--nodes", str(nodes)] if nodes else []
 
     def __enter__(self):
         if subprocess.run([CLUSTER, "status"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False).returncode == 0:
             raise Failed("a cluster is up that this command did not raise: tests/cluster/cluster down")
         try:
-            command("cluster: up, simulated nodes", CLUSTER, "up", "--profile", "scale", log=self._log)
+            command("cluster: up, simulated nodes", CLUSTER, "up", "--profile", "scale", *self._size, log=self._log)
             definition = os.path.join(TREE, "crds/scalableapps.yaml")
             command("cluster: the definition", CLUSTER, "kubectl", "apply", "--server-side", "-f", definition, log=self._log)
             command("cluster: waiting for the definition", CLUSTER, "kubectl", "wait", "--for=condition=Established",

@@ -30,7 +30,7 @@ SCENES = {
     "failover": lambda bench, _: scene_failures.run_leaders(bench),
     "faults": lambda bench, _: scene_failures.run_faults(bench),
     "foreign": lambda bench, _: scene_foreign.run(bench),
-    "tiers": lambda bench, _: scene_tiers.run(bench),
+    "tiers": lambda bench, step: scene_tiers.run(bench, step["counts"]),
 }
 
 

@@ -84,7 +84,7 @@ class Watch(threading.Thread):
         self._over = False
         query = {"labelSelector": selector} if selector else {}
         begin = api.must("GET", path + "?" + urllib.parse.urlencode({**query, "limit": 1}))
-        query |= {"watch": "1", "resourceVersion": begin["metadata"]["resourceVersion"], "timeoutSeconds": "3600"}
+        query |= {"watch": "1", "resourceVersion": begin["metadata"]["resourceVersion"], "timeoutSeconds": "14400"}
         self._connection = api.connection(timeout=3600)
         self._connection.request("GET", path + "?" + urllib.parse.urlencode(query))
         self._response = self._connection.getresponse()

@@ -88,7 +88,7 @@ def get(url, timeout=5):
 class Operator(Process):
     """One of the two, with its metrics."""
 
-    def __init__(self, kind, binaries, kubeconfig, folder, workers, transport):
+    def __init__(self, kind, binaries, kubeconfig, folder, workers, transport, flags=()):
         self.kind = kind
         port = next(_ports)
         self.metrics_url = f"http://127.0.0.1:{port}/metrics"
@@ -99,7 +99,7 @@ class Operator(Process):
             self.ready_url = f"http://127.0.0.1:{port + 1}/readyz"
             command = [binaries[PEER], "--kubeconfig", kubeconfig, "--metrics-bind-address", f"127.0.0.1:{port}",
                        "--health-probe-bind-address", f"127.0.0.1:{port + 1}"]
-        command += ["--workers", str(workers), "--lease-namespace", LEASE_NAMESPACE]
+        command += ["--workers", str(workers), "--lease-namespace", LEASE_NAMESPACE, *flags]
         super().__init__(kind, command, folder, {"PATH": "/usr/bin:/bin", "HOME": folder, "KUBE_TRANSPORT": transport})
 
     def ready(self):

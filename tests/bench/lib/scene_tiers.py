@@ -1,13 +1,18 @@
-"""Applications with every tier: what each takes of the operator's memory, pods and all."""
+"""Applications with every tier, all Ready: what they take of the operator's memory and processor."""
+import statistics
 import time
 
-from apps import Apps, app
+from apps import Apps, Edits, Progress, app
 from bench import resident
 from operators import OURS
 from say import Failed, step
+from simulated_pods import QUEUE, SimulatedPods
 
-COUNT = 100
-QUIET_SECONDS = 20
+# Enough for 2,000 applications. From 301 nodes up the cluster also waits longer for their heartbeats.
+NODES = 303
+MOST_APPS = 2000
+BATCH = 25
+SCRAPES, SCRAPE_SECONDS = 8, 15
 
 
 def whole(index, pods):
@@ -15,36 +20,52 @@ def whole(index, pods):
     out["spec"] |= {
         "loadBalancer": {"algorithm": "LeastConnections"},
         "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 3600}]},
-        "database": {}, "cache": {"memoryMiB": 64}, "queue": {"queues": [{"name": "orders"}]},
-        "workers": [{"name": "orders", "queue": "orders", "scaling": {"minReplicas": 1, "maxReplicas": 4}}],
+        "database": {}, "cache": {"memoryMiB": 64}, "queue": {"queues": [{"name": QUEUE}]},
+        "workers": [{"name": QUEUE, "queue": QUEUE, "scaling": {"minReplicas": 1, "maxReplicas": 4}}],
     }
     return out
 
 
-def settled(api, namespace, bound=900):
-    """The number of pods, once it does not change any more."""
-    deadline, count, since = time.monotonic() + bound, 0, time.monotonic()
-    while time.monotonic() - since < QUIET_SECONDS:
-        if time.monotonic() > deadline:
-            raise Failed(f"{namespace}: after {bound} s there are still more pods from one moment to the next")
-        now = len(api.names(f"/api/v1/namespaces/{namespace}/pods"))
-        if now != count:
-            count, since = now, time.monotonic()
-        time.sleep(2)
-    return count
+def batch(bench, first, count):
+    """No two applications have the same name, so that they share no more than real ones."""
+    return Apps(bench.api, f"bench-tiers-{first}", count, make=lambda index, pods: whole(first + index, pods))
 
 
-def run(bench):
-    scene = "every tier"
-    with bench.running(OURS) as operator:
-        # The first applications also pay for what all share: code, dictionaries, the heaps of the workers.
-        memory = []
-        for batch in (1, 2):
-            apps = Apps(bench.api, f"bench-tiers-{batch}", COUNT, make=whole)
-            with step(f"tiers: {batch * COUNT} apps with every tier"):
+def populate(bench, begin, end):
+    """Each namespace gets an operator of its own. One for all would spend the machine on those that are Ready."""
+    for first in range(begin, end, BATCH):
+        apps = batch(bench, first, min(BATCH, end - first))
+        with step(f"tiers: {first + apps.count} apps with every tier"), Progress(apps) as progress:
+            with bench.running(OURS, flags=["--namespace", apps.namespace]):
                 apps.create()
-                pods = settled(bench.api, apps.namespace)
-            memory.append(resident(operator, 10))
-            bench.add(scene, f"memory, {batch * COUNT} apps", "MiB", OURS, memory[-1])
-        bench.add(scene, "pods per app", "", OURS, pods / COUNT)
-        bench.add(scene, "memory per 1,000 more apps", "MiB", OURS, (memory[1] - memory[0]) / COUNT * 1000)
+                progress.wait_ready()
+
+
+def measure(bench, count):
+    def add(row, unit, value, bound=None):
+        bench.add(f"{count} apps, every tier", row, unit, OURS, value, bound)
+
+    with step(f"tiers: one operator for {count} apps"), bench.running(OURS) as operator:
+        operator.wait(lambda: operator.metrics()["scalableapp_ready"] == count, 600, "does not find all Ready", pause=2)
+        begun, cpu, before = time.monotonic(), operator.cpu(), operator.reconciles()
+        for _ in range(SCRAPES):
+            time.sleep(SCRAPE_SECONDS)
+            metrics = operator.metrics()
+        if metrics["scalableapp_ready"] != count:
+            raise Failed(f"only {metrics['scalableapp_ready']:.0f} of {count} apps stayed Ready; the log is {operator.log}")
+        seconds, cpu, reconciles = time.monotonic() - begun, operator.cpu() - cpu, operator.reconciles() - before
+        add("objects in the cache", "", metrics["informer_objects"])
+        add("processor per reconcile", "ms", cpu / reconciles * 1000)
+        add("processors in use", "", cpu / seconds)
+        add("from one reconcile of an app to the next", "s", seconds * count / reconciles)
+        with Edits(batch(bench, 0, 10)) as edits:
+            add("edit until its write, p50", "ms", 1000 * statistics.median(edits.latency(edits.ask(i)) for i in range(10)))
+        add("memory", "MiB", resident(operator, 10), ("value", 40) if count <= 1000 else None)
+        add("memory, peak", "MiB", operator.peak())
+
+
+def run(bench, counts):
+    with SimulatedPods(bench.api):
+        for begin, end in zip([0, *counts], counts):
+            populate(bench, begin, end)
+            measure(bench, end)

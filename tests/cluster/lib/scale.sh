@@ -15,6 +15,8 @@ raise_fake_nodes() {
     wait_for_apiserver
     start_component kube-controller-manager
     start_component kube-scheduler
+    kubectl apply -f "$HERE/manifests/storage.yaml" >/dev/null
+    start_component disk-service
     for zone in $(all_zones); do start_component "kwok-$zone"; done
     [ "$1" = 0 ] || fake_nodes "$1" | kubectl apply --server-side -f - >/dev/null
     await "waiting for the simulated nodes" 120 nodes_ready "$1" || die "not all simulated nodes get Ready: see $STATE/log/kwok-*.log"

@@ -1,0 +1,97 @@
+"""Answers the operator's questions in the name of simulated pods, as healthy and busy servers would.
+
+The addresses of those pods become local ones of the cluster's own network namespace, in which scenes run.
+"""
+import json
+import selectors
+import socket
+import subprocess
+import threading
+import time
+from typing import Any
+
+from kube import Api, Watch
+
+POD_RANGE = "100.64.0.0/14"
+PATRONI, REDIS_MEMBERS, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6382, 8405, 15692, 15672
+QUEUE = "orders"
+# Only these pods answer with something of their own: the names of members, an epoch.
+NAMED = "scalableapp.dev/tier in (database,cdn)"
+
+DEFINITIONS = json.dumps({
+    "users": [{"name": "app"}],
+    "permissions": [{"user": "app", "configure": ".*", "write": ".*", "read": ".*"}],
+    "queues": [{"name": name, "type": "quorum"} for name in (QUEUE, f"{QUEUE}.dead")],
+    "policies": [{"name": QUEUE, "pattern": f"^{QUEUE}$", "apply-to": "queues", "priority": 0, "definition": {
+        "dead-letter-exchange": "", "dead-letter-routing-key": f"{QUEUE}.dead", "dead-letter-strategy": "at-least-once",
+        "overflow": "reject-publish", "max-length": 100000, "delivery-limit": 20}}]})
+
+
+def answer(port: int, path: str, pod: dict[str, str]) -> str:
+    """Positions, counters and backlogs move all the time, as under load."""
+    tick = int(time.monotonic() * 10)
+    if port == PATRONI:
+        roles = [("leader", "running"), ("sync_standby", "streaming"), ("replica", "streaming")]
+        return json.dumps({"members": [
+            {"name": f"{pod['app']}-pg-{index}", "role": role, "state": state, "timeline": 1, "replay_lag": tick % 4096}
+            for index, (role, state) in enumerate(roles)]})
+    if port == REDIS_MEMBERS:
+        return '{"named": [3, 0, 0], "primary": [1, 0, 0], "replicas": 2}'
+    if port == BROKER_METRICS:
+        return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n'
+    if port == BROKER_MANAGEMENT:
+        return DEFINITIONS
+    if path == "/tally/":
+        counts = {"hit": tick, "miss": tick, "pass": tick, "fetched": tick, "stale": 0, "failed": 0}
+        return json.dumps([{"name": name, "size": size} for name, size in counts.items()])
+    return pod["epoch"]
+
+
+class SimulatedPods:
+    """Pods that are made from the start of the block answer until its end."""
+
+    def __init__(self, api: Api) -> None:
+        subprocess.run(["ip", "route", "replace", "local", POD_RANGE, "dev", "lo"], check=True)
+        self._pods: dict[str, dict[str, str]] = {}
+        self._over = False
+        self._sockets = selectors.DefaultSelector()
+        for port in PORTS:
+            self._sockets.register(socket.create_server(("", port), backlog=1024), selectors.EVENT_READ, self._accept)
+        self._watch = Watch(api, "/api/v1/pods", self._note, NAMED)
+        self._thread = threading.Thread(target=self._serve, daemon=True)
+        self._thread.start()
+
+    def _note(self, _: str, pod: dict[str, Any]) -> None:
+        meta = pod["metadata"]
+        self._pods[pod["status"].get("podIP", "")] = {
+            "app": meta["labels"]["scalableapp.dev/app"], "epoch": meta["annotations"].get("scalableapp.dev/epoch", "")}
+
+    def _serve(self) -> None:
+        while not self._over:
+            for key, _ in self._sockets.select(0.2):
+                key.data(key.fileobj)
+
+    def _accept(self, server: socket.socket) -> None:
+        self._sockets.register(server.accept()[0], selectors.EVENT_READ, self._answer)
+
+    def _answer(self, client: socket.socket) -> None:
+        self._sockets.unregister(client)
+        with client:
+            try:
+                address, port = client.getsockname()
+                path = client.recv(65536).split()[1].decode()
+                body = answer(port, path, self._pods.get(address, {}))
+                client.sendall(f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+            except (OSError, LookupError):
+                pass  # The operator hung up, or it has seen the pod before this watch has. It asks again.
+
+    def __enter__(self) -> "SimulatedPods":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._over = True
+        self._thread.join()
+        self._watch.stop()
+        for key in list(self._sockets.get_map().values()):
+            key.fileobj.close()
+        self._sockets.close()
