@@ -14,11 +14,9 @@ std::string dumpJsonPretty(const Json& value) {
 
 namespace {
 
-// "~1" is a slash, "~0" a tilde. `room` holds the text where there are such.
-std::string_view unescape(std::string_view token, std::string& room) {
-    if (token.find('~') == std::string_view::npos) {
-        return token;
-    }
+// "~1" is a slash, "~0" a tilde.
+std::string unescape(std::string_view token) {
+    std::string room;
     for (size_t i = 0; i < token.size(); ++i) {
         if (token[i] == '~' && i + 1 < token.size()) {
             room += token[++i] == '1' ? '/' : '~';
@@ -59,9 +57,13 @@ const Json* at(const Json& value, std::string_view pointer) {
     const Json* node = &value;
     while (node != nullptr && !pointer.empty()) {
         pointer.remove_prefix(1);
-        size_t end = std::min(pointer.find('/'), pointer.size());
-        std::string room;
-        node = child(*node, unescape(pointer.substr(0, end), room));
+        size_t end = 0;
+        bool escaped = false;
+        for (; end < pointer.size() && pointer[end] != '/'; ++end) {
+            escaped = escaped || pointer[end] == '~';
+        }
+        const auto token = pointer.substr(0, end);
+        node = escaped ? child(*node, unescape(token)) : child(*node, token);
         pointer.remove_prefix(end);
     }
     return node == nullptr || node->is_null() ? nullptr : node;
@@ -86,6 +88,12 @@ std::optional<bool> boolAt(const Json& value, std::string_view pointer) {
 
 std::string textAt(const Json& value, std::string_view pointer, std::string_view otherwise) {
     return stringAt(value, pointer).value_or(std::string(otherwise));
+}
+
+std::string_view viewAt(const Json& value, std::string_view pointer) {
+    const Json* node = at(value, pointer);
+    return node != nullptr && node->is_string() ? node->get_ref<const std::string&>()
+                                                : std::string_view();
 }
 
 bool sameJson(const Json& a, const Json& b) {

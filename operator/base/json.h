@@ -62,6 +62,8 @@ std::optional<int64_t> intAt(const Json& value, std::string_view pointer);
 std::optional<bool> boolAt(const Json& value, std::string_view pointer);
 // The text there, or `otherwise`.
 std::string textAt(const Json& value, std::string_view pointer, std::string_view otherwise = "");
+// The same without a copy, for comparisons in loops. It is empty where there is no text.
+std::string_view viewAt(const Json& value, std::string_view pointer);
 // Equal but for the order of members: API servers sort them.
 bool sameJson(const Json& a, const Json& b);
 

@@ -33,7 +33,8 @@ const char* mergeKey(const std::string& list, const Json& item) {
 
 // The API server leaves out what is empty.
 bool isEmpty(const Json& value) {
-    return value.is_null() || (value.is_structured() && value.empty()) || value == "";
+    return value.is_null() || (value.is_structured() && value.empty()) ||
+           (value.is_string() && value.get_ref<const std::string&>().empty());
 }
 
 std::string asText(const Json& value) {
@@ -75,13 +76,14 @@ bool objectDiffers(const Json& wanted, const Json& seen, const std::string& name
         return true;
     }
     bool quantities = name == "requests" || name == "limits";
-    for (const auto& [key, value] : wanted.items()) {
-        auto found = seen.find(key);
-        if (found == seen.end() || found->is_null()) {
+    const auto& there = seen.get_ref<const Json::object_t&>();
+    for (const auto& [key, value] : wanted.get_ref<const Json::object_t&>()) {
+        auto found = there.find(key);
+        if (found == there.end() || found->second.is_null()) {
             if (!isEmpty(value)) {
                 return true;
             }
-        } else if (differsAt(value, *found, key, quantities)) {
+        } else if (differsAt(value, found->second, key, quantities)) {
             return true;
         }
     }

@@ -19,9 +19,10 @@ using base::Json;
 using base::textAt;
 
 bool sameObject(const Json& a, const Json& b) {
-    return textAt(a, "/kind") == textAt(b, "/kind") &&
-           textAt(a, "/apiVersion") == textAt(b, "/apiVersion") &&
-           textAt(a, "/metadata/name") == textAt(b, "/metadata/name");
+    auto same = [&](std::string_view field) {
+        return base::viewAt(a, field) == base::viewAt(b, field);
+    };
+    return same("/kind") && same("/metadata/name") && same("/apiVersion");
 }
 
 bool ownedByApp(const Json& child, const ScalableApp& app) {

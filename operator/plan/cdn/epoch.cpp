@@ -90,9 +90,15 @@ class Content {
         return nullptr;
     }
 
+    // Every pod of a Deployment raises this question, and the answer builds a whole template.
     bool isAsked(const Json& deployment) const {
-        auto pod = webTemplate(app_, zoneOf(deployment));
-        return pod && !differs({{"spec", {{"template", *pod}}}}, deployment);
+        auto [answer, first] = asked_.try_emplace(&deployment, false);
+        if (first) {
+            auto pod = webTemplate(app_, zoneOf(deployment));
+            const auto* there = base::at(deployment, "/spec/template");
+            answer->second = pod && there != nullptr && !differs(*pod, *there);
+        }
+        return answer->second;
     }
 
     bool rolledOut(const WebGroup& group) const {
@@ -138,6 +144,7 @@ class Content {
     std::vector<const Json*> children_;
     std::map<std::string, const Json*> replicaSets_;
     std::map<std::string, const Json*> deployments_;
+    mutable std::map<const Json*, bool> asked_;
 };
 
 // The content's part of the epoch that the edges were given last; empty: none was.

@@ -23,8 +23,7 @@ std::vector<const Json*> childrenOf(const Observed& observed, const std::string&
 
 const Json* findChild(const Observed& observed, const std::string& kind, const std::string& name) {
     for (const auto& child : observed.children) {
-        if (base::stringAt(child, "/kind") == kind &&
-            base::stringAt(child, "/metadata/name") == name &&
+        if (base::viewAt(child, "/kind") == kind && base::viewAt(child, "/metadata/name") == name &&
             base::at(child, "/metadata/deletionTimestamp") == nullptr) {
             return &child;
         }
