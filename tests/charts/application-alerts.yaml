@@ -35,3 +35,16 @@ tests:
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
         eval_time: 25m
         exp_samples: [{labels: '{alertname="ScalableAppOperatorAbsent"}', value: 1}]
+  - name: an operator is behind when reconciles wait long, however many there are
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x40'}
+      - {series: 'workqueue_queue_duration_seconds_count{controller="scalableapp", pod="busy"}', values: '0+6000x40'}
+      - {series: 'workqueue_queue_duration_seconds_sum{controller="scalableapp", pod="busy"}', values: '0+6000x40'}
+      - {series: 'workqueue_queue_duration_seconds_count{controller="scalableapp", pod="late"}', values: '0+600x40'}
+      - {series: 'workqueue_queue_duration_seconds_sum{controller="scalableapp", pod="late"}', values: '0+6000x40'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
+      - expr: 'count by (alertname, pod) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="ScalableAppOperatorBehind", pod="late"}', value: 1}]

@@ -45,6 +45,16 @@ spec:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not scale'
             description: "The autoscaler does not know how busy its pods are: their number stays as it is, whatever the load."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
+        - alert: ScalableAppOperatorBehind
+          expr: >-
+            rate(workqueue_queue_duration_seconds_sum{controller="scalableapp"}[5m])
+            / rate(workqueue_queue_duration_seconds_count{controller="scalableapp"}[5m]) > 5
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: The operator does not keep up
+            description: "Reconciles wait more than 5 s on average: workers follow their backlog late."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorBehind") | nindent 12 }}
         - alert: ScalableAppOperatorAbsent
           expr: absent(leader_election_master_status{name="scalableapp-operator"} == 1)
           for: 10m
