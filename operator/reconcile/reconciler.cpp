@@ -25,8 +25,9 @@ constexpr std::chrono::milliseconds kRequeue = 10s;
 constexpr std::chrono::milliseconds kRequeueSoon = 100ms;
 
 // A look that nothing but the clock asks for yields to changes: hundreds of applications that are
-// just starting would else keep everybody's edits waiting.
-constexpr int kLookPriority = -10;
+// just starting would else keep everybody's edits waiting. It must not outrank the first list: in a
+// busy operator the apps that were reconciled once would starve those that never were.
+constexpr int kLookPriority = runtime::kStartupPriority;
 
 constexpr std::chrono::milliseconds kAfterOrder = 1s;
 

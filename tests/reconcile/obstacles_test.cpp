@@ -136,6 +136,8 @@ TEST(Obstacles, AForbiddenWriteIsToldAndTriedSlowly) {
     ASSERT_EQ(outcome.kind(), Outcome::Kind::After);
     EXPECT_GE(outcome.pause(), std::chrono::seconds(5));
     EXPECT_LT(outcome.priority().value_or(0), 0);  // somebody's change goes first
+    // With a higher one, a restarted operator reconciled 309 of 1,000 apps and never the others.
+    EXPECT_LE(outcome.priority().value_or(0), runtime::kStartupPriority);
     auto stalled = world.condition("Stalled");
     EXPECT_EQ(base::textAt(stalled, "/status"), "True");
     EXPECT_EQ(base::textAt(stalled, "/reason"), "Forbidden");
