@@ -24,6 +24,7 @@ find_package(spdlog REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
+find_package(absl CONFIG REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(prometheus-cpp CONFIG REQUIRED COMPONENTS core)
@@ -38,6 +39,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_L
   # Wrong of std::string's own operator+ (GCC bug 105651) and of std::optional (80635), when they optimise.
   add_compile_options(-Wno-restrict -Wno-error=maybe-uninitialized)
 endif()
+
+# Code is resident memory, and -O3 makes more of it than -O2.
+string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 
 # What no program calls is left out of it, and so is what that would need.
 add_compile_options("$<$<CONFIG:Release>:-ffunction-sections;-fdata-sections>")

@@ -488,7 +488,7 @@ ApiResult<std::string> Observer::zoneOf(const std::string& node, const std::stop
     std::string zone;
     if (got) {
         auto label = (*got)->meta().labels.find(topology::kZoneLabel);
-        zone = label == (*got)->meta().labels.end() ? "" : label->second.str();
+        zone = label == (*got)->meta().labels.end() ? "" : label->second;
     }
     std::lock_guard lock(mutex_);
     if (zoneOfNode_.size() >= kMaxNodes) {

@@ -41,11 +41,17 @@ set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/version.cpp TARGET_
                             PROPERTIES COMPILE_DEFINITIONS SCALABLEAPP_VERSION="${PROJECT_VERSION}")
 sa_layer(NAME kube DIR operator/kube DEPENDS base
          LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers BATCH)
-sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp)
-sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core CLI11::CLI11 BATCH)
+sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp)
+sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 BATCH)
 sa_layer(NAME api DIR operator/api DEPENDS base JSON)
 sa_layer(NAME plan DIR operator/plan DEPENDS api JSON)
 sa_embed(plan)
+# These layers are half of the operator's resident code, and most of it builds a tree once a reconcile. Only the loops need speed.
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  target_compile_options(sa_api PRIVATE -Os)
+  target_compile_options(sa_plan PRIVATE -Os)
+  set_source_files_properties(plan/diff.cpp plan/plan.cpp plan/workload/children.cpp PROPERTIES COMPILE_OPTIONS -O2)
+endif()
 sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto JSON)
 sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp EXCLUDE main.cpp static/transport.cpp JSON BATCH)
 

@@ -36,7 +36,9 @@ kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const 
             }
             auto& store = stores.emplace_back(std::make_unique<runtime::Store>());
             observer.watch(type, "", *store);
-            store->replace(list->items, list->resourceVersion);
+            for (const auto& object : list->items) {
+                store->upsert(object);
+            }
         }
     }
     return reconcile::treesOf(observer.family(app));

@@ -66,11 +66,11 @@ std::string unquoted(std::string_view raw) {
     return raw.size() >= 2 && raw.front() == '"' ? std::string(raw.substr(1, raw.size() - 2)) : "";
 }
 
-ApiResult<ObjectList> parseList(const std::string& body, const ResourceType& type, TextPack* pack) {
+ApiResult<ObjectList> parseList(const std::string& body, const ResourceType& type) {
     ObjectList out;
     std::optional<ApiError> bad;
     auto item = [&](std::string_view text) {
-        auto object = Object::parse(text, type.apiVersion(), type.kind, pack);
+        auto object = Object::parse(text, type.apiVersion(), type.kind);
         if (!object) {
             bad = std::move(object).error();
             return false;
@@ -302,7 +302,7 @@ ApiResult<ObjectList> Client::list(const ResourceType& type, const ListOptions& 
     if (!answer) {
         return base::failWith(std::move(answer).error());
     }
-    return parseList(answer->body, type, options.pack.get());
+    return parseList(answer->body, type);
 }
 
 ApiResult<std::string> Client::getRaw(const std::string& target, std::stop_token stop) {

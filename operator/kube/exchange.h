@@ -25,7 +25,7 @@ namespace kube {
 class Exchange final : public AnswerSource {
   public:
     enum class Push { Taken, Full, Refused };
-    static constexpr size_t kBuffer = 256U << 10U;  // bytes read ahead of the caller
+    static constexpr size_t kBuffer = 64U << 10U;  // bytes read ahead of the caller
 
     // --- library side ---
     void setHead(ResponseHead head);

@@ -37,20 +37,24 @@ class Scanner {
 
   private:
     void skipSpace() {
-        while (pos_ < text_.size() &&
+        while (pos_ < text_.size() && text_[pos_] <= ' ' &&
                std::string_view(" \t\r\n").find(text_[pos_]) != std::string_view::npos) {
             ++pos_;
         }
     }
     bool string() {
-        for (++pos_; pos_ < text_.size(); ++pos_) {
-            if (text_[pos_] == '\\') {
-                ++pos_;
-            } else if (text_[pos_] == '"') {
-                ++pos_;
+        for (size_t quote = text_.find('"', pos_ + 1); quote != std::string_view::npos;
+             quote = text_.find('"', quote + 1)) {
+            size_t backslashes = 0;
+            while (text_[quote - backslashes - 1] == '\\') {
+                ++backslashes;
+            }
+            if (backslashes % 2 == 0) {
+                pos_ = quote + 1;
                 return true;
             }
         }
+        pos_ = text_.size();
         return false;
     }
     bool nested() {

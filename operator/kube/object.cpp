@@ -8,6 +8,7 @@
 #include <charconv>
 
 #include "base/json.h"
+#include "kube/json_scan.h"
 
 namespace kube {
 namespace {
@@ -16,11 +17,10 @@ constexpr std::string_view kLastApplied = "kubectl.kubernetes.io/last-applied-co
 
 // One pass over the text: writes it back compactly without what we drop, and picks the metadata up
 // on the way. Numbers stay the characters they were, keys stay in their order.
+template <class Writer>
 class Copier {
   public:
-    using Text = rapidjson::StringBuffer;
-
-    Copier(Text& out, Meta& meta) : writer_(out), meta_(meta) {}
+    Copier(Writer& writer, Meta& meta) : writer_(writer), meta_(meta) {}
 
     bool sawApiVersion() const { return sawApiVersion_; }
     bool sawKind() const { return sawKind_; }
@@ -132,7 +132,7 @@ class Copier {
         } else if (depth_ == 2) {
             takeMetadata(value);
         } else if (depth_ == 3 && keyAt(2) == "labels") {
-            meta_.labels.set(keyAt(3), value);
+            meta_.labels[keyAt(3)] = value;
         } else if (inOwner() && !meta_.owners.empty()) {
             takeOwner(value);
         }
@@ -174,7 +174,7 @@ class Copier {
         }
     }
 
-    rapidjson::Writer<Text> writer_;
+    Writer& writer_;
     Meta& meta_;
     size_t depth_ = 0;
     size_t skipping_ = 0;
@@ -204,16 +204,54 @@ std::string withType(std::string_view compact, const std::string& apiVersion,
     return out;
 }
 
+// The type and the metadata without annotations, which may hold whole files.
+std::string identityIn(std::string_view text) {
+    std::string out = "{";
+    auto add = [&](std::string_view key, std::string_view value) {
+        out.append(out.back() == '{' ? "\"" : ",\"").append(key).append("\":").append(value);
+    };
+    int missing = 3;
+    scanObject(text, [&](std::string_view key, std::string_view value) {
+        if (key == "metadata") {
+            add(key, "{");
+            scanObject(value, [&](std::string_view field, std::string_view raw) {
+                if (field != "annotations") {
+                    add(field, raw);
+                }
+                return true;
+            });
+            out += '}';
+            --missing;
+        } else if (key == "apiVersion" || key == "kind") {
+            add(key, value);
+            --missing;
+        }
+        return missing > 0;
+    });
+    out += '}';
+    return out;
+}
+
+// A writer for Copier where only the metadata is wanted.
+struct NoWriter : rapidjson::BaseReaderHandler<> {
+    bool String(const char*, rapidjson::SizeType) { return true; }
+    bool Key(const char*, rapidjson::SizeType) { return true; }
+    bool RawValue(const char*, rapidjson::SizeType, rapidjson::Type) { return true; }
+    bool EndObject() { return true; }
+    bool EndArray() { return true; }
+};
+
 }  // namespace
 
 ApiResult<ObjectPtr> Object::parse(std::string_view text, const std::string& apiVersion,
-                                   const std::string& kind, TextPack* pack) {
+                                   const std::string& kind) {
     if (text.find('\0') != std::string_view::npos) {
         return base::failWith(malformed("no JSON: a byte of value 0"));
     }
     auto object = std::make_shared<Object>();
     rapidjson::StringBuffer out(nullptr, text.size() + 1);
-    Copier copier(out, object->meta_);
+    rapidjson::Writer<rapidjson::StringBuffer> writer(out);
+    Copier copier(writer, object->meta_);
     rapidjson::Reader reader;
     rapidjson::MemoryStream input(text.data(), text.size());
     constexpr unsigned kFlags = rapidjson::kParseNumbersAsStringsFlag |
@@ -241,20 +279,26 @@ ApiResult<ObjectPtr> Object::parse(std::string_view text, const std::string& api
     if (!addKind.empty()) {
         object->meta_.kind = addKind;
     }
-    object->meta_.labels.shrink();
-    object->meta_.owners.shrink_to_fit();
-    std::string typed;
-    if (!addVersion.empty() || !addKind.empty()) {
-        typed = withType(compact, addVersion, addKind);
-        compact = typed;
-    }
-    object->text_ = pack != nullptr ? pack->pack(compact) : PackedText(std::string(compact));
+    object->text_ = withType(compact, addVersion, addKind);
     return ObjectPtr(std::move(object));
 }
 
 ObjectPtr Object::fromJson(const base::Json& json) {
     auto parsed = parse(base::dumpJson(json));
     return parsed ? std::move(parsed).value() : std::make_shared<const Object>();
+}
+
+ObjectPtr Object::fromText(std::string text) {
+    auto object = std::make_shared<Object>();
+    auto identity = identityIn(text);
+    NoWriter writer;
+    Copier copier(writer, object->meta_);
+    rapidjson::InsituStringStream input(identity.data());
+    constexpr unsigned kFlags = rapidjson::kParseNumbersAsStringsFlag |
+                                rapidjson::kParseIterativeFlag | rapidjson::kParseInsituFlag;
+    rapidjson::Reader().Parse<kFlags>(input, copier);
+    object->text_ = std::move(text);
+    return object;
 }
 
 base::Json Object::json(const base::JsonOutline* outline) const {

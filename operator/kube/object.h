@@ -6,11 +6,11 @@
 //   base::Json tree = (*pod)->json();
 //
 // `metadata.managedFields` and the last-applied annotation are dropped on the way in: a quarter of
-// the bytes, and nothing here reads them. What many objects have in common (kinds, labels, owners;
-// with a TextPack most of the text too) is stored once. Thread safety: immutable, share freely.
+// the bytes, and nothing here reads them. Thread safety: immutable, share freely.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -18,24 +18,23 @@
 
 #include "base/json_fwd.h"
 #include "kube/errors.h"
-#include "kube/interned.h"
-#include "kube/labels.h"
 #include "kube/resource.h"
-#include "kube/text_pack.h"
 
 namespace kube {
 
+using Labels = std::map<std::string, std::string, std::less<>>;
+
 struct OwnerReference {
-    Interned apiVersion;
-    Interned kind;
-    Interned name;
-    Interned uid;
+    std::string apiVersion;
+    std::string kind;
+    std::string name;
+    std::string uid;
     bool controller = false;
 };
 
 struct Meta {
-    Interned apiVersion;
-    Interned kind;
+    std::string apiVersion;
+    std::string kind;
     ObjectKey key;
     std::string uid;
     std::string resourceVersion;
@@ -51,20 +50,21 @@ using ObjectPtr = std::shared_ptr<const Object>;
 class Object {
   public:
     // Errors: Malformed; also of a resourceVersion that is none. `apiVersion` and `kind` fill in
-    // for list items, which carry none. With a `pack` the text is kept by it.
+    // for list items, which carry none.
     static ApiResult<ObjectPtr> parse(std::string_view text, const std::string& apiVersion = "",
-                                      const std::string& kind = "", TextPack* pack = nullptr);
+                                      const std::string& kind = "");
     static ObjectPtr fromJson(const base::Json& json);
+    // `text` is the text() of another object, so only its metadata is read.
+    static ObjectPtr fromText(std::string text);
 
     const Meta& meta() const { return meta_; }
-    // Unpacked at each call.
-    std::string text() const { return text_.text(); }
+    const std::string& text() const { return text_; }
     // The tree without what `outline` leaves out, parsed anew at each call.
     base::Json json(const base::JsonOutline* outline = nullptr) const;
 
   private:
     Meta meta_;
-    PackedText text_;
+    std::string text_;
 };
 
 // resourceVersions are comparable by contract since Kubernetes 1.35 (KEP 5504): integers of

@@ -37,8 +37,7 @@ std::string compress(std::string_view text, const std::string& dictionary) {
     LZ4_stream_t stream;
     LZ4_initStream(&stream, sizeof stream);
     LZ4_loadDict(&stream, dictionary.data(), static_cast<int>(dictionary.size()));
-    thread_local std::vector<char> room;
-    room.resize(static_cast<size_t>(LZ4_compressBound(static_cast<int>(text.size()))));
+    std::vector<char> room(static_cast<size_t>(LZ4_compressBound(static_cast<int>(text.size()))));
     const int size =
         LZ4_compress_fast_continue(&stream, text.data(), room.data(), static_cast<int>(text.size()),
                                    static_cast<int>(room.size()), 1);

@@ -1,5 +1,7 @@
 #include "reconcile/changed_back.h"
 
+#include <algorithm>
+
 namespace reconcile {
 
 std::vector<std::string> ChangedBackBook::record(const kube::ObjectKey& app,
@@ -8,17 +10,16 @@ std::vector<std::string> ChangedBackBook::record(const kube::ObjectKey& app,
     if (upheld.empty()) {
         return out;
     }
-    std::map<std::string, std::string> now;
+    std::vector<size_t> now;
     const std::lock_guard lock(mutex_);
     auto& page = pages_[app];
     for (const auto& one : upheld) {
-        auto before = page.find(one.uid);
-        if (one.written && before != page.end() && before->second == one.hash) {
+        now.push_back(std::hash<std::string>()(one.uid + " " + one.hash));
+        if (one.written && std::find(page.begin(), page.end(), now.back()) != page.end()) {
             out.push_back(one.object);
         }
-        now[one.uid] = one.hash;
     }
-    page = std::move(now);
+    page = now;
     return out;
 }
 

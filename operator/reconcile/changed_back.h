@@ -32,7 +32,7 @@ class ChangedBackBook {
 
   private:
     std::mutex mutex_;
-    std::map<kube::ObjectKey, std::map<std::string, std::string>> pages_;  // hashes by uid
+    std::map<kube::ObjectKey, std::vector<size_t>> pages_;  // fingerprints of uid and hash
 };
 
 std::string changedBackText(const std::string& object, const kube::ObjectKey& app);

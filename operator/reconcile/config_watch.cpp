@@ -35,7 +35,7 @@ std::map<std::string, std::string> ConfigWatch::versionsFor(const api::ScalableA
             }
         }
     }
-    uses_[{app.namespace_, app.name}] = std::move(uses);
+    uses_[{app.namespace_, app.name}] = uses;
     return out;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/object_series.h"
+
 namespace reconcile {
 namespace {
 
@@ -11,31 +13,28 @@ using plan::Counts;
 // "Lately" is one of these to two of these long.
 constexpr auto kWindow = 10s;
 
-runtime::Metrics::Labels labelsOf(const kube::ObjectKey& app, const char* name, const char* value) {
-    return {{"namespace", app.namespace_}, {"name", app.name}, {name, value}};
-}
-
 int64_t at(const Counts& counts, const std::string& name) {
     auto found = counts.find(name);
     return found == counts.end() ? 0 : found->second;
 }
 
 // What came since; all of it where the counting began anew.
-Counts grown(const Counts& before, const Counts& now) {
-    Counts out;
-    for (const auto& [name, count] : now) {
-        int64_t had = at(before, name);
-        out[name] = count < had ? count : count - had;
-    }
-    return out;
+int64_t grown(int64_t before, int64_t now) {
+    return now < before ? now : now - before;
 }
 
 }  // namespace
 
-CountBook::CountBook(runtime::Metrics& metrics) : metrics_(metrics) {
+CountBook::Readings CountBook::Page::of(const std::string& counter) const {
+    auto found = std::find_if(counters.begin(), counters.end(),
+                              [&](const Readings& one) { return one.counter == counter; });
+    return found == counters.end() ? Readings{.counter = counter} : *found;
+}
+
+CountBook::CountBook(runtime::Metrics& metrics) : metrics_(metrics.ofObjects()) {
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.countMetrics) {
-            metrics_.define(metric.name, runtime::Metrics::Kind::Counter, metric.help);
+            metrics_.define(metric.name, "counter", metric.help);
         }
     }
 }
@@ -68,18 +67,31 @@ std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const 
     std::map<std::string, Counts> out;
     auto& pages = pages_[{app, tier.name}];
     for (const auto& [pod, counted] : counts) {
-        const Sample sample{.counts = counted, .at = now};
-        auto& page = pages.try_emplace(pod, Page{{}, sample, sample}).first->second;
-        if (now - page.newer.at >= kWindow) {
-            page.older = std::exchange(page.newer, sample);
+        auto [found, first] = pages.try_emplace(pod, Page{.counters = {}, .newerAt = now});
+        Page& page = found->second;
+        const bool nextWindow = now - page.newerAt >= kWindow;
+        std::vector<Readings> counters;
+        counters.reserve(counted.size());
+        Counts more;
+        Counts& lately = out[pod];
+        for (const auto& [name, count] : counted) {
+            auto& readings = counters.emplace_back(page.of(name));
+            if (first) {
+                readings.older = readings.newer = count;
+            } else if (nextWindow) {
+                readings.older = std::exchange(readings.newer, count);
+            }
+            more[name] = grown(std::exchange(readings.last, count), count);
+            lately[name] = grown(readings.older, count);
         }
-        measure(app, tier, grown(page.last, counted));
-        page.last = counted;
-        out[pod] = grown(page.older.counts, counted);
+        // A copy reuses the page's room. A move would scatter pages over the heaps of all workers.
+        page.counters = counters;
+        page.newerAt = nextWindow ? now : page.newerAt;
+        measure(app, tier, more);
     }
     // Pods that are silent now may speak again: what they counted is not counted twice.
     std::erase_if(pages, [&](const auto& page) {
-        return !counts.contains(page.first) && now - page.second.newer.at >= 10 * kWindow;
+        return !counts.contains(page.first) && now - page.second.newerAt >= 10 * kWindow;
     });
     return out;
 }
@@ -91,8 +103,8 @@ void CountBook::measure(const kube::ObjectKey& app, const plan::Tier& tier, cons
             if (series.less != nullptr) {
                 count = std::max<int64_t>(0, count - at(more, series.less));
             }
-            metrics_.count(metric.name, labelsOf(app, metric.label, series.value),
-                           static_cast<double>(count));
+            metrics_.add(app, {metric.name, metric.label, series.value},
+                         static_cast<double>(count));
         }
     }
 }
@@ -110,7 +122,7 @@ void CountBook::forget(const kube::ObjectKey& app, const plan::Tier& tier) {
     }
     for (const auto& metric : tier.countMetrics) {
         for (const auto& series : metric.series) {
-            metrics_.remove(metric.name, labelsOf(app, metric.label, series.value));
+            metrics_.remove(app, {metric.name, metric.label, series.value});
         }
     }
 }

@@ -11,8 +11,10 @@
 #include <mutex>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/clock.h"
+#include "kube/interned.h"
 #include "kube/object.h"
 #include "plan/tier.h"
 #include "runtime/metrics.h"
@@ -30,13 +32,17 @@ class CountBook {
     void forget(const kube::ObjectKey& app);
 
   private:
-    struct Sample {
-        plan::Counts counts;
-        base::WallTime at;
+    // "Lately" is since the older of two readings.
+    struct Readings {
+        kube::Interned counter;
+        int64_t last = 0;
+        int64_t older = 0;
+        int64_t newer = 0;
     };
     struct Page {
-        plan::Counts last;
-        Sample older, newer;  // "lately" is since the older one
+        std::vector<Readings> counters;
+        base::WallTime newerAt;
+        Readings of(const std::string& counter) const;
     };
 
     std::map<std::string, plan::Counts> turn(const kube::ObjectKey& app, const plan::Tier& tier,
@@ -45,7 +51,7 @@ class CountBook {
     void measure(const kube::ObjectKey& app, const plan::Tier& tier, const plan::Counts& more);
     void forget(const kube::ObjectKey& app, const plan::Tier& tier);
 
-    runtime::Metrics& metrics_;
+    runtime::ObjectSeries& metrics_;
     std::mutex mutex_;
     // By app and tier, then by pod.
     std::map<std::pair<kube::ObjectKey, std::string>, std::map<std::string, Page>> pages_;

@@ -11,8 +11,6 @@
 namespace reconcile {
 namespace {
 
-constexpr const char* kAppIndex = "app";
-
 const kube::OwnerReference* controllerOf(const kube::Meta& object) {
     for (const auto& owner : object.owners) {
         if (owner.controller) {
@@ -48,9 +46,12 @@ Ownership ownershipOf(const kube::Meta& object, const kube::Meta& app) {
 
 void Observer::watch(const kube::ResourceType& type, const std::string& namespace_,
                      runtime::Store& store) {
-    if (type != scalableApps()) {
+    if (type == scalableApps()) {
+        // Nobody looks apps up by it, but the store packs away the names in an index key.
+        store.setIndex([](const kube::Meta& app) { return app.key.str(); });
+    } else {
         bool chaos = type == reconcile::chaosRuns();
-        store.addIndex(kAppIndex, runtime::labelIndex(chaos ? api::kChaosLabel : api::kAppLabel));
+        store.setIndex(runtime::labelIndex(chaos ? api::kChaosLabel : api::kAppLabel));
     }
     const std::unique_lock lock(mutex_);
     sources_.push_back({type, namespace_, &store});
@@ -80,8 +81,7 @@ kube::ObjectPtr Observer::child(const kube::ResourceType& type, const kube::Obje
 std::vector<kube::ObjectPtr> Observer::labelled(const kube::ResourceType& type,
                                                 const kube::ObjectKey& app) const {
     const auto* source = find(type.plural, app.namespace_);
-    return source == nullptr ? std::vector<kube::ObjectPtr>()
-                             : source->store->byIndex(kAppIndex, app.str());
+    return source == nullptr ? std::vector<kube::ObjectPtr>() : source->store->byIndex(app.str());
 }
 
 std::vector<kube::ObjectPtr> Observer::family(const kube::Meta& app) const {
@@ -94,7 +94,7 @@ std::vector<kube::ObjectPtr> Observer::family(const kube::Meta& app) const {
             for (const auto& object : labelled(type, app.key)) {
                 const auto* controller = controllerOf(object->meta());
                 if (isKept(object->meta(), app) ||
-                    (controller != nullptr && uids.contains(controller->uid.str()))) {
+                    (controller != nullptr && uids.contains(controller->uid))) {
                     uids.insert(object->meta().uid);
                     out.push_back(object);
                 }
@@ -108,11 +108,12 @@ std::vector<kube::ObjectPtr> Observer::chaosRuns(const kube::ObjectKey& app) con
     return labelled(reconcile::chaosRuns(), app);
 }
 
-std::vector<base::Json> treesOf(const std::vector<kube::ObjectPtr>& family) {
+std::vector<base::Json> treesOf(std::vector<kube::ObjectPtr> family) {
     std::vector<base::Json> out;
     out.reserve(family.size());
-    for (const auto& object : family) {
+    for (auto& object : family) {
         out.push_back(object->json(outlineOf(object->meta().kind)));
+        object.reset();  // the next tree can have the room of this text
     }
     return out;
 }
@@ -129,7 +130,7 @@ bool Observer::reached(const std::string& scope, const std::string& resourceVers
 
 kube::ObjectKey appOf(const kube::Meta& object) {
     auto label = object.labels.find(api::kAppLabel);
-    return {object.key.namespace_, label == object.labels.end() ? "" : label->second.str()};
+    return {object.key.namespace_, label == object.labels.end() ? "" : label->second};
 }
 
 }  // namespace reconcile

@@ -66,7 +66,7 @@ class Observer {
 };
 
 // Without what no plan reads of kinds that it only looks at (outlineOf).
-std::vector<base::Json> treesOf(const std::vector<kube::ObjectPtr>& family);
+std::vector<base::Json> treesOf(std::vector<kube::ObjectPtr> family);
 
 // The app an object belongs to by its label; the name is empty when it has none.
 kube::ObjectKey appOf(const kube::Meta& object);

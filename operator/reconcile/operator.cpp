@@ -108,7 +108,7 @@ void Operator::watchChaos(runtime::Manager& manager, const std::string& namespac
     runtime::relate(informer, controller_,
                     [](const kube::Meta& run) {
                         auto label = run.labels.find(api::kChaosLabel);
-                        auto app = label == run.labels.end() ? "" : label->second.str();
+                        auto app = label == run.labels.end() ? "" : label->second;
                         return std::vector<kube::ObjectKey>{{run.key.namespace_, app}};
                     },
                     {.firstList = false, .burst = kBurst});

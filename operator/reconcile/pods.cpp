@@ -107,6 +107,10 @@ std::map<std::string, base::WallTime> Silence::record(
             since[question.id] = known == before.end() ? now : known->second;
         }
     }
+    if (since.empty()) {
+        since_.erase(app);
+        return {};
+    }
     return since;
 }
 

@@ -12,6 +12,7 @@
 #include "reconcile/resources.h"
 #include "reconcile/status.h"
 #include "reconcile/surroundings.h"
+#include "runtime/object_series.h"
 
 namespace reconcile {
 namespace {
@@ -30,10 +31,6 @@ constexpr std::chrono::milliseconds kRequeueSoon = 100ms;
 constexpr int kLookPriority = runtime::kStartupPriority;
 
 constexpr std::chrono::milliseconds kAfterOrder = 1s;
-
-runtime::Metrics::Labels labelsOf(const kube::ObjectKey& key) {
-    return {{"namespace", key.namespace_}, {"name", key.name}};
-}
 
 // A condition's message is read in a table.
 std::string inOneLine(std::string lines) {
@@ -78,20 +75,20 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       observer_(observer),
       applier_(client, observer, passwords),
       events_(std::move(events)),
-      metrics_(metrics),
+      metrics_(metrics.ofObjects()),
       clock_(clock),
       lookAround_(std::move(lookAround)),
       askPods_(std::move(pods)),
       imageRegistry_(std::move(imageRegistry)),
       counts_(metrics),
       podEvents_(client) {
-    metrics_.define("scalableapp_ready", runtime::Metrics::Kind::Gauge,
+    metrics_.define("scalableapp_ready", "gauge",
                     "1 when the ScalableApp's Ready condition is True, else 0");
-    metrics_.define("scalableapp_stalled", runtime::Metrics::Kind::Gauge,
+    metrics_.define("scalableapp_stalled", "gauge",
                     "1 when the ScalableApp's Stalled condition is True, else 0");
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
-            metrics_.define(metric.name, runtime::Metrics::Kind::Gauge, metric.help);
+            metrics_.define(metric.name, "gauge", metric.help);
         }
     }
 }
@@ -135,8 +132,9 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     }
     auto family = observer_.family(object->meta());
     auto runs = observer_.chaosRuns(key);
-    plan::Observed seen =
-        observe(*object, *app, family, std::get<plan::Surroundings>(around), context.stop);
+    auto sight = sightOf(*object, family, runs);
+    plan::Observed seen = observe(*object, *app, std::move(family),
+                                  std::get<plan::Surroundings>(around), context.stop);
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);
@@ -193,7 +191,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     bool wrote = applied.confirmed || !sameStatus(before, status);
     if (!wrote && outcome.kind() == runtime::Outcome::Kind::Done &&
         !hasUnwatched(*app, before, seen)) {
-        rests_.note(key, sightOf(*object, family, runs));
+        rests_.note(key, std::move(sight));
         if (wakes != wakes_) {
             rests_.forget(key);  // it may not have seen what it was woken for
         }
@@ -202,12 +200,12 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
 }
 
 plan::Observed Reconciler::observe(const kube::Object& object, const api::ScalableApp& app,
-                                   const std::vector<kube::ObjectPtr>& family,
-                                   plan::Surroundings around, const std::stop_token& stop) {
+                                   std::vector<kube::ObjectPtr> family, plan::Surroundings around,
+                                   const std::stop_token& stop) {
     plan::Observed out;
     out.now = clock_.wall();
     out.around = std::move(around);
-    out.children = treesOf(family);
+    out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
     askTiers(object.meta().key, app, out, stop);
     return out;
@@ -297,15 +295,15 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
         const auto* condition = api::findCondition(conditions, type);
         return condition != nullptr && condition->status == api::kTrue ? 1.0 : 0.0;
     };
-    metrics_.set("scalableapp_ready", labelsOf(key), value("Ready"));
-    metrics_.set("scalableapp_stalled", labelsOf(key), value("Stalled"));
+    metrics_.set(key, {"scalableapp_ready"}, value("Ready"));
+    metrics_.set(key, {"scalableapp_stalled"}, value("Stalled"));
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
             const auto* condition = api::findCondition(conditions, metric.condition);
             if (condition != nullptr && condition->status != api::kUnknown) {
-                metrics_.set(metric.name, labelsOf(key), value(metric.condition));
+                metrics_.set(key, {metric.name}, value(metric.condition));
             } else {
-                metrics_.remove(metric.name, labelsOf(key));
+                metrics_.remove(key, {metric.name});
             }
         }
     }
@@ -318,11 +316,11 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     rewrites_.forget(key);
     changedBack_.forget(key);
     rests_.forget(key);
-    metrics_.remove("scalableapp_ready", labelsOf(key));
-    metrics_.remove("scalableapp_stalled", labelsOf(key));
+    metrics_.remove(key, {"scalableapp_ready"});
+    metrics_.remove(key, {"scalableapp_stalled"});
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
-            metrics_.remove(metric.name, labelsOf(key));
+            metrics_.remove(key, {metric.name});
         }
     }
 }

@@ -63,7 +63,7 @@ class Reconciler {
                                             const std::vector<plan::EventIntent>& events,
                                             const runtime::ReconcileContext& context);
     plan::Observed observe(const kube::Object& object, const api::ScalableApp& app,
-                           const std::vector<kube::ObjectPtr>& family, plan::Surroundings around,
+                           std::vector<kube::ObjectPtr> family, plan::Surroundings around,
                            const std::stop_token& stop);
     // The questions of the tiers and what their pods answer.
     void askTiers(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
@@ -77,7 +77,7 @@ class Reconciler {
     const Observer& observer_;
     Applier applier_;
     EventSink events_;
-    runtime::Metrics& metrics_;
+    runtime::ObjectSeries& metrics_;
     const base::Clock& clock_;
     RewriteBook rewrites_;
     std::atomic<uint64_t> wakes_ = 0;

@@ -2,7 +2,7 @@
 //
 //   runtime::Informer pods(client, {.type = kPods, .labelSelector = "scalableapp.dev/app"},
 //                          clock, metrics);
-//   pods.store().addIndex("app", runtime::labelIndex("scalableapp.dev/app"));
+//   pods.store().setIndex(runtime::labelIndex("scalableapp.dev/app"));
 //   pods.onChange([&](const runtime::Store::Change& change, bool initial) { ... });
 //   pods.start();
 //

@@ -64,7 +64,7 @@ InformerCore::InformerCore(kube::Client& client, InformerOptions options, const 
       objects_(metrics.gauge("informer_objects", labels())),
       watcher_({options_.namespace_, options_.labelSelector, options_.fieldSelector,
                 options_.shardSelector},
-               std::move(jitter)) {
+               std::move(jitter), store_.index()) {
     for (const char* kind : {kUnreachable, "forbidden", "throttled", "server", "other"}) {
         metrics.create("informer_failures_total",
                        {{"resource", options_.type.plural}, {"kind", kind}});
@@ -206,9 +206,8 @@ void InformerCore::take(const Watcher::Replace& output) {
         stream_->reminder.reset();
     }
     bool initial = !store_.synced();
-    for (const auto& change : store_.replace(output.objects, output.resourceVersion)) {
-        tell(change, initial);
-    }
+    store_.replace(output.objects, output.resourceVersion,
+                   [&](const Store::Change& change) { tell(change, initial); });
     if (initial) {
         synced_.set(1);
         for (const auto& done : syncedHandlers_) {

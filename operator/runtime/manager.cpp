@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "runtime/alarm.h"
 #include "runtime/boot_clock.h"
+#include "runtime/heap.h"
 
 namespace runtime {
 namespace {
@@ -142,7 +143,7 @@ struct Manager::Impl {
     bool reached(const std::string& scope, const std::string& version) const;
     std::string hungReconcile();
     std::string missing() const;
-    bool keepGoing(std::chrono::milliseconds patience = -1ms);
+    bool keepGoing(std::chrono::milliseconds patience);
     void tellOfProgress(Informer& informer);
     bool awaitSync();
     void lead();
@@ -356,7 +357,9 @@ void Manager::Impl::awaitEnd() {
                 wakeup.ring();
             });
     }
-    while (keepGoing()) {
+    constexpr auto kTrimEvery = 30s;
+    while (keepGoing(kTrimEvery)) {
+        trimHeap();
         if (started.exchange(false)) {
             lead();
         }

@@ -13,6 +13,7 @@
 
 #include "base/log.h"
 #include "kube/client.h"
+#include "runtime/object_series.h"
 
 namespace runtime {
 namespace {
@@ -148,6 +149,7 @@ struct Metrics::Impl {
     };
 
     prometheus::Registry registry;
+    ObjectSeries ofObjects;
     mutable std::mutex mutex;
     std::map<std::string, Named<prometheus::Counter>> counters;
     std::map<std::string, Named<prometheus::Gauge>> gauges;
@@ -263,19 +265,8 @@ void Metrics::observe(const std::string& name, const Labels& labels, double seco
     histogram(name, labels).observe(seconds);
 }
 
-void Metrics::remove(const std::string& name, const Labels& labels) {
-    {
-        std::lock_guard lock(impl_->mutex);
-        auto counter = impl_->counters.find(name);
-        if (counter != impl_->counters.end()) {
-            auto* family = counter->second.family;
-            family->Remove(&family->Add(labels));
-            return;
-        }
-    }
-    if (auto* named = impl_->find(impl_->gauges, name)) {
-        named->family->Remove(&named->family->Add(labels));
-    }
+ObjectSeries& Metrics::ofObjects() {
+    return impl_->ofObjects;
 }
 
 void Metrics::setHost(const std::string& host) {
@@ -366,7 +357,9 @@ std::string Metrics::text() const {
             (*refresh)();
         }
     }
-    return prometheus::TextSerializer().Serialize(impl_->registry.Collect());
+    auto page = prometheus::TextSerializer().Serialize(impl_->registry.Collect());
+    impl_->ofObjects.appendTo(page);
+    return page;
 }
 
 }  // namespace runtime

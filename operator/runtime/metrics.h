@@ -29,8 +29,10 @@ class Histogram;
 
 namespace runtime {
 
+class ObjectSeries;
+
 // One value of one metric, found once and then used without a look-up. Valid as long as the Metrics
-// it came from, except after remove() of the same labels.
+// it came from.
 class Counter {
   public:
     Counter() = default;
@@ -91,7 +93,9 @@ class Metrics {
     void count(const std::string& name, const Labels& labels, double by = 1);
     void set(const std::string& name, const Labels& labels, double value);
     void observe(const std::string& name, const Labels& labels, double seconds);
-    void remove(const std::string& name, const Labels& labels);
+
+    // The metrics that each reconciled object has (object_series.h).
+    ObjectSeries& ofObjects();
 
     // rest_client_*: pass as ClientOptions::observe. `host` names the API server in them.
     void request(const kube::RequestInfo& info);

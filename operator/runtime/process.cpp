@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/version.h"
 #include "kube/config.h"
+#include "runtime/heap.h"
 #include "runtime/manager.h"
 
 namespace runtime {
@@ -106,6 +107,7 @@ base::LogLevel levelOf(const std::string& name) {
 }
 
 int run(const ProcessInfo& info, const Flags& flags, const Compose& compose) {
+    configureHeap(flags.options.workers);
     auto address = parseAddress(flags.listen);
     if (!address) {
         return complain(info,

@@ -96,8 +96,11 @@ std::chrono::milliseconds Backoff::next(base::SteadyTime now, double random) {
     return step_ + std::chrono::duration_cast<std::chrono::milliseconds>(extra);
 }
 
-Watcher::Watcher(Scope scope, std::function<double()> jitter)
-    : scope_(std::move(scope)), jitter_(std::move(jitter)), state_(Empty{}) {}
+Watcher::Watcher(Scope scope, std::function<double()> jitter, IndexFunction index)
+    : scope_(std::move(scope)),
+      jitter_(std::move(jitter)),
+      index_(std::move(index)),
+      state_(Empty{}) {}
 
 Watcher::Outputs Watcher::next(const Input& input, base::SteadyTime now) {
     Outputs out;
@@ -113,8 +116,7 @@ kube::ListOptions Watcher::listOptions(const Listing& state) const {
             .shardSelector = scope_.shardSelector,
             .resourceVersion = "",
             .continueToken = state.continueToken,
-            .limit = state.paged ? kPageSize : 0,
-            .pack = pack_};
+            .limit = state.paged ? kPageSize : 0};
 }
 
 kube::WatchOptions Watcher::watchOptions() const {
@@ -134,11 +136,11 @@ void Watcher::request(Outputs& out) {
         if (empty->streaming && streamedLists_) {
             auto options = watchOptions();
             options.sendInitialEvents = true;
-            state_ = Streaming{};
+            state_ = Streaming{.objects = std::make_shared<ObjectTable>(index_)};
             out.push_back(StartWatch{std::move(options)});
             return;
         }
-        state_ = Listing{};
+        state_ = Listing{.objects = std::make_shared<ObjectTable>(index_), .continueToken = ""};
     }
     if (auto* listing = std::get_if<Listing>(&state_)) {
         out.push_back(StartList{listOptions(*listing)});
@@ -174,7 +176,9 @@ void Watcher::on(const Paused&, base::SteadyTime, Outputs& out) {
 void Watcher::on(const Page& input, base::SteadyTime, Outputs& out) {
     out.push_back(Healthy{});
     auto& listing = std::get<Listing>(state_);
-    listing.objects.insert(listing.objects.end(), input.list.items.begin(), input.list.items.end());
+    for (const auto& object : input.list.items) {
+        listing.objects->put(*object);
+    }
     listing.continueToken = input.list.continueToken;
     if (listing.continueToken.empty()) {
         out.push_back(Replace{std::move(listing.objects), input.list.resourceVersion});
@@ -187,7 +191,8 @@ void Watcher::on(const ListFailed& input, base::SteadyTime now, Outputs& out) {
     auto& listing = std::get<Listing>(state_);
     if (input.error.is(kube::ErrorKind::Expired) && !listing.continueToken.empty()) {
         // The pages outlived the server's history: the rest is gone, one whole list is not.
-        state_ = Listing{.objects = {}, .continueToken = "", .paged = false};
+        state_ = Listing{
+            .objects = std::make_shared<ObjectTable>(index_), .continueToken = "", .paged = false};
         request(out);
         return;
     }
@@ -204,8 +209,7 @@ void Watcher::on(const Line& input, base::SteadyTime, Outputs& out) {
         streamFailed(statusError(raw->object), out);
         return;
     }
-    const bool stays = raw->type == "ADDED" || raw->type == "MODIFIED";
-    auto object = kube::Object::parse(raw->object, "", "", stays ? pack_.get() : nullptr);
+    auto object = kube::Object::parse(raw->object);
     if (!object) {
         streamFailed(object.error(), out);
         return;
@@ -221,7 +225,7 @@ void Watcher::on(const Line& input, base::SteadyTime, Outputs& out) {
 void Watcher::on(const Waiting&, base::SteadyTime, Outputs& out) {
     if (auto* streaming = std::get_if<Streaming>(&state_); streaming && !streaming->failed) {
         out.push_back(Notice{"the initial events are not complete: " +
-                             std::to_string(streaming->objects.size()) + " objects so far"});
+                             std::to_string(streaming->objects->size()) + " objects so far"});
     }
 }
 
@@ -234,21 +238,18 @@ void Watcher::initialEvent(Streaming& state, const std::string& type, const kube
         if (!endsInitialEvents(*object)) {
             return;
         }
-        Replace all{{}, object->meta().resourceVersion};
-        for (auto& [key, known] : state.objects) {
-            all.objects.push_back(std::move(known));
-        }
+        Replace all{std::move(state.objects), object->meta().resourceVersion};
         state_ = Watching{.resourceVersion = all.resourceVersion, .sawEvent = true, .failure = {}};
         out.push_back(Healthy{});
         out.push_back(std::move(all));
         return;
     }
     if (type == "DELETED") {
-        state.objects.erase(object->meta().key);
+        state.objects->erase(object->meta().key);
         out.push_back(Notice{"an object was deleted in the midst of the initial events: " +
                              object->meta().key.str()});
     } else {
-        state.objects[object->meta().key] = object;
+        state.objects->put(*object);
     }
 }
 

@@ -25,7 +25,6 @@
 
 #include <chrono>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,6 +33,7 @@
 
 #include "base/clock.h"
 #include "kube/client.h"
+#include "runtime/object_table.h"
 
 namespace runtime {
 
@@ -97,7 +97,7 @@ class Watcher {
         std::string resourceVersion;
     };
     struct Replace {
-        std::vector<kube::ObjectPtr> objects;
+        std::shared_ptr<ObjectTable> objects;
         std::string resourceVersion;
     };
     struct Advance {
@@ -114,8 +114,8 @@ class Watcher {
                                 Advance, Trouble, Healthy, Notice>;
     using Outputs = std::vector<Output>;
 
-    // `jitter` answers a number in [0, 1).
-    Watcher(Scope scope, std::function<double()> jitter);
+    // `jitter` answers a number in [0, 1). Lists go into tables with that `index`.
+    Watcher(Scope scope, std::function<double()> jitter, IndexFunction index = {});
 
     Outputs next(const Input& input, base::SteadyTime now);
 
@@ -125,11 +125,11 @@ class Watcher {
         bool streaming = true;  // the next attempt is a streamed list
     };
     struct Streaming {  // a streamed list is on its way
-        std::map<kube::ObjectKey, kube::ObjectPtr> objects;
+        std::shared_ptr<ObjectTable> objects;
         bool failed = false;
     };
     struct Listing {
-        std::vector<kube::ObjectPtr> objects;
+        std::shared_ptr<ObjectTable> objects;
         std::string continueToken;
         bool paged = true;
     };
@@ -168,7 +168,7 @@ class Watcher {
     Scope scope_;
     std::function<double()> jitter_;
     Backoff backoff_;
-    std::shared_ptr<kube::TextPack> pack_ = std::make_shared<kube::TextPack>();
+    IndexFunction index_;
     State state_;
     bool streamedLists_ = true;                  // false once the server said it has none
     std::optional<base::SteadyTime> expiredAt_;  // when a version was last too old

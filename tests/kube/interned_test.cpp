@@ -6,12 +6,9 @@
 #include <thread>
 #include <vector>
 
-#include "kube/labels.h"
-
 namespace {
 
 using kube::Interned;
-using kube::Labels;
 
 TEST(Interned, EqualTextsAreOne) {
     const size_t before = Interned::count();
@@ -70,21 +67,6 @@ TEST(Interned, ManyThreadsHoldAndLetGo) {
         thread.join();
     }
     EXPECT_EQ(Interned::count(), before);
-}
-
-TEST(Labels, AreFoundInWhateverOrderTheyCame) {
-    Labels labels;
-    labels.set("tier", "web");
-    labels.set("app", "shop");
-    labels.set("tier", "db");
-    EXPECT_EQ(labels.size(), 2U);
-    EXPECT_EQ(labels.at("tier"), "db");
-    EXPECT_EQ(labels.find("app")->second, "shop");
-    EXPECT_EQ(labels.find("ap"), labels.end());
-    EXPECT_FALSE(labels.contains("zone"));
-    EXPECT_THROW(labels.at("zone"), std::out_of_range);
-    EXPECT_EQ(labels, (Labels{{"app", "shop"}, {"tier", "db"}}));
-    EXPECT_FALSE(labels == (Labels{{"app", "shop"}}));
 }
 
 }  // namespace

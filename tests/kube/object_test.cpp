@@ -184,4 +184,24 @@ TEST(Object, BeginsWithItsBrace) {
     }
 }
 
+TEST(Object, FromItsOwnTextItHasAllOfItsMetadata) {
+    const std::string text =
+        R"({"spec":{"kind":"X","metadata":{"name":"x"}},"metadata":{"annotations":{"name":"\\\"}\\"},)"
+        R"("name":"a","namespace":"ns","uid":"u","resourceVersion":"7","generation":3,)"
+        R"("deletionTimestamp":"now","labels":{"app":"shop"},)"
+        R"("ownerReferences":[{"uid":"o","controller":true}]},"kind":"Pod","apiVersion":"v1"})";
+    const auto object = kube::Object::fromText(text);
+    const auto& meta = object->meta();
+    EXPECT_EQ(object->text(), text);
+    EXPECT_EQ(meta.apiVersion + " " + meta.kind + " " + meta.key.str() + " " + meta.uid + " " +
+                  meta.resourceVersion,
+              "v1 Pod ns/a u 7");
+    EXPECT_EQ(meta.generation, 3);
+    EXPECT_TRUE(meta.deleting);
+    EXPECT_EQ(meta.labels, (kube::Labels{{"app", "shop"}}));
+    ASSERT_EQ(meta.owners.size(), 1U);
+    EXPECT_EQ(meta.owners[0].uid, "o");
+    EXPECT_TRUE(meta.owners[0].controller);
+}
+
 }  // namespace

@@ -5,8 +5,6 @@
 #include <random>
 #include <vector>
 
-#include "kube/object.h"
-
 namespace {
 
 using kube::PackedText;
@@ -130,17 +128,6 @@ TEST(TextPack, TextsOutliveIt) {
         kept = pack.pack(podText(2));
     }
     EXPECT_EQ(kept.text(), podText(2));
-}
-
-TEST(TextPack, AnObjectReadsTheSameFromIt) {
-    TextPack pack;
-    for (int i = 0; i < 3; ++i) {
-        auto plain = kube::Object::parse(podText(i));
-        auto packed = kube::Object::parse(podText(i), "", "", &pack);
-        ASSERT_TRUE(packed);
-        EXPECT_EQ((*packed)->text(), (*plain)->text());
-        EXPECT_EQ((*packed)->meta().labels, (*plain)->meta().labels);
-    }
 }
 
 }  // namespace

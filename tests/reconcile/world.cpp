@@ -4,6 +4,7 @@
 
 #include "api/labels.h"
 #include "reconcile/resources.h"
+#include "support/relist.h"
 
 namespace test {
 namespace {
@@ -138,13 +139,13 @@ void World::sync() {
                                                                   : api::kAppLabel;
         auto list = client.list(type, options, {});
         ASSERT_TRUE(list) << list.error().str();
-        stores_[i++]->replace(list->items, list->resourceVersion);
+        relist(*stores_[i++], list->items, list->resourceVersion);
     }
 }
 
 void World::see(const base::Json& app) {
-    stores_.back()->replace({kube::Object::fromJson(app)},
-                            *base::stringAt(app, "/metadata/resourceVersion"));
+    relist(*stores_.back(), {kube::Object::fromJson(app)},
+           *base::stringAt(app, "/metadata/resourceVersion"));
 }
 
 void World::putReplicaSet() {

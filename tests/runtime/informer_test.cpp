@@ -26,7 +26,7 @@ class InformerTest : public testing::Test {
         informer = std::make_unique<runtime::Informer>(
             client, runtime::InformerOptions{.type = kPods, .labelSelector = labels},
             base::systemClock(), metrics);
-        informer->store().addIndex("app", runtime::labelIndex("app"));
+        informer->store().setIndex(runtime::labelIndex("app"));
         informer->onChange([this](const runtime::Store::Change& change, bool initial) {
             std::lock_guard lock(mutex);
             std::string what = !change.before ? "+" : !change.after ? "-" : "~";

@@ -27,13 +27,6 @@ TEST(Metrics, CountsSetsAndObserves) {
     EXPECT_THAT(text, HasSubstr("test_seconds_bucket{le=\"2\"} 1\n"));
 }
 
-TEST(Metrics, ARemovedValueIsGone) {
-    runtime::Metrics metrics;
-    metrics.set("informer_objects", {{"resource", "pods"}}, 1);
-    metrics.remove("informer_objects", {{"resource", "pods"}});
-    EXPECT_THAT(metrics.text(), Not(HasSubstr("informer_objects{")));
-}
-
 TEST(Metrics, RequestsCarryClientGosLabels) {
     runtime::Metrics metrics;
     metrics.setHost("10.0.0.1:6443");

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "runtime/objects.h"
+#include "support/relist.h"
 
 namespace {
 
@@ -28,7 +29,7 @@ TEST(Store, IsSyncedOnlyAfterTheFirstList) {
     Store store;
     store.upsert(podPtr("a", "1"));
     EXPECT_FALSE(store.synced());
-    store.replace({}, "2");
+    test::relist(store, {}, "2");
     EXPECT_TRUE(store.synced());
     EXPECT_EQ(store.size(), 0U);
 }
@@ -39,10 +40,10 @@ TEST(Store, TellsWhatWasAndWhatIs) {
     EXPECT_EQ(added.before, nullptr);
     ASSERT_NE(added.after, nullptr);
     auto changed = store.upsert(podPtr("a", "2"));
-    EXPECT_EQ(changed.before, added.after);
+    EXPECT_EQ(changed.before->text(), added.after->text());
     EXPECT_EQ(changed.after->meta().resourceVersion, "2");
     auto removed = store.erase({"ns", "a"}, "3");
-    EXPECT_EQ(removed.before, changed.after);
+    EXPECT_EQ(removed.before->text(), changed.after->text());
     EXPECT_EQ(removed.after, nullptr);
     EXPECT_EQ(store.get({"ns", "a"}), nullptr);
 }
@@ -65,7 +66,7 @@ TEST(Store, ALateDeleteDoesNotTakeTheSuccessor) {
 
 TEST(Store, VersionRisesByObjectsDeletesAndBookmarksAndNeverFalls) {
     Store store;
-    store.replace({}, "5");
+    test::relist(store, {}, "5");
     EXPECT_EQ(store.resourceVersion(), "5");
     store.upsert(podPtr("a", "9"));
     EXPECT_EQ(store.resourceVersion(), "9");
@@ -81,27 +82,26 @@ TEST(Store, VersionRisesByObjectsDeletesAndBookmarksAndNeverFalls) {
 
 TEST(Store, AListIsTheTruthEvenWithALowerVersion) {
     Store store;
-    store.replace({podPtr("a", "100")}, "100");
-    store.replace({podPtr("a", "50")}, "60");
+    test::relist(store, {podPtr("a", "100")}, "100");
+    test::relist(store, {podPtr("a", "50")}, "60");
     EXPECT_EQ(store.resourceVersion(), "60");
     EXPECT_EQ(store.get({"ns", "a"})->meta().resourceVersion, "50");
 }
 
 TEST(Store, IndexesFollowEveryWayOfChanging) {
     Store store;
-    store.addIndex("app", runtime::labelIndex("app"));
+    store.setIndex(runtime::labelIndex("app"));
     store.upsert(podPtr("a", "1", "", "shop"));
     store.upsert(podPtr("b", "2", "", "shop"));
-    EXPECT_THAT(names(store.byIndex("app", "ns/shop")), ElementsAre("a", "b"));
+    EXPECT_THAT(names(store.byIndex("ns/shop")), ElementsAre("a", "b"));
     store.upsert(podPtr("a", "3", "", "blog"));
-    EXPECT_THAT(names(store.byIndex("app", "ns/shop")), ElementsAre("b"));
-    EXPECT_THAT(names(store.byIndex("app", "ns/blog")), ElementsAre("a"));
+    EXPECT_THAT(names(store.byIndex("ns/shop")), ElementsAre("b"));
+    EXPECT_THAT(names(store.byIndex("ns/blog")), ElementsAre("a"));
     store.erase({"ns", "b"}, "4");
-    EXPECT_THAT(store.byIndex("app", "ns/shop"), IsEmpty());
-    store.replace({podPtr("c", "5", "", "shop")}, "5");
-    EXPECT_THAT(names(store.byIndex("app", "ns/shop")), ElementsAre("c"));
-    EXPECT_THAT(store.byIndex("app", "ns/blog"), IsEmpty());
-    EXPECT_THAT(store.byIndex("unknown", "ns/shop"), IsEmpty());
+    EXPECT_THAT(store.byIndex("ns/shop"), IsEmpty());
+    test::relist(store, {podPtr("c", "5", "", "shop")}, "5");
+    EXPECT_THAT(names(store.byIndex("ns/shop")), ElementsAre("c"));
+    EXPECT_THAT(store.byIndex("ns/blog"), IsEmpty());
 }
 
 kube::ObjectPtr ownedPod(const std::string& name, const std::string& version,
@@ -119,24 +119,26 @@ kube::ObjectPtr ownedPod(const std::string& name, const std::string& version,
 
 TEST(Store, AnOwnerMadeAnewDoesNotInheritItsPredecessorsChildren) {
     Store store;
-    store.addIndex("owner", runtime::ownerIndex());
+    store.setIndex(runtime::ownerIndex());
     store.upsert(ownedPod("left", "1", "first"));
     store.upsert(ownedPod("made", "2", "second"));
     store.upsert(test::podPtr("nobodys", "3"));
-    EXPECT_THAT(names(store.byIndex("owner", "first")), ElementsAre("left"));
-    EXPECT_THAT(names(store.byIndex("owner", "second")), ElementsAre("made"));
-    EXPECT_THAT(store.byIndex("owner", "no controller"), IsEmpty());
+    EXPECT_THAT(names(store.byIndex("first")), ElementsAre("left"));
+    EXPECT_THAT(names(store.byIndex("second")), ElementsAre("made"));
+    EXPECT_THAT(store.byIndex("no controller"), IsEmpty());
 }
 
 TEST(Store, ReplaceTellsOnlyWhatDiffers) {
     Store store;
-    store.replace({podPtr("same", "1"), podPtr("changed", "2"), podPtr("gone", "3"),
-                   podPtr("reborn", "4", "first")},
-                  "4");
+    test::relist(store,
+                 {podPtr("same", "1"), podPtr("changed", "2"), podPtr("gone", "3"),
+                  podPtr("reborn", "4", "first")},
+                 "4");
     auto before = store.get({"ns", "same"});
-    auto changes = store.replace({podPtr("same", "1"), podPtr("changed", "5"), podPtr("new", "6"),
-                                  podPtr("reborn", "7", "second")},
-                                 "7");
+    auto changes = test::relist(store,
+                                {podPtr("same", "1"), podPtr("changed", "5"), podPtr("new", "6"),
+                                 podPtr("reborn", "7", "second")},
+                                "7");
     std::vector<std::string> told;
     for (const auto& change : changes) {
         told.push_back((change.before ? change.before->meta().key.name : "-") + ">" +
@@ -144,19 +146,19 @@ TEST(Store, ReplaceTellsOnlyWhatDiffers) {
     }
     EXPECT_THAT(told, testing::UnorderedElementsAre("gone>-", "reborn>-", "changed>changed",
                                                     "->new", "->reborn"));
-    EXPECT_EQ(store.get({"ns", "same"}), before);
+    EXPECT_EQ(store.get({"ns", "same"})->text(), before->text());
 }
 
 TEST(Store, ReadersSeeARelistWholeOrNotAtAll) {
     Store store;
-    store.addIndex("all", [](const kube::Object&) { return std::vector<std::string>{"x"}; });
-    store.replace({podPtr("a", "1"), podPtr("b", "1")}, "1");
+    store.setIndex([](const kube::Meta&) { return "x"; });
+    test::relist(store, {podPtr("a", "1"), podPtr("b", "1")}, "1");
     std::atomic<bool> over{false};
     std::atomic<int> looks{0};
     std::thread reader([&] {
         for (; !over; ++looks) {
             ASSERT_EQ(store.size(), 2U);
-            ASSERT_EQ(store.byIndex("all", "x").size(), 2U);
+            ASSERT_EQ(store.byIndex("x").size(), 2U);
             auto all = names(store.list());
             ASSERT_TRUE(all == names({podPtr("a", "1"), podPtr("b", "1")}) ||
                         all == names({podPtr("c", "1"), podPtr("d", "1")}))
@@ -165,7 +167,8 @@ TEST(Store, ReadersSeeARelistWholeOrNotAtAll) {
     });
     for (int i = 2; i < 2000 || looks < 100; ++i) {
         auto version = std::to_string(i);
-        store.replace(
+        test::relist(
+            store,
             {podPtr(i % 2 == 0 ? "c" : "a", version), podPtr(i % 2 == 0 ? "d" : "b", version)},
             version);
     }
@@ -178,22 +181,22 @@ TEST(Store, ListPathEqualsWatchPath) {
     Store watched;
     Store listed;
     for (Store* store : {&watched, &listed}) {
-        store->addIndex("app", runtime::labelIndex("app"));
-        store->replace({podPtr("a", "1"), podPtr("b", "2")}, "2");
+        store->setIndex(runtime::labelIndex("app"));
+        test::relist(*store, {podPtr("a", "1"), podPtr("b", "2")}, "2");
     }
     watched.upsert(podPtr("c", "3"));
     watched.upsert(podPtr("a", "4", "", "blog"));
     watched.erase({"ns", "b"}, "5");
     watched.upsert(podPtr("b", "6", "second"));
-    listed.replace({podPtr("a", "4", "", "blog"), podPtr("b", "6", "second"), podPtr("c", "3")},
-                   "6");
+    test::relist(listed,
+                 {podPtr("a", "4", "", "blog"), podPtr("b", "6", "second"), podPtr("c", "3")}, "6");
     EXPECT_EQ(names(watched.list()), names(listed.list()));
     for (const auto& object : watched.list()) {
         EXPECT_EQ(object->text(), listed.get(object->meta().key)->text());
     }
     EXPECT_EQ(watched.resourceVersion(), listed.resourceVersion());
     for (const char* app : {"ns/shop", "ns/blog"}) {
-        EXPECT_EQ(names(watched.byIndex("app", app)), names(listed.byIndex("app", app)));
+        EXPECT_EQ(names(watched.byIndex(app)), names(listed.byIndex(app)));
     }
 }
 

@@ -66,7 +66,7 @@ struct Say {
         return "erase " + out.key.name + "@" + out.resourceVersion;
     }
     std::string operator()(const Watcher::Replace& out) const {
-        return "replace [" + joined(out.objects) + "]@" + out.resourceVersion;
+        return "replace [" + joined(out.objects->list()) + "]@" + out.resourceVersion;
     }
     std::string operator()(const Watcher::Advance& out) const {
         return "advance " + out.resourceVersion;

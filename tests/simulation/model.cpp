@@ -107,7 +107,7 @@ Outcome Model::bring(const kube::Object& parent, const runtime::ReconcileContext
             return Outcome::retry(*why);
         }
     }
-    for (const auto& child : children_.byIndex(kByParent, meta.uid)) {
+    for (const auto& child : children_.byIndex(meta.uid)) {
         if (!wanted.contains(child->meta().key)) {
             if (auto why = remove(child->meta(), context)) {
                 return Outcome::retry(*why);

@@ -70,7 +70,4 @@ class Model {
     std::map<kube::ObjectKey, std::deque<base::SteadyTime>> runs_;  // of late
 };
 
-// "<namespace>/<name>" of the parent that controls a child: an index, and the key to enqueue.
-inline const std::string kByParent = "parent";
-
 }  // namespace simulation
