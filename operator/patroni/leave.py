@@ -5,20 +5,38 @@ import http.client
 import json
 import os
 import sys
+import time
+
+# The pod's grace period of 60 s also has to cover the last request and PostgreSQL's shutdown.
+RETRY_SECONDS = 15
 
 
-def ask(method, path, body=None):
+def ask(method: str, path: str, body: dict[str, str] | None = None) -> tuple[int, str]:
     login = os.environ["PATRONI_RESTAPI_USERNAME"] + ":" + os.environ["PATRONI_RESTAPI_PASSWORD"]
     connection = http.client.HTTPConnection("127.0.0.1", 8008, timeout=30)
-    connection.request(method, path, body and json.dumps(body),
+    connection.request(method, path, json.dumps(body) if body else None,
                        {"Authorization": "Basic " + base64.b64encode(login.encode()).decode()})
-    return connection.getresponse()
+    answer = connection.getresponse()
+    return answer.status, answer.read().decode(errors="replace")
 
 
-try:
-    if ask("GET", "/primary").status == 200:
-        answer = ask("POST", "/switchover", {"leader": os.environ["PATRONI_NAME"]})
-        # Where it cannot be, Patroni does what it can when it is told to stop.
-        print("switchover:", answer.status, answer.read().decode(errors="replace"))
-except OSError as problem:
-    sys.exit(f"switchover: {problem}")
+def hand_over(name: str) -> None:
+    """A drain evicts the primary as soon as the standby's pod is ready. Patroni refuses a switchover until it has made that
+    standby synchronous, some seconds later, so retry while a standby is connected."""
+    deadline = time.monotonic() + RETRY_SECONDS
+    while time.monotonic() < deadline:
+        status, member = ask("GET", "/primary")
+        if status != 200:
+            return
+        status, answer = ask("POST", "/switchover", {"leader": name})
+        print("switchover:", status, answer)
+        if status == 200 or not json.loads(member).get("replication"):
+            return
+        time.sleep(0.5)
+
+
+if __name__ == "__main__":
+    try:
+        hand_over(os.environ["PATRONI_NAME"])
+    except OSError as problem:
+        sys.exit(f"switchover: {problem}")

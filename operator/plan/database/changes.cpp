@@ -31,6 +31,15 @@ bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pod
     return cluster.primary() != nullptr && well == count;
 }
 
+// Patroni promotes only the synchronous standby, and appoints one about 2 s after it streams. A
+// primary that leaves before then has no successor, and writes stop until it is back.
+bool awaitsSuccessor(const ScalableApp& app, const DatabaseCluster& cluster,
+                     const std::string& name) {
+    return cluster.primary() != nullptr && cluster.primary()->name == name &&
+           durabilityOf(*app.database) != api::Durability::Asynchronous &&
+           cluster.synchronous() == nullptr;
+}
+
 std::vector<const Json*> podsOf(const Observed& observed) {
     std::vector<const Json*> out;
     for (const auto* child : childrenOf(observed, kDatabaseTier)) {
@@ -133,6 +142,9 @@ int64_t membersNow(const ScalableApp& app, const Observed& observed) {
     auto cluster = databaseCluster(app, observed);
     auto staying = podsOf(observed);
     std::string last = databaseName(app) + "-" + std::to_string(count - 1);
+    if (awaitsSuccessor(app, cluster, last)) {
+        return count;
+    }
     std::erase_if(staying, [&](const Json* pod) { return nameOf(*pod) == last; });
     return allWell(cluster, podsOf(observed), count) || allWell(cluster, staying, count - 1)
                ? count - 1
@@ -147,7 +159,8 @@ DatabaseStep nextStep(const ScalableApp& app, const Observed& observed) {
     auto cluster = databaseCluster(app, observed);
     auto pods = podsOf(observed);
     bool well = allWell(cluster, pods, base::intAt(*present, "/spec/replicas").value_or(0));
-    if (const auto* pod = replaceable(observed, cluster, *present, well)) {
+    const auto* pod = replaceable(observed, cluster, *present, well);
+    if (pod != nullptr && !awaitsSuccessor(app, cluster, nameOf(*pod))) {
         return {.replaced = pod};
     }
     DatabaseStep out;

@@ -41,7 +41,7 @@ lose() {
 
 # How long clients are watched, in seconds: 5 before a fault, and until everything is decided.
 watched() {
-    case $1 in delete | kill) echo 25 ;; *) echo 45 ;; esac
+    case $1 in delete | kill | switchover) echo 25 ;; *) echo 45 ;; esac
 }
 
 nodeOf() {

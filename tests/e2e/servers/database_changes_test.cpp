@@ -50,6 +50,7 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
     ASSERT_TRUE(eventually(60s, "the first writes are acknowledged",
                            [&] { return acknowledged().numbers.size() > 20; }));
 
+    auto first = primary();
     apply(database(1, "500Mi", "100"));
     ASSERT_TRUE(eventually(240s, "both members have the new limit", [&] {
         return everyMember(2, [](const base::Json& pod) {
@@ -57,6 +58,7 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
         });
     }));
     ASSERT_TRUE(becomesReady("shop", 120s));
+    EXPECT_NE(primary(), first) << "the primary restarted without a switchover";
     tell("other resources");
 
     apply(database(1, "500Mi", "120"));

@@ -182,6 +182,30 @@ TEST(Database, MembersAreReplacedOneByOneThePrimaryLast) {
     EXPECT_EQ(replaced(plan::planApp(spec, running(spec, all))), Names{});
 }
 
+TEST(Database, ThePrimaryStaysUntilAStandbyMayTakeOver) {
+    auto goes = [](const char* database, const std::vector<Member>& members) {
+        auto spec = app(database);
+        return !replaced(plan::planApp(spec, running(spec, members))).empty();
+    };
+    Member primary{"leader", {.outdated = true}};
+    EXPECT_FALSE(goes(R"({"replicas":1})", {primary, {"replica"}}));
+    EXPECT_FALSE(goes(R"({"replicas":2})", {primary, {"replica"}, {"replica"}}));
+    EXPECT_TRUE(goes(R"({"replicas":1})", {primary, {"sync_standby"}}));
+    EXPECT_TRUE(goes(R"({"replicas":1,"durability":"Asynchronous"})", {primary, {"replica"}}));
+    EXPECT_TRUE(goes(R"({"replicas":0})", {primary}));
+}
+
+// A primary that is scaled away never returns, and no other member could lead.
+TEST(Database, ThePrimaryIsNotScaledAwayUntilAStandbyMayTakeOver) {
+    auto spec = app(R"({"replicas":1})");
+    auto count = [&](const std::vector<Member>& members) {
+        auto plan = plan::planApp(spec, running(spec, members));
+        return base::intAt(*find(plan, "StatefulSet", "shop-pg"), "/spec/replicas");
+    };
+    EXPECT_EQ(count({{"replica"}, {"replica"}, {"leader"}}), 3);
+    EXPECT_EQ(count({{"replica"}, {"sync_standby"}, {"leader"}}), 2);
+}
+
 // Else a mistaken image could never be corrected.
 TEST(Database, ABrokenStandbyGetsItsNewTemplateAtOnce) {
     auto spec = app();
