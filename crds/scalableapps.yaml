@@ -3059,6 +3059,46 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  members:
+                    description: Each member that Patroni knows.
+                    type: array
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: One member.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Its pod.
+                          type: string
+                          maxLength: 253
+                        role:
+                          description: What it does.
+                          type: string
+                          enum:
+                          - Primary
+                          - SynchronousStandby
+                          - Standby
+                        state:
+                          description: "In Patroni's words: a healthy primary is `running`, a healthy standby `streaming`."
+                          type: string
+                          maxLength: 64
+                        zone:
+                          description: Its zone, where pods are labelled with theirs.
+                          type: string
+                          maxLength: 63
+                        timeline:
+                          description: The timeline that it is on.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        lagMiB:
+                          description: "How far this standby is behind, in coarse steps; 0 below 64 MiB."
+                          type: integer
+                          format: int64
+                          minimum: 0
               cache:
                 description: The members of the cache, those for sessions included.
                 type: object

@@ -10,12 +10,17 @@ import sys
 import first_member
 
 PROGRAMS = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_basebackup", "pg_rewind")
+# The operator blames the image for the exit code that shells give for a missing command.
+NOT_FOUND = 127
+# PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
+LEAST_FREE_BYTES = 32 << 20
 
 
-def refuse(message):
+def refuse(message, exit_code=1):
     with open("/dev/termination-log", "w", encoding="utf-8") as log:
         log.write(message)
-    sys.exit(message)
+    print(message, file=sys.stderr)
+    sys.exit(exit_code)
 
 
 def find_programs():
@@ -25,7 +30,7 @@ def find_programs():
         os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
     missing = [name for name in PROGRAMS if shutil.which(name) is None]
     if missing:
-        refuse(f"the image has no {', '.join(missing)}: choose one with PostgreSQL's server programs")
+        refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
 
 
 def check_version(data):
@@ -49,8 +54,20 @@ def begin_anew(data, settings):
         shutil.rmtree(data + ".incomplete")
 
 
+def tag_full_disk(ha, volume):
+    """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
+    configured = ha.get_effective_tags
+
+    def with_disk(self):
+        full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
+        return {**configured(self), "diskFull": True} if full else configured(self)
+
+    ha.get_effective_tags = with_disk
+
+
 def prepare(file):
     from patroni.dcs.kubernetes import Kubernetes
+    from patroni.ha import Ha
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)
@@ -64,6 +81,7 @@ def prepare(file):
     else:
         first_member.take_back_own(settings, os.environ["PATRONI_NAME"])
     first_member.sign_notes(Kubernetes, settings, os.environ["PATRONI_NAME"])
+    tag_full_disk(Ha, os.path.dirname(data))
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

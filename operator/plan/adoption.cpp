@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "api/condition.h"
 #include "plan/routing.h"
 #include "plan/workload/children.h"
 #include "plan/workload/notes.h"
@@ -57,6 +58,12 @@ const Json* pathLike(const Json& ingress, const std::string& host, const Json& p
 }
 
 }  // namespace
+
+bool canServeAdopted(const Plan& plan) {
+    auto conditions = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    const auto* serves = api::findCondition(conditions, "WebReady");
+    return serves != nullptr && serves->status == api::kTrue;
+}
 
 bool isGivenTo(const Json& object, const std::string& app) {
     return noteOn(object, kAdoptAnnotation) == app;

@@ -22,6 +22,9 @@ inline constexpr const char* kAdoptAnnotation = "scalableapp.dev/adopt";
 
 bool isGivenTo(const base::Json& object, const std::string& app);
 
+// The application's own pods can answer in place of those that a given Service leads to now.
+bool canServeAdopted(const Plan& plan);
+
 // That of the application's own name; null: there is none, or it was made for the application.
 const base::Json* givenChild(const api::ScalableApp& app, const Observed& observed,
                              const std::string& kind);

@@ -296,6 +296,13 @@ std::vector<Failure> unmade() {
         {Spec, "", "", "VolumeCannotGrow", "",
          "set `allowVolumeExpansion: true` in the StorageClass, where its driver can grow volumes",
          "kubectl get storageclasses"},
+        {Spec, "", "", "ClaimPending", "",
+         "make or mend that StorageClass, or for another one remove the tier, delete its pending "
+         "claims and add it again",
+         kClaims},
+        {Spec, "", "", "ImageLacksPrograms", "",
+         "set `$TIER.image` to an image with the server's programs, or leave it out", "", true},
+        {Spec, "", "", "MemoryTooSmall", "", "raise `$MEMORY` as the message says", ""},
         {Spec, "", "", "ProgressDeadlineExceeded", "", "see what its pods wait for",
          "kubectl scalableapp tree $APP -n $NS"},
         {Spec, "", "", "Paused", "", "let the operator go on",

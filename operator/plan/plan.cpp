@@ -158,6 +158,8 @@ class Planner {
         TierReport report{.tier = &tier, .state = tier.state(app_, observed_)};
         allowForStart(report.state, observed_.now);
         auto wanted = tier.intents(app_, observed_);
+        // Pods of other tiers mount the Secrets, so a tier that is refused makes them too.
+        plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
         if (wanted.problem) {
             plan_.refusals.push_back(wanted.problem->text(tier.name));
             if (observes()) {
@@ -182,10 +184,13 @@ class Planner {
         for (auto& object : wanted.objects) {
             plan_.intents.push_back({std::move(object)});
         }
-        plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
-        plan_.orders.insert(plan_.orders.end(), wanted.orders.begin(), wanted.orders.end());
+        for (auto& order : wanted.orders) {
+            plan_.orders.emplace_back(std::move(order)).tier = tier.name;
+        }
         plan_.notes.insert(plan_.notes.end(), wanted.notes.begin(), wanted.notes.end());
-        plan_.patches.insert(plan_.patches.end(), wanted.patches.begin(), wanted.patches.end());
+        for (auto& patch : wanted.patches) {
+            plan_.patches.emplace_back(std::move(patch)).tier = tier.name;
+        }
         if (!observes()) {
             report.state.events.insert(report.state.events.end(), wanted.events.begin(),
                                        wanted.events.end());

@@ -64,6 +64,7 @@ struct PodRequest {
     // What every answer of such a pod has in it. Without it something else answered in the pod's
     // place, such as the proxy of a mesh, and the pod counts as silent.
     std::string expects = {};
+    std::string tier = {};  // of an order; the planner fills it in
 };
 
 struct PodAnswer {
@@ -90,7 +91,8 @@ struct Observed {
     bool assumeServing = false;
     Surroundings around = {};
     std::optional<ChaosRun> chaos = {};
-    std::string resizeRefused = {};  // what the API server said to a patch of an earlier plan
+    // Why the API server refused a patch of an earlier plan, by tier.
+    std::map<std::string, std::string> refusedPatches = {};
     // What pods said to the questions of the tiers, by id; none of those that did not answer in
     // time.
     std::map<std::string, PodAnswer> answers = {};
@@ -138,7 +140,7 @@ struct Note {
 };
 
 // A change of an object that somebody else made and that is ours all the same, which nothing but a
-// patch can make: of a pod's resources. The server may refuse it: see Observed::resizeRefused.
+// patch can make: of a pod's resources. The server may refuse it: see Observed::refusedPatches.
 struct Patch {
     std::string apiVersion;
     std::string kind;
@@ -146,6 +148,7 @@ struct Patch {
     std::string name;
     std::string subresource;  // may be empty
     base::Json operations;    // RFC 6902; they test the UID
+    std::string tier = {};    // the planner fills it in
     bool operator==(const Patch&) const = default;
 };
 
@@ -170,7 +173,7 @@ struct Plan {
     std::vector<Scale> scales;          // those that hold already included
     std::vector<Removal> removals;      // what nothing asks for any more, pods that are replaced
     std::vector<Note> notes;            // those that are missing
-    std::vector<Patch> patches;         // to be sent once everything else is as it is to be
+    std::vector<Patch> patches;         // to be sent once their tier's objects are applied
     std::vector<PodRequest> orders;     // likewise
     base::Json status;                  // the whole `status`, ready to write
     std::vector<EventIntent> events;

@@ -27,7 +27,7 @@ bool letsInEdgesOnly(const Json* policy) {
 // Whether visitors come by the edges alone. Once it is so, it stays so as long as the Service leads
 // there: a purge makes CDNReady False, too.
 bool edgesAloneAsk(const ScalableApp& app, const Observed& observed) {
-    if (!app.cdn || entryOf(app, observed) != kEdgeTier || !edgesServe(observed)) {
+    if (!app.cdn || entryOf(app, observed) != kEdgeTier || !edgesServe(app, observed)) {
         return false;
     }
     const auto* ready = api::findCondition(app.conditions, "CDNReady");

@@ -95,6 +95,40 @@ std::optional<Cause> givenUpCause(const Workload& workload) {
     return std::nullopt;
 }
 
+// --- members of a StatefulSet
+
+bool isPendingClaim(const Json& object) {
+    return base::viewAt(object, "/kind") == "PersistentVolumeClaim" &&
+           base::viewAt(object, "/status/phase") == "Pending";
+}
+
+// A claim is also pending while its pod finds no node, so only a failed provisioning is a cause.
+std::optional<Cause> claimFailure(const Workload& workload) {
+    std::optional<Cause> out;
+    for (const auto* claim : workload.pendingClaims) {
+        const auto* event = eventOf(*claim, "ProvisioningFailed");
+        auto name = textAt(*claim, "/metadata/name");
+        if (event != nullptr && (!out || name < out->subject)) {
+            out = causeOf(*failureIn("ClaimPending", ""), textAt(*event, "/message"));
+            out->subject = name;
+            out->since = textAt(*claim, "/metadata/creationTimestamp");
+        }
+    }
+    return out;
+}
+
+// The operator chooses the commands of a member, so a missing one is the image's fault.
+void blameImage(const Json& pod, Cause& cause) {
+    bool missing = cause.detail.starts_with("exit code 127") ||
+                   contains(cause.detail, "executable file not found");
+    bool ofServer =
+        cause.container.empty() || cause.container == textAt(pod, "/spec/containers/0/name");
+    if (missing && ofServer) {
+        cause = causeOf(*failureIn("ImageLacksPrograms", ""), cause.detail);
+        cause.subject = textAt(pod, "/spec/containers/0/image");
+    }
+}
+
 int64_t revisionOf(const Json& object) {
     return std::strtoll(noteOn(object, "deployment.kubernetes.io/revision").c_str(), nullptr, 10);
 }
@@ -204,6 +238,15 @@ Workload workloadOf(const std::string& deployment, const std::vector<const Json*
         }
         (phase == "Failed" ? out.givenUp : out.pods).push_back(child);
     }
+    for (const auto* child : children) {
+        // A StatefulSet names a claim after its pod.
+        auto mountsIt = [&](const Json* pod) {
+            return textAt(*child, "/metadata/name").ends_with("-" + textAt(*pod, "/metadata/name"));
+        };
+        if (isPendingClaim(*child) && std::any_of(out.pods.begin(), out.pods.end(), mountsIt)) {
+            out.pendingClaims.push_back(child);
+        }
+    }
     return out;
 }
 
@@ -216,6 +259,9 @@ std::optional<Cause> rootCause(const Workload& workload) {
             return cause;
         }
     }
+    if (auto cause = claimFailure(workload)) {
+        return cause;
+    }
     // Deepest first, then by text: which pod is listed first must not matter.
     using Key = std::tuple<Source, std::string, std::string, std::string, std::string>;
     std::map<Key, Cause> causes;
@@ -223,6 +269,9 @@ std::optional<Cause> rootCause(const Workload& workload) {
         auto found = podCause(*pod);
         if (!found) {
             continue;
+        }
+        if (textAt(*workload.deployment, "/kind") == "StatefulSet") {
+            blameImage(*pod, found->cause);
         }
         auto since = sinceOf(*pod);
         Key key{found->depth, found->cause.reason, found->cause.subject, found->cause.container,
@@ -245,6 +294,9 @@ std::optional<Cause> causeOfPod(const Json& pod) {
 }
 
 bool needsEvents(const Json& object) {
+    if (isPendingClaim(object)) {
+        return true;
+    }
     auto kind = textAt(object, "/kind");
     if (kind == "StatefulSet") {
         return base::at(object, "/status/observedGeneration") != nullptr &&

@@ -57,6 +57,7 @@ struct Workload {
     const base::Json* current = nullptr;
     std::vector<const base::Json*> pods;     // the current ReplicaSet's, those that leave excluded
     std::vector<const base::Json*> givenUp;  // by their nodes: others take their places
+    std::vector<const base::Json*> pendingClaims;  // of `pods`
     // Every pod that serves, whatever its revision.
     std::vector<const base::Json*> readyPods;
     // False: the Deployment's controller has not yet seen the last change; nothing is known of it.
@@ -71,8 +72,8 @@ std::optional<Cause> rootCause(const Workload& workload);
 std::optional<Cause> causeOfPod(const base::Json& pod);
 
 // Its status does not say enough: a pod that only starts or only is not ready, a StatefulSet whose
-// pods are refused. What its events say then belongs into the object, under `events`: a list of
-// {"reason": ..., "message": ...}.
+// pods are refused, a pending claim. What its events say then belongs into the object, under
+// `events`: a list of {"reason": ..., "message": ...}.
 bool needsEvents(const base::Json& object);
 
 bool isReadyPod(const base::Json& pod);

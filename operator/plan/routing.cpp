@@ -1,11 +1,13 @@
 #include "plan/routing.h"
 
 #include <algorithm>
+#include <string_view>
 
 #include "api/labels.h"
 #include "plan/adoption.h"
 #include "plan/cdn/cdn.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/tier.h"
 #include "plan/workload/children.h"
 #include "plan/workload/edge_key.h"
 #include "plan/workload/names.h"
@@ -23,33 +25,23 @@ std::string entryAt(const Observed& observed, const std::string& name) {
     return selector == nullptr ? "" : selector->value(api::kTierLabel, "");
 }
 
-// Where the Service of this name is to lead, the edges aside.
-const char* nextInner(const ScalableApp& app, const Observed& observed, const std::string& name) {
-    if (!app.hasLoadBalancerTier()) {
-        return kWebTier;
-    }
-    if (observed.assumeServing) {
-        return kBalancerTier;
-    }
-    if (entryAt(observed, name) != kBalancerTier) {
-        return balancerCurrent(app, observed) ? kBalancerTier : kWebTier;
-    }
-    const auto* balancer = findChild(observed, "Deployment", balancerName(app));
-    bool any =
-        balancer != nullptr && base::intAt(*balancer, "/status/availableReplicas").value_or(0) > 0;
-    return any ? kBalancerTier : kWebTier;
+const Tier& tierCalled(std::string_view name) {
+    return *std::find_if(tiers().begin(), tiers().end(),
+                         [&](const Tier& tier) { return tier.name == name; });
 }
 
-const char* nextEntry(const ScalableApp& app, const Observed& observed) {
-    if (!app.cdn) {
-        return nextInner(app, observed, app.name);
+// The Service leads to the first tier from `outermost` inwards that can take its requests.
+const char* nextEntry(const ScalableApp& app, const Observed& observed, const std::string& service,
+                      const char* outermost) {
+    const Tier* tier = &tierCalled(outermost);
+    for (; tier->proxy; tier = &tierCalled(tier->proxy->behind)) {
+        auto* takesRequests =
+            entryAt(observed, service) == tier->name ? tier->proxy->serves : tier->proxy->rolledOut;
+        if (tier->wanted(app) && (observed.assumeServing || takesRequests(app, observed))) {
+            break;
+        }
     }
-    if (observed.assumeServing) {
-        return kEdgeTier;
-    }
-    bool serve =
-        entryOf(app, observed) == kEdgeTier ? edgesServe(observed) : edgesCurrent(app, observed);
-    return serve ? kEdgeTier : nextInner(app, observed, app.name);
+    return tier->name;
 }
 
 // Whether who asks decides about who answers.
@@ -102,6 +94,15 @@ bool edgesHaveKey(const Observed& observed) {
     });
 }
 
+bool concernsGateway(const ScalableApp& app, const Json& object) {
+    return app.loadBalancer.exposure == api::Exposure::Gateway ||
+           base::stringAt(object, "/status/exposure/type") == "Gateway";
+}
+
+const std::string& tlsSecretOf(const ScalableApp& app) {
+    return app.loadBalancer.tlsSecretName;
+}
+
 void annotateWayIn(const ScalableApp& app, Json& object) {
     for (const auto& annotation : app.loadBalancer.annotations) {
         object["metadata"]["annotations"][annotation.name] = annotation.value;
@@ -109,7 +110,7 @@ void annotateWayIn(const ScalableApp& app, Json& object) {
 }
 
 Json publicService(const ScalableApp& app, const Observed& observed) {
-    const char* entry = nextEntry(app, observed);
+    const char* entry = nextEntry(app, observed, app.name, kEdgeTier);
     Json out = serviceTo(app, app.name, kWebTier, entry);
     if (app.loadBalancer.exposure == api::Exposure::LoadBalancer) {
         out["spec"]["type"] = "LoadBalancer";
@@ -129,7 +130,8 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
 }
 
 Json originService(const ScalableApp& app, const Observed& observed) {
-    const char* entry = nextInner(app, observed, originName(app));
+    const char* entry =
+        nextEntry(app, observed, originName(app), tierCalled(kEdgeTier).proxy->behind);
     return serviceTo(app, originName(app), kEdgeTier, entry);
 }
 

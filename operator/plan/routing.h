@@ -37,6 +37,12 @@ bool leadsTo(const api::ScalableApp& app, const Observed& observed, const std::s
 // earlier operator made have none.
 bool edgesHaveKey(const Observed& observed);
 
+// The spec asks for a Gateway, or an earlier one did and its objects have to be found and removed.
+bool concernsGateway(const api::ScalableApp& app, const base::Json& object);
+
+// The Secret with the certificate of the way in; empty: none.
+const std::string& tlsSecretOf(const api::ScalableApp& app);
+
 // Puts `loadBalancer.annotations` onto the object by which requests come in.
 void annotateWayIn(const api::ScalableApp& app, base::Json& object);
 

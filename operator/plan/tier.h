@@ -27,7 +27,7 @@ struct TierIntents {
     std::vector<base::Json> objects;
     // Where they may be missing (see workload/secrets.h): each costs a request.
     std::vector<SecretIntent> secrets = {};
-    // To its pods, once every object is as asked. The next reconcile sees what came of them.
+    // To its pods, once its objects are applied. The next reconcile sees what came of them.
     std::vector<PodRequest> orders = {};
     std::vector<Scale> scales;
     std::vector<Note> notes = {};
@@ -135,6 +135,15 @@ struct CountMetric {
     std::vector<Series> series;
 };
 
+// A tier that passes requests on. While it cannot, Services lead to the tier behind it.
+struct ProxyRole {
+    const char* behind;  // the name of that tier
+    // All its pods are current and ready: a Service may change over to them.
+    bool (*rolledOut)(const api::ScalableApp& app, const Observed& observed);
+    // One of them is left: a Service that leads to them stays.
+    bool (*serves)(const api::ScalableApp& app, const Observed& observed);
+};
+
 struct Tier {
     const char* name;       // "web": the label's value and the field of spec and status
     const char* condition;  // "WebReady"
@@ -148,6 +157,7 @@ struct Tier {
     // Null, or no answer: requests do not come by it.
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
     bool outside = false;  // requests come by it before they come to the application's Service
+    std::optional<ProxyRole> proxy = {};
     // What its pods are asked before each plan; null: nothing.
     std::vector<PodRequest> (*questions)(const api::ScalableApp& app,
                                          const Observed& observed) = nullptr;

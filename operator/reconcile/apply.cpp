@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "api/condition.h"
 #include "base/json.h"
 #include "base/log.h"
 #include "plan/adoption.h"
@@ -47,13 +46,6 @@ Problem conflict(const base::Json& intent, const kube::Meta& current, const kube
     return {.reason = kObjectConflict,
             .message = nameOf(intent) + " exists and " + holderOf(current) +
                        ": delete or rename it, or rename this ScalableApp" + otherwise};
-}
-
-// The application's own pods can answer in place of those that a Service leads to now.
-bool webServes(const plan::Plan& plan) {
-    auto conditions = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
-    const auto* serves = api::findCondition(conditions, "WebReady");
-    return serves != nullptr && serves->status == api::kTrue;
 }
 
 // The API server's word for a namespace that is being deleted; the Status carries it as a cause's
@@ -149,6 +141,13 @@ bool fail(const std::string& what, const kube::ApiError& error, Applied& applied
     return true;
 }
 
+// True, as `fail` answers: the other objects can still be tried.
+bool waitFor(const base::Json& intent, Applied& applied) {
+    applied.waiting = true;
+    applied.blockedTiers.insert(plan::tierOf(intent));
+    return true;
+}
+
 }  // namespace
 
 Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
@@ -161,10 +160,16 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
         }
     }
     for (const auto& intent : plan.intents) {
+        size_t before = applied.problems.size();
         if (!applyOne(app, plan, intent.object, seen, context, applied)) {
             return applied;
         }
+        if (applied.problems.size() > before) {
+            applied.blockedTiers.insert(plan::tierOf(intent.object));
+        }
     }
+    // A patch may build on a note or a count, and those name no tier: their problems stop all.
+    const size_t problemsOfObjects = applied.problems.size();
     for (const auto& note : plan.notes) {
         if (!noteOne(app, note, context, applied)) {
             return applied;
@@ -181,7 +186,10 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
         }
     }
     for (const auto& patch : plan.patches) {
-        if (!applied.problems.empty() || applied.waiting ||
+        if (applied.blockedTiers.contains(patch.tier) || applied.refused.contains(patch.tier)) {
+            continue;
+        }
+        if (applied.problems.size() > problemsOfObjects ||
             !patchOne(app, patch, context, applied)) {
             return applied;
         }
@@ -258,14 +266,12 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         case Ownership::Foreign:
             return takeOver(app, plan, intent, *current, seen, context, applied);
         case Ownership::Predecessor:
-            applied.waiting = true;
-            return true;
+            return waitFor(intent, applied);
         case Ownership::Ours:
             break;
     }
     if (current->meta().deleting) {
-        applied.waiting = true;
-        return true;
+        return waitFor(intent, applied);
     }
     base::Json room;
     if (!plan::differs(intent, treeOf(*current, seen, room))) {
@@ -293,9 +299,9 @@ bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base
         applied.given.push_back(std::move(there));
         return true;
     }
-    if (meta.deleting || !webServes(plan) || !applied.problems.empty() || applied.waiting) {
-        applied.waiting = true;
-        return true;
+    if (meta.deleting || !plan::canServeAdopted(plan) || !applied.problems.empty() ||
+        applied.waiting) {
+        return waitFor(intent, applied);
     }
     base::Json wanted = intent;
     wanted["metadata"]["resourceVersion"] = meta.resourceVersion;
@@ -425,8 +431,8 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
     if (passes) {
         return fail(patch.kind + " \"" + patch.name + "\"", error, applied);
     }
-    applied.refused = error.message.empty() ? error.str() : error.message;
-    return false;
+    applied.refused[patch.tier] = error.message.empty() ? error.str() : error.message;
+    return true;
 }
 
 bool Applier::scaleOne(const kube::Meta& app, const plan::Scale& scale,

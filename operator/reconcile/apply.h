@@ -15,7 +15,9 @@
 // Thread safety: all members from any thread. Blocking: one request after the other.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -56,8 +58,10 @@ struct Applied {
     // caught up.
     bool outdated = false;
     bool confirmed = false;  // the server was asked: it is
-    // Set: it refused a patch of the plan, with these words. Another plan is needed.
-    std::optional<std::string> refused;
+    // Tiers with an object that is not applied. Their patches and orders wait; others go on.
+    std::set<std::string> blockedTiers;
+    // Why the server refused a patch of the plan, by tier. Another plan is needed.
+    std::map<std::string, std::string> refused;
     // Fields that an apply could not change.
     std::vector<Rewrite> rewritten;
     // The Deployments that are as asked now.

@@ -31,6 +31,7 @@ constexpr std::chrono::milliseconds kRequeueSoon = 100ms;
 constexpr int kLookPriority = runtime::kStartupPriority;
 
 constexpr std::chrono::milliseconds kAfterOrder = 1s;
+constexpr int kUnauthorized = 401;
 
 // A condition's message is read in a table.
 std::string inOneLine(std::string lines) {
@@ -42,6 +43,14 @@ std::string inOneLine(std::string lines) {
 
 plan::EventIntent eventFor(const Problem& problem) {
     return {.warning = true, .reason = problem.reason, .action = "Apply", .note = problem.message};
+}
+
+plan::EventIntent loginRefused(const plan::PodRequest& order) {
+    return {.warning = true,
+            .reason = "LoginRefused",
+            .action = "Apply",
+            .note = order.tier + ": its pods refuse the operator's password: restore the Secret `" +
+                    kKeySecret + "` that they were made with, and restart the operator"};
 }
 
 // What no cache holds may decide about it: what its pods say when they are asked, and what its
@@ -139,9 +148,10 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);
     Applied applied = applier_.apply(object->meta(), plan, seen.children, context);
-    if (applied.refused) {
-        seen.resizeRefused = *applied.refused;
+    if (!applied.refused.empty() && !applied.retry) {
+        seen.refusedPatches = applied.refused;
         plan = plan::planApp(*app, seen);
+        plan.patches.clear();  // the first apply has sent those of the other tiers
         applied = applier_.apply(object->meta(), plan, seen.children, context);
     }
     if (!applied.given.empty()) {
@@ -155,8 +165,11 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     if (applied.retry) {
         return *applied.retry;
     }
-    if (applied.problems.empty() && !applied.waiting && !plan.orders.empty()) {
-        order(key, plan, context.stop);
+    std::erase_if(plan.orders, [&](const plan::PodRequest& one) {
+        return applied.blockedTiers.contains(one.tier);
+    });
+    if (!plan.orders.empty()) {
+        order(object->meta(), plan, context.stop);
     }
     if (lookAgain) {
         plan.requeueAfter = std::min(plan.requeueAfter.value_or(*lookAgain), *lookAgain);
@@ -231,14 +244,17 @@ void Reconciler::askTiers(const kube::ObjectKey& key, const api::ScalableApp& ap
 }
 
 // What comes of an order is seen by the next reconcile, which asks for it again if it has to.
-void Reconciler::order(const kube::ObjectKey& key, plan::Plan& plan, const std::stop_token& stop) {
-    auto answers = askPods_ ? askPods_(key, plan.orders, stop) : PodAnswers();
+void Reconciler::order(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop) {
+    auto answers = askPods_ ? askPods_(app.key, plan.orders, stop) : PodAnswers();
     for (const auto& order : plan.orders) {
         auto answer = answers.find(order.id);
         base::logInfo("ordered", {{"order", order.id},
                                   {"answer", answer == answers.end()
                                                  ? "none in time"
                                                  : std::to_string(answer->second.status)}});
+        if (answer != answers.end() && answer->second.status == kUnauthorized) {
+            tell(app, loginRefused(order));
+        }
     }
     plan.requeueAfter = std::min(plan.requeueAfter.value_or(kAfterOrder), kAfterOrder);
 }

@@ -68,7 +68,7 @@ class Reconciler {
     // The questions of the tiers and what their pods answer.
     void askTiers(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
                   const std::stop_token& stop);
-    void order(const kube::ObjectKey& key, plan::Plan& plan, const std::stop_token& stop);
+    void order(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
     void tell(const kube::Meta& app, const plan::EventIntent& event);
     void measure(const kube::ObjectKey& key, const base::Json& status);
     void forget(const kube::ObjectKey& key);

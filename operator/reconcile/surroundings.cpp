@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.h"
+#include "plan/routing.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {
@@ -37,12 +38,6 @@ bool listsAll(const std::string& discovery) {
                        [&](const auto& type) { return lists(discovery, type.plural); });
 }
 
-// What an earlier spec asked for has to be found to be taken away.
-bool concernsGateway(const api::ScalableApp& app, const base::Json& object) {
-    return app.loadBalancer.exposure == api::Exposure::Gateway ||
-           base::stringAt(object, "/status/exposure/type") == "Gateway";
-}
-
 // The spec is another than that which the status tells of, or the way there is not at its end.
 bool isChanging(const api::ScalableApp& app, const base::Json& object) {
     auto told = base::intAt(object, "/status/observedGeneration");
@@ -58,7 +53,7 @@ kube::ApiError asking(const std::string& what, kube::ApiError error) {
 }  // namespace
 
 bool dependsOnSurroundings(const api::ScalableApp& app, const base::Json& object) {
-    return concernsGateway(app, object) || !app.loadBalancer.tlsSecretName.empty() ||
+    return plan::concernsGateway(app, object) || !plan::tlsSecretOf(app).empty() ||
            isChanging(app, object);
 }
 
@@ -79,7 +74,7 @@ kube::ApiResult<plan::Surroundings> SurroundingsReader::look(const api::Scalable
     out.metricsReaders = settings_.metricsReaders;
     out.ingressClass = settings_.ingressClass;
     out.sharedGateway = settings_.sharedGateway;
-    if (concernsGateway(app, object)) {
+    if (plan::concernsGateway(app, object)) {
         auto facts = clusterFacts(stop);
         if (!facts) {
             return base::failWith(facts.error());
@@ -174,7 +169,7 @@ kube::ApiResult<void> SurroundingsReader::chooseClass(ClusterFacts& facts,
 
 plan::Presence SurroundingsReader::tlsSecret(const api::ScalableApp& app,
                                              std::stop_token stop) const {
-    const auto& name = app.loadBalancer.tlsSecretName;
+    const auto& name = plan::tlsSecretOf(app);
     if (name.empty()) {
         return plan::Presence::Unknown;
     }

@@ -74,6 +74,7 @@ std::string told(const Json& one, const std::string& tier = "web") {
                             .current = &deployment,
                             .pods = {&one},
                             .givenUp = {},
+                            .pendingClaims = {},
                             .readyPods = {},
                             .upToDate = true};
     auto cause = plan::rootCause(workload);
@@ -289,6 +290,7 @@ TEST(Failures, APodThatItsNodeGaveUpIsToldWhileItsSuccessorStarts) {
                             .current = &deployment,
                             .pods = {&next},
                             .givenUp = {&gone},
+                            .pendingClaims = {},
                             .readyPods = {},
                             .upToDate = true};
     EXPECT_THAT(plan::rootCause(workload)->text("web"),
@@ -313,6 +315,7 @@ TEST(Failures, AStatefulSetTellsByEventsThatItsPodsAreRefused) {
                             .current = &set,
                             .pods = {},
                             .givenUp = {},
+                            .pendingClaims = {},
                             .readyPods = {},
                             .upToDate = true};
     EXPECT_THAT(plan::rootCause(workload)->text("database"),

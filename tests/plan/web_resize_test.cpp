@@ -309,9 +309,9 @@ TEST_F(WebResize, AKubeletThatSaysNothingIsGivenHalfTheDeadline) {
 
 TEST_F(WebResize, WhatTheServerRefusesIsRolledFor) {
     cluster.app = withCpu("200m");
-    cluster.seen.resizeRefused = "pods \"x\" is forbidden: exceeded quota";
+    cluster.seen.refusedPatches["web"] = "pods \"x\" is forbidden: exceeded quota";
     cluster.operate();
-    cluster.seen.resizeRefused.clear();
+    cluster.seen.refusedPatches.clear();
     cluster.settle();
     EXPECT_EQ(cluster.rollouts, 1);
     EXPECT_EQ(cluster.podsAsked(), 0);

@@ -95,11 +95,6 @@ SecretIntent secretFor(const ScalableApp& app, const CacheSet& set) {
          {"masterName", setName(app, set)}});
 }
 
-// Room for what is there, what is written anew and a copy from the primary.
-int64_t volumeGiB(const CacheSet& set) {
-    return set.memoryMiB * 3 / 1024 + 1;
-}
-
 // An upgrade of the operator restarts no member: other scripts come with the next change that does.
 Json withScriptsOf(const Json& there, Json set) {
     constexpr const char* kAnnotations = "/spec/template/metadata/annotations";

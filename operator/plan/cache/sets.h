@@ -48,6 +48,11 @@ struct CacheView {
 
 std::vector<CacheSet> cacheSets(const api::ScalableApp& app);
 
+// Room for what is there, what is written anew and a copy from the primary.
+inline int64_t volumeGiB(const CacheSet& set) {
+    return set.memoryMiB * 3 / 1024 + 1;
+}
+
 // "shop-redis-0", of a pod and of the Service that gives it a fixed address.
 std::string memberName(const CacheSet& set, int64_t place);
 

@@ -8,6 +8,7 @@
 #include "plan/workload/requeue.h"
 #include "plan/workload/rollout.h"
 #include "plan/workload/stateful_set.h"
+#include "plan/workload/volumes.h"
 
 namespace plan {
 namespace {
@@ -108,6 +109,9 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
             out.singlePoints.insert(out.singlePoints.end(), points.begin(), points.end());
         }
         merge(set, std::move(now), out);
+        if (set.persistent && !out.cause) {
+            out.cause = growthProblem(observed, kCacheTier, volumeGiB(set));
+        }
     }
     out.settled = out.doing.empty();
     if (!out.settled && out.requeueAfter) {

@@ -259,7 +259,7 @@ bool edgesCurrent(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-bool edgesServe(const Observed& observed) {
+bool edgesServe(const ScalableApp&, const Observed& observed) {
     auto children = childrenOf(observed, kEdgeTier);
     return std::any_of(children.begin(), children.end(), [](const Json* child) {
         return base::stringAt(*child, "/kind") == "Deployment" &&
@@ -281,6 +281,8 @@ Tier cdnTier() {
         .state = cdnState,
         .lingering = lingering,
         .hop = cdnHop,
+        .proxy =
+            ProxyRole{.behind = "loadBalancer", .rolledOut = edgesCurrent, .serves = edgesServe},
         .questions = edgeQuestions,
         .counts = edgeCounts,
         .countMetrics =

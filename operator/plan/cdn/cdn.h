@@ -23,7 +23,7 @@ Tier cdnTier();
 // Rolled out as the spec asks for, with all pods ready.
 bool edgesCurrent(const api::ScalableApp& app, const Observed& observed);
 // Any pod at all that is ready.
-bool edgesServe(const Observed& observed);
+bool edgesServe(const api::ScalableApp& app, const Observed& observed);
 // Whether a pod was made with the configuration that the spec asks for.
 bool hasAskedConfig(const api::ScalableApp& app, const base::Json& pod);
 

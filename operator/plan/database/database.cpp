@@ -8,6 +8,7 @@
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
 #include "plan/database/state.h"
+#include "plan/database/validation.h"
 #include "plan/diff.h"
 #include "plan/workload/children.h"
 #include "plan/workload/network_policy.h"
@@ -44,12 +45,18 @@ Json membersWith(const ScalableApp& app, const PatroniPart& patroni, int64_t cou
          .claims = claimsOf(present, claim(kVolume, storage.sizeGiB, storage.storageClassName))});
 }
 
+// Until then Patroni's image or the first settings may be what needs correcting.
+bool hasRun(const ScalableApp& app, const Json& statefulSet) {
+    return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
+           base::intAt(statefulSet, "/status/readyReplicas") > 0;
+}
+
 // With the Patroni that it has, unless something else makes its pods start anew: an upgrade of the
 // operator is no reason for a failover.
 Json members(const ScalableApp& app, const Observed& observed) {
     const auto* present = findChild(observed, "StatefulSet", databaseName(app));
     int64_t count = membersNow(app, observed);
-    if (present != nullptr) {
+    if (present != nullptr && hasRun(app, *present)) {
         Json same = membersWith(app, patroniIn(*present), count, present);
         Json wanted{{"spec", {{"template", same["spec"]["template"]}}}};
         if (!differs(wanted, *present)) {
@@ -59,11 +66,26 @@ Json members(const ScalableApp& app, const Observed& observed) {
     return membersWith(app, newestPatroni(app, observed), count, present);
 }
 
+// The primary as a rule. Any member can store settings, which matters when they are what keeps
+// PostgreSQL from starting. Empty: none answers.
+std::string keeperOfSettings(const DatabaseCluster& cluster, const Observed& observed) {
+    if (const auto* primary = cluster.primary()) {
+        return primary->name;
+    }
+    for (const auto& member : cluster.members) {
+        if (presentSettings(observed, member.name)) {
+            return member.name;
+        }
+    }
+    return "";
+}
+
 void changeSettings(const ScalableApp& app, const Observed& observed, TierIntents& out) {
     const auto cluster = databaseCluster(app, observed);
-    const auto* primary = cluster.primary();
-    auto present = presentSettings(app, observed);
-    if (primary == nullptr || !present) {
+    const auto keeper = keeperOfSettings(cluster, observed);
+    auto present = presentSettings(observed, keeper);
+    // The first primary stores the first settings itself.
+    if (!present || present->empty()) {
         return;
     }
     constexpr const char* kStrict = "synchronous_mode_strict";
@@ -76,7 +98,7 @@ void changeSettings(const ScalableApp& app, const Observed& observed, TierIntent
     if (patch.empty()) {
         return;
     }
-    if (auto order = databaseOrder(observed, primary->name, "PATCH", "/config", patch)) {
+    if (auto order = databaseOrder(observed, keeper, "PATCH", "/config", patch)) {
         out.orders.push_back(std::move(*order));
     }
 }
@@ -87,6 +109,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         if (secretMayBeMissing(observed, "StatefulSet", databaseName(app), secret)) {
             out.secrets = databaseSecrets(app);
         }
+    }
+    out.problem = specProblem(*app.database);
+    if (out.problem) {
+        return out;
     }
     out.objects = databaseAccess(app);
     for (auto& service : databaseServices(app, observed)) {
@@ -149,6 +175,11 @@ Tier databaseTier() {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},
             {"StandbyBehind",
              "see what it waits for, its disk as a rule: kubectl -n $NS logs -l $PODS --tail=20"},
+            {"StandbyCannotFollow",
+             "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix; the message says how to "
+             "copy the primary anew"},
+            {"DiskFull", "raise `database.storage.sizeGiB`"},
+            {"InvalidParameter", "correct the value in `database.parameters`"},
             {"PostgreSQLDown", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
             {"MembersSilent", "let the operator's pods reach its members on port 8008"}}};
 }

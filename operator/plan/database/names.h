@@ -13,6 +13,7 @@
 namespace plan {
 
 inline constexpr const char* kDatabaseTier = "database";
+inline constexpr const char* kReplicationCondition = "ReplicationHealthy";
 inline constexpr int64_t kPostgresPort = 5432;
 inline constexpr int64_t kPatroniPort = 8008;
 

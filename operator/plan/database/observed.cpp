@@ -1,5 +1,7 @@
 #include "plan/database/observed.h"
 
+#include <algorithm>
+
 #include "api/labels.h"
 #include "plan/database/names.h"
 #include "plan/workload/children.h"
@@ -55,9 +57,11 @@ const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
 
 std::vector<PodRequest> databaseQuestions(const ScalableApp&, const Observed& observed) {
     std::vector<PodRequest> out;
-    for (const auto& place : places(observed)) {
+    auto all = places(observed);
+    bool led = std::any_of(all.begin(), all.end(), [](const Place& one) { return one.primary; });
+    for (const auto& place : all) {
         out.push_back(requestTo(place, "cluster"));
-        if (place.primary) {
+        if (place.primary || !led) {
             out.push_back(requestTo(place, "config"));
         }
     }
@@ -83,11 +87,8 @@ DatabaseCluster databaseCluster(const ScalableApp&, const Observed& observed) {
     return out;
 }
 
-std::optional<Json> presentSettings(const ScalableApp& app, const Observed& observed) {
-    const auto cluster = databaseCluster(app, observed);
-    const auto* primary = cluster.primary();
-    const auto* answer =
-        primary == nullptr ? nullptr : answerOf(observed, idOf(primary->name, "config"));
+std::optional<Json> presentSettings(const Observed& observed, const std::string& member) {
+    const auto* answer = answerOf(observed, idOf(member, "config"));
     if (answer == nullptr) {
         return std::nullopt;
     }

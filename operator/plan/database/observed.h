@@ -19,8 +19,8 @@ std::vector<PodRequest> databaseQuestions(const api::ScalableApp& app, const Obs
 // As the primary sees it; where none answers, as any member does. Without members: nobody answered.
 DatabaseCluster databaseCluster(const api::ScalableApp& app, const Observed& observed);
 
-// The settings that hold now; nothing: not known.
-std::optional<base::Json> presentSettings(const api::ScalableApp& app, const Observed& observed);
+// The settings that hold now, as that member has them; nothing: not known.
+std::optional<base::Json> presentSettings(const Observed& observed, const std::string& member);
 
 // Members that were asked for longer than a moment and have not answered.
 size_t silentMembers(const api::ScalableApp& app, const Observed& observed);

@@ -192,7 +192,8 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .state = base::textAt(member, "/state"),
              .timeline = base::intAt(member, "/timeline").value_or(0),
              .lagBytes = base::intAt(member, "/replay_lag").value_or(-1),
-             .restartPending = base::boolAt(member, "/pending_restart").value_or(false)});
+             .restartPending = base::boolAt(member, "/pending_restart").value_or(false),
+             .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false)});
     }
     return out;
 }

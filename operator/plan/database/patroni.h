@@ -35,6 +35,7 @@ struct DatabaseMember {
     int64_t timeline = 0;
     int64_t lagBytes = -1;  // of replaying; -1: not known
     bool restartPending = false;
+    bool diskFull = false;  // a tag that operator/patroni/member.py sets
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }

@@ -61,25 +61,6 @@ Json environment(const ScalableApp& app) {
          fromSecret("APPLICATION_PASSWORD", databaseBindingName(app), "password")});
 }
 
-// Patroni's heartbeat needs processor time within 3 s, or the primary steps down.
-Json resourcesOf(const api::Resources& given) {
-    Json out{{"requests", given.requests}, {"limits", given.limits}};
-    auto asks = [&](const char* name) {
-        return given.requests.contains(name) || given.limits.contains(name);
-    };
-    if (!asks("cpu")) {
-        out["requests"]["cpu"] = "500m";
-    }
-    if (!asks("memory")) {
-        out["requests"]["memory"] = "512Mi";
-        out["limits"]["memory"] = "1Gi";
-    }
-    if (out["limits"].empty()) {
-        out.erase("limits");
-    }
-    return out;
-}
-
 Json probe(const char* path, int64_t period, int64_t timeout, int64_t failures) {
     return {{"httpGet", {{"path", path}, {"port", "patroni"}, {"scheme", "HTTP"}}},
             {"periodSeconds", period},
@@ -114,7 +95,7 @@ Json postgresContainer(const ScalableApp& app) {
         {"command", Json::array({"/patroni/bin/patroni", "/etc/patroni/patroni.yml"})},
         {"env", environment(app)},
         {"ports", Json::array({port("postgresql", kPostgresPort), port("patroni", kPatroniPort)})},
-        {"resources", resourcesOf(app.database->resources)},
+        {"resources", memberResources(app.database->resources)},
         {"startupProbe", probe("/liveness", 2, 5, 300)},
         {"readinessProbe", probe("/health", 2, 3, 5)},
         {"livenessProbe", liveness()},
@@ -160,6 +141,25 @@ std::vector<std::string> zonesOf(const ScalableApp& app) {
 }
 
 }  // namespace
+
+// Patroni's heartbeat needs processor time within 3 s, or the primary steps down.
+Json memberResources(const api::Resources& given) {
+    Json out{{"requests", given.requests}, {"limits", given.limits}};
+    auto asks = [&](const char* name) {
+        return given.requests.contains(name) || given.limits.contains(name);
+    };
+    if (!asks("cpu")) {
+        out["requests"]["cpu"] = "500m";
+    }
+    if (!asks("memory")) {
+        out["requests"]["memory"] = "512Mi";
+        out["limits"]["memory"] = "1Gi";
+    }
+    if (out["limits"].empty()) {
+        out.erase("limits");
+    }
+    return out;
+}
 
 PatroniPart newestPatroni(const ScalableApp& app, const Observed& observed) {
     const auto& image = observed.around.patroniImage;

@@ -26,4 +26,7 @@ PatroniPart patroniIn(const base::Json& statefulSet);
 
 base::Json databasePod(const api::ScalableApp& app, const PatroniPart& patroni);
 
+// Of a member's container, with the defaults filled in.
+base::Json memberResources(const api::Resources& given);
+
 }  // namespace plan

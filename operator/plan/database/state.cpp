@@ -4,6 +4,7 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "plan/database/causes.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/workload/children.h"
@@ -19,12 +20,12 @@ using api::ScalableApp;
 using base::Json;
 using namespace std::chrono_literals;
 
-constexpr const char* kReplicationCondition = "ReplicationHealthy";
 // Patroni tells no watch of what it finds.
 constexpr auto kAskAgain = 5s;
 constexpr auto kAskSoon = 1s;
 constexpr int64_t kMiB = 1024 * 1024;
 constexpr int64_t kMuchLagMiB = 64;
+constexpr size_t kLongestState = 64;  // that the definition takes
 
 struct Database {
     Workload workload;
@@ -81,28 +82,20 @@ bool takesWrites(const ScalableApp& app, const Database& database) {
             database.cluster.synchronous() != nullptr);
 }
 
-// What Patroni says of a member that no pod tells: it runs, and PostgreSQL in it does not.
-std::optional<Cause> memberCause(const Database& database) {
-    for (const auto& member : database.cluster.members) {
-        if (member.state == "start failed" || member.state == "crashed") {
-            return Cause{.reason = "PostgreSQLDown",
-                         .subject = member.name,
-                         .detail = "PostgreSQL does not start: see `kubectl logs " + member.name +
-                                   "`; a full volume is the commonest reason, and a greater "
-                                   "`storage.sizeGiB` its cure",
-                         .since = ""};
-        }
+std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, base::WallTime now) {
+    // A full disk explains whatever else fails.
+    if (auto full = fullDisk(app, database.cluster)) {
+        return full;
     }
-    return std::nullopt;
-}
-
-std::optional<Cause> causeOf(const Database& database) {
     auto ofPods = rootCause(database.workload);
     if (ofPods && !ofPods->starting) {
         return ofPods;
     }
-    if (auto ofMember = memberCause(database)) {
-        return ofMember;
+    if (auto down = stoppedServer(database.cluster)) {
+        return down;
+    }
+    if (auto stuck = stuckStandby(app, database.cluster, database.workload.readyPods, now)) {
+        return stuck;
     }
     if (database.silent > 0 && database.cluster.members.empty()) {
         return Cause{.reason = "MembersSilent",
@@ -168,6 +161,24 @@ ExtraCondition replication(const ScalableApp& app, const Database& database) {
     return out;
 }
 
+Json memberStatus(const Database& database, const DatabaseMember& member) {
+    Json out{{"name", member.name},
+             {"role", member.role == "leader"         ? "Primary"
+                      : member.role == "sync_standby" ? "SynchronousStandby"
+                                                      : "Standby"},
+             {"state", member.state.substr(0, kLongestState)}};
+    if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
+        out["zone"] = zone;
+    }
+    if (member.timeline > 0) {
+        out["timeline"] = member.timeline;
+    }
+    if (member.lagBytes >= 0) {
+        out["lagMiB"] = coarse(member.lagBytes);
+    }
+    return out;
+}
+
 Json summaryOf(const Database& database) {
     Json out{{"replicas", countAt(database.workload.deployment, "/status/replicas")},
              {"ready", database.ready},
@@ -182,6 +193,11 @@ Json summaryOf(const Database& database) {
     }
     if (const auto* standby = database.cluster.synchronous()) {
         out["synchronousStandby"] = standby->name;
+    }
+    for (const auto& member : database.cluster.members) {
+        if (podNamed(database, member.name) != nullptr) {
+            out["members"].push_back(memberStatus(database, member));
+        }
     }
     return out;
 }
@@ -219,7 +235,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.serving = takesWrites(app, database);
     out.doing = doingOf(app, database);
     out.progress = progressOf(app, database);
-    out.cause = causeOf(database);
+    out.cause = causeOf(app, database, observed.now);
     if (auto problem = growthProblem(observed, kDatabaseTier, app.database->storage.sizeGiB)) {
         out.cause = out.cause ? out.cause : problem;
         out.doing = out.doing.empty() ? "GrowingVolumes" : out.doing;
@@ -242,7 +258,8 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.endpoints = {{kDatabaseTier, "postgresql://" + databaseWriteName(app) + "." +
                                          app.namespace_ + ".svc:" + std::to_string(kPostgresPort) +
                                          "/app"}};
-    out.requeueAfter = out.settled ? kAskAgain : kAskSoon;
+    out.requeueAfter =
+        out.settled || database.workload.deployment == nullptr ? kAskAgain : kAskSoon;
     return out;
 }
 

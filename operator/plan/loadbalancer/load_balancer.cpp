@@ -270,6 +270,11 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+bool balancersServe(const ScalableApp& app, const Observed& observed) {
+    const auto* deployment = findChild(observed, "Deployment", balancerName(app));
+    return deployment != nullptr && base::intAt(*deployment, "/status/availableReplicas") > 0;
+}
+
 bool wanted(const ScalableApp& app) {
     return app.hasLoadBalancerTier();
 }
@@ -318,23 +323,26 @@ std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Ob
 }
 
 Tier loadBalancerTier() {
-    return {.name = kBalancerTier,
-            .condition = "LoadBalancerReady",
-            .alsoSets = {kCircuitCondition},
-            .wanted = wanted,
-            .intents = intents,
-            .state = balancerState,
-            .lingering = lingering,
-            .hop = balancerHop,
-            .questions = circuitQuestions,
-            .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
-                                  "1 while a circuit breaker of the ScalableApp is open or "
-                                  "half-open, else 0; absent where there is none or its state is "
-                                  "not known"}},
-            .remedies = {
-                {"Open", "see why the web pods answer with errors: kubectl -n $NS logs -l $WEB"},
-                {"HalfOpen",
-                 "see why the web pods answered with errors: kubectl -n $NS logs -l $WEB"}}};
+    return {
+        .name = kBalancerTier,
+        .condition = "LoadBalancerReady",
+        .alsoSets = {kCircuitCondition},
+        .wanted = wanted,
+        .intents = intents,
+        .state = balancerState,
+        .lingering = lingering,
+        .hop = balancerHop,
+        .proxy =
+            ProxyRole{.behind = kWebTier, .rolledOut = balancerCurrent, .serves = balancersServe},
+        .questions = circuitQuestions,
+        .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
+                              "1 while a circuit breaker of the ScalableApp is open or "
+                              "half-open, else 0; absent where there is none or its state is "
+                              "not known"}},
+        .remedies = {
+            {"Open", "see why the web pods answer with errors: kubectl -n $NS logs -l $WEB"},
+            {"HalfOpen",
+             "see why the web pods answered with errors: kubectl -n $NS logs -l $WEB"}}};
 }
 
 }  // namespace plan

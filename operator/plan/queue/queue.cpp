@@ -167,9 +167,11 @@ Json settingsVolume(const ScalableApp& app) {
 Json apart(const ScalableApp& app) {
     auto out = Json::array();
     for (const char* domain : {kZoneDomain, kNodeDomain}) {
+        // A hard constraint rules out nodes without its label, and many clusters have no zones.
+        bool hard = domain == std::string(kNodeDomain) || !app.zones.empty();
         out.push_back({{"maxSkew", 1},
                        {"topologyKey", domain},
-                       {"whenUnsatisfiable", "DoNotSchedule"},
+                       {"whenUnsatisfiable", hard ? "DoNotSchedule" : "ScheduleAnyway"},
                        {"nodeTaintsPolicy", "Honor"},
                        {"labelSelector", {{"matchLabels", selectorFor(app, kQueueTier)}}}});
     }
@@ -243,6 +245,21 @@ Json brokersOf(const ScalableApp& app, const Observed& observed) {
     out["spec"]["updateStrategy"] = {{"type", "RollingUpdate"}};
     out["spec"]["minReadySeconds"] = kBetweenRestarts;
     return present == nullptr ? out : withScriptsOf(*present, std::move(out));
+}
+
+// A rolling update waits until the last broker is ready, and that one waits for the first. So the
+// correction of a template that lets no broker start would never reach the others.
+std::vector<const Json*> stuckBrokers(const ScalableApp& app, const Observed& observed) {
+    const auto* present = findChild(observed, "StatefulSet", brokerName(app));
+    if (present == nullptr || !readyBrokers(observed).empty()) {
+        return {};
+    }
+    auto outdated = outdatedMembers(*present, childrenOf(observed, kQueueTier));
+    bool broken = std::any_of(outdated.begin(), outdated.end(), [](const Json* pod) {
+        auto cause = causeOfPod(*pod);
+        return cause && !cause->starting;
+    });
+    return broken ? outdated : std::vector<const Json*>();
 }
 
 // --- secrets
@@ -326,11 +343,11 @@ std::optional<Cause> problem(const ScalableApp& app, const Observed& observed) {
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
+    putSecrets(app, observed, out);
     out.problem = problem(app, observed);
     if (out.problem) {
         return out;
     }
-    putSecrets(app, observed, out);
     out.objects.push_back(clientService(app));
     for (int64_t i = 0; i < app.queue->replicas; ++i) {
         out.objects.push_back(brokerService(app, i));
@@ -341,6 +358,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                  {.application = {kPort}, .operator_ = {kBrokerManagementPort, kBrokerMetricsPort}},
                  observed.around.operatorNamespace));
     out.objects.push_back(brokersOf(app, observed));
+    out.replaced = stuckBrokers(app, observed);
     out.patches = growVolumes(observed, kQueueTier, app.queue->storage.sizeGiB);
     keepOneCluster(app, observed, out);
     auto topology = topologyOf(app, observed);
@@ -393,7 +411,6 @@ Tier queueTier() {
                      {"LoginRefused",
                       "restore the Secret `scalableapp-key` in the operator's namespace, as it was "
                       "when the brokers were made"},
-                     {"MemoryTooSmall", "raise `queue.resources.limits.memory` to 256Mi or more"},
                      {"BrokersHaveData", "set `queue.replicas` to 3"}}};
 }
 

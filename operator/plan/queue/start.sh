@@ -15,6 +15,13 @@ copying=$home/copying # likewise until it has a copy of every queue
 export HOME=$home
 # Debian has wrappers of these names in front, which send the log to a file.
 export PATH=/usr/lib/rabbitmq/bin:$PATH
+# Process 1 ignores a signal that it has no handler for.
+trap 'exit 143' TERM
+
+if ! command -v rabbitmq-server >/dev/null; then
+    echo "the image has no rabbitmq-server" | tee /dev/termination-log >&2
+    exit 127
+fi
 
 # Erlang refuses a cookie that others may read, and a group may read what is mounted.
 install -m 600 "$settings/cookie" "$home/.erlang.cookie"

@@ -7,6 +7,7 @@
 #include "plan/workload/notes.h"
 #include "plan/workload/pod_resources.h"
 #include "plan/workload/requeue.h"
+#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {
@@ -180,8 +181,8 @@ class Resizer {
     }
 
     std::string obstacleNow() {
-        if (!observed_.resizeRefused.empty()) {
-            return observed_.resizeRefused;
+        if (observed_.refusedPatches.contains(kWebTier)) {
+            return observed_.refusedPatches.at(kWebTier);
         }
         auto problem =
             templateDiffers_ ? resizeProblem(templateOf(live_), template_) : std::string();
@@ -287,7 +288,7 @@ class Resizer {
     void roll(const std::string& reason) {
         out_.requeueAfter.reset();
         // What was sent before that which was refused has reached its pods.
-        if (!stage_.empty() || !observed_.resizeRefused.empty()) {
+        if (!stage_.empty() || observed_.refusedPatches.contains(kWebTier)) {
             note(kAbandoned);
         }
         if (!reason.empty()) {
@@ -363,7 +364,7 @@ class Resizer {
                     (!stays && pendingOf(*pod) == nullptr)) {
                     continue;
                 }
-                if (observed_.resizeRefused.empty()) {
+                if (!observed_.refusedPatches.contains(kWebTier)) {
                     over = false;
                     out_.patches.push_back(resizeOfPod(*pod, templateOf(*set)));
                 }

@@ -16,8 +16,18 @@ void addVariable(Json& container, Json variable) {
     bool given = std::any_of(env.begin(), env.end(), [&](const Json& one) {
         return one.at("name") == variable.at("name");
     });
-    if (!given) {
+    if (given) {
+        return;
+    }
+    // Kubernetes expands $(NAME) only from variables that stand earlier in the list.
+    auto reference = "$(" + base::textAt(variable, "/name") + ")";
+    auto user = std::find_if(env.begin(), env.end(), [&](const Json& one) {
+        return base::textAt(one, "/value").find(reference) != std::string::npos;
+    });
+    if (user == env.end()) {
         env.push_back(std::move(variable));
+    } else {
+        env.insert(user, std::move(variable));
     }
 }
 

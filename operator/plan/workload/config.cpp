@@ -4,6 +4,7 @@
 #include <map>
 #include <sstream>
 
+#include "plan/workload/children.h"
 #include "plan/workload/notes.h"
 
 namespace plan {
@@ -126,7 +127,7 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
     }
     if (!hasChanged(versionsIn(before), now)) {
         out.notes.push_back(noteFor(*deployment, kConfigAnnotation, text));
-    } else if (observed.resizeRefused.empty()) {
+    } else if (!observed.refusedPatches.contains(tierOf(*deployment))) {
         out.patches.push_back(rolloutOf(*deployment, text));
     }
 }

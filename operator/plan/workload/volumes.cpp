@@ -52,7 +52,7 @@ std::vector<const Json*> volumesOf(const Observed& observed, const std::string& 
 std::vector<Patch> growVolumes(const Observed& observed, const std::string& tier, int64_t sizeGiB) {
     std::vector<Patch> out;
     for (const auto* claim : volumesOf(observed, tier)) {
-        if (!hasToGrow(*claim, sizeGiB) || !observed.resizeRefused.empty()) {
+        if (!hasToGrow(*claim, sizeGiB) || observed.refusedPatches.contains(tier)) {
             continue;
         }
         Json sameClaim{
@@ -73,15 +73,15 @@ std::optional<Cause> growthProblem(const Observed& observed, const std::string& 
     auto volumes = volumesOf(observed, tier);
     bool small = std::any_of(volumes.begin(), volumes.end(),
                              [&](const Json* claim) { return hasToGrow(*claim, sizeGiB); });
-    if (!small || observed.resizeRefused.empty()) {
+    if (!small || !observed.refusedPatches.contains(tier)) {
         return std::nullopt;
     }
-    return Cause{
-        .reason = "VolumeCannotGrow",
-        .subject = "",
-        .detail = observed.resizeRefused + "; set `allowVolumeExpansion: true` in the StorageClass",
-        .since = "",
-        .needsHelp = true};
+    return Cause{.reason = "VolumeCannotGrow",
+                 .subject = "",
+                 .detail = observed.refusedPatches.at(tier) +
+                           "; set `allowVolumeExpansion: true` in the StorageClass",
+                 .since = "",
+                 .needsHelp = true};
 }
 
 }  // namespace plan

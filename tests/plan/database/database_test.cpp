@@ -302,7 +302,7 @@ TEST(Database, VolumesGrowAndTheStatefulSetStaysAsItIs) {
     EXPECT_EQ(textAt(*find(plan, "StatefulSet", "shop-pg"),
                      "/spec/volumeClaimTemplates/0/spec/resources/requests/storage"),
               "10Gi");
-    seen.resizeRefused = "only dynamically provisioned pvc can be resized";
+    seen.refusedPatches["database"] = "only dynamically provisioned pvc can be resized";
     plan = plan::planApp(spec, seen);
     EXPECT_TRUE(plan.patches.empty());
     EXPECT_THAT(condition(plan, "Ready").message, HasSubstr("allowVolumeExpansion"));
@@ -351,6 +351,38 @@ TEST(Database, SynchronousNeedsAStandby) {
     auto parsed = api::parseScalableApp(object);
     ASSERT_FALSE(parsed);
     EXPECT_THAT(parsed.error().message, HasSubstr("needs `replicas` of 1 or more"));
+}
+
+TEST(Database, TheStatusListsItsMembers) {
+    auto plan = plan::planApp(app(), running(app(), with(kThree, 2, {.lagBytes = 300'000'000})));
+    EXPECT_TRUE(base::sameJson(plan.status["database"]["members"], *base::parseJson(R"([
+        {"name":"shop-pg-0","role":"Primary","state":"running","zone":"z1","timeline":3},
+        {"name":"shop-pg-1","role":"SynchronousStandby","state":"streaming","zone":"z2",
+         "timeline":3,"lagMiB":0},
+        {"name":"shop-pg-2","role":"Standby","state":"streaming","zone":"z3","timeline":3,
+         "lagMiB":256}])")))
+        << plan.status["database"];
+}
+
+TEST(Database, ItsClaimsGoWithItWhereThePolicySaysSo) {
+    auto plan = plan::planApp(app("{}", R"({"deletionPolicy":"Delete"})"), {});
+    EXPECT_EQ(textAt(*find(plan, "StatefulSet", "shop-pg"),
+                     "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted"),
+              "Delete");
+}
+
+TEST(Database, ItsUrlStandsBeforeAVariableThatRefersToIt) {
+    auto spec = app();
+    auto& own = spec.web.env.emplace_back();
+    own.name = "DSN";
+    own.value = "$(DATABASE_URL)";
+    auto plan = plan::planApp(spec, {});
+    std::string names;
+    for (const auto& variable : base::arrayAt(*find(plan, "Deployment", "shop-web"),
+                                              "/spec/template/spec/containers/0/env")) {
+        names += textAt(variable, "/name") + " ";
+    }
+    EXPECT_THAT(names, HasSubstr("DATABASE_URL DSN "));
 }
 
 }  // namespace

@@ -23,6 +23,9 @@ Json patroniSays(const std::vector<Member>& members) {
         if (condition.restartPending) {
             one["pending_restart"] = true;
         }
+        if (condition.diskFull) {
+            one["tags"]["diskFull"] = true;
+        }
         list.push_back(std::move(one));
     }
     return {{"members", list}, {"scope", "shop-pg-rw"}};

@@ -19,6 +19,7 @@ struct Condition {
     bool restartPending = false;
     std::string state = {};  // as Patroni has it; empty: as the role has it
     int64_t lagBytes = 0;
+    bool diskFull = false;
 };
 
 struct Member {

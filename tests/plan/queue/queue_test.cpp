@@ -79,6 +79,36 @@ TEST(Queue, TooLittleMemoryIsRefusedWithTheRemedy) {
     auto plan = plan::planApp(app, {.children = {}, .now = clockStart()});
     EXPECT_THAT(plan.refusals, ElementsAre(HasSubstr("give it 256Mi or more")));
     EXPECT_THAT(names(plan, "StatefulSet"), IsEmpty());
+    EXPECT_EQ(plan.secrets.size(), 2U) << "web pods cannot start without the binding";
+}
+
+TEST(Queue, RequiresZoneLabelsOnlyWhereTheSpecNamesZones) {
+    auto required = [](const char* spec) {
+        auto set = object(plan::planApp(queued("{}", spec), {}), "StatefulSet");
+        std::vector<std::string> out;
+        for (const auto& one : set["spec"]["template"]["spec"]["topologySpreadConstraints"]) {
+            if (one["whenUnsatisfiable"] == "DoNotSchedule") {
+                out.push_back(one["topologyKey"]);
+            }
+        }
+        return out;
+    };
+    EXPECT_THAT(required("{}"), ElementsAre("kubernetes.io/hostname"));
+    EXPECT_THAT(required(R"({"zones":[{"name":"z1"},{"name":"z2"}]})"),
+                ElementsAre("topology.kubernetes.io/zone", "kubernetes.io/hostname"));
+}
+
+TEST(Queue, ACorrectionReachesAllBrokersAtOnceOnlyWhenNoneCanStart) {
+    auto replaced = [](int ready, const char* waiting) {
+        auto seen = seenWith(queued(), ready);
+        (*find(seen, "StatefulSet"))["status"]["updateRevision"] = "corrected";
+        (*find(seen, "Pod", "shop-rabbitmq-2"))["status"]["containerStatuses"] =
+            Json::array({{{"state", {{"waiting", {{"reason", waiting}}}}}}});
+        return plan::planApp(queued(), seen).removals.size();
+    };
+    EXPECT_EQ(replaced(0, "ImagePullBackOff"), 3U);
+    EXPECT_EQ(replaced(0, "ContainerCreating"), 0U);
+    EXPECT_EQ(replaced(2, "ImagePullBackOff"), 0U);
 }
 
 // --- one cluster
@@ -129,7 +159,7 @@ TEST(Queue, VolumesGrowAndTheirStatefulSetStaysAsItWas) {
     const Json set = object(plan, "StatefulSet");
     EXPECT_EQ(set["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"],
               "5Gi");
-    seen.resizeRefused = "only dynamically provisioned pvc can be resized";
+    seen.refusedPatches["queue"] = "only dynamically provisioned pvc can be resized";
     plan = plan::planApp(larger, seen);
     EXPECT_THAT(plan.patches, IsEmpty());
     EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("allowVolumeExpansion"));

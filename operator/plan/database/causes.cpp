@@ -1,0 +1,78 @@
+#include "plan/database/causes.h"
+
+#include <chrono>
+#include <string>
+
+#include "api/condition.h"
+#include "plan/database/names.h"
+#include "plan/pod_cause.h"
+
+namespace plan {
+namespace {
+
+// A standby needs some seconds to connect after its start and after a failover.
+constexpr std::chrono::seconds kTimeToConnect{20};
+
+bool hadTimeToConnect(const std::string& since, base::WallTime now) {
+    base::WallTime begin;
+    return base::parseTime(since, begin) && now >= begin + kTimeToConnect;
+}
+
+}  // namespace
+
+std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+    for (const auto& member : cluster.members) {
+        if (member.diskFull && app.database) {
+            return Cause{.reason = "DiskFull",
+                         .subject = "data-" + member.name,
+                         .detail =
+                             "less than 32 MiB are free: raise `database.storage.sizeGiB`, "
+                             "which is " +
+                             std::to_string(app.database->storage.sizeGiB),
+                         .since = "",
+                         .needsHelp = true};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<Cause> stoppedServer(const DatabaseCluster& cluster) {
+    for (const auto& member : cluster.members) {
+        if (member.state == "start failed" || member.state == "crashed") {
+            return Cause{.reason = "PostgreSQLDown",
+                         .subject = member.name,
+                         .detail = "PostgreSQL does not start: see `kubectl logs " + member.name +
+                                   "`, and take back the last change of `database.parameters`",
+                         .since = ""};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                                  const std::vector<const base::Json*>& readyPods,
+                                  base::WallTime now) {
+    const auto* healthy = api::findCondition(app.conditions, kReplicationCondition);
+    if (cluster.primary() == nullptr || healthy == nullptr || healthy->status != api::kFalse ||
+        !hadTimeToConnect(healthy->lastTransitionTime, now)) {
+        return std::nullopt;
+    }
+    for (const auto* pod : readyPods) {
+        const auto* member = cluster.find(base::textAt(*pod, "/metadata/name"));
+        auto readySince = base::textAt(*conditionOf(*pod, "Ready"), "/lastTransitionTime");
+        if (member != nullptr && member != cluster.primary() && member->state == "running" &&
+            hadTimeToConnect(readySince, now)) {
+            return Cause{.reason = "StandbyCannotFollow",
+                         .subject = member->name,
+                         .detail = "it gets no WAL from " + cluster.primary()->name +
+                                   "; if its log says that the WAL was removed, let it copy the "
+                                   "primary anew: `kubectl -n " +
+                                   app.namespace_ + " delete pvc/data-" + member->name + " pod/" +
+                                   member->name + "`",
+                         .since = ""};
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace plan

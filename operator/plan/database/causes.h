@@ -1,0 +1,26 @@
+// Faults of a member whose pod runs: Patroni reports them, Kubernetes does not.
+//
+//   if (auto cause = plan::fullDisk(app, cluster)) { ... }
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "base/clock.h"
+#include "plan/database/patroni.h"
+#include "plan/root_cause.h"
+
+namespace plan {
+
+std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster);
+
+std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
+
+// A standby that answers queries and gets no WAL from a primary that runs.
+std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                                  const std::vector<const base::Json*>& readyPods,
+                                  base::WallTime now);
+
+}  // namespace plan

@@ -1,0 +1,142 @@
+// Servers that cannot work: `Ready` names the cause, and its remedy brings them back.
+#include <iostream>
+
+#include "e2e/servers/writer.h"
+
+namespace {
+
+using namespace e2e;
+
+class ServerCauses : public DatabaseTest {
+  protected:
+    void TearDown() override {
+        DatabaseTest::TearDown();
+        cluster({"delete", "persistentvolume", ns(), "--ignore-not-found", "--wait=false"});
+    }
+
+    testing::AssertionResult readySays(const std::string& words) const {
+        std::string message;
+        auto begin = std::chrono::steady_clock::now();
+        auto said = eventually(120s, words, [&] {
+            message = base::textAt(condition("shop", "Ready"), "/message");
+            return message.find(words) != std::string::npos;
+        });
+        std::cout << "after " << (std::chrono::steady_clock::now() - begin) / 1s
+                  << " s: " << message << "\n";
+        return said;
+    }
+
+    // The local cluster's volumes have no size. A pod's tmpfs has one, so it serves as a volume of
+    // the class that is called as the namespace.
+    void provideSmallVolume() const {
+        apply(R"(apiVersion: v1
+kind: Pod
+metadata: {name: disk}
+spec:
+  nodeName: kn1
+  terminationGracePeriodSeconds: 1
+  securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+  volumes: [{name: disk, emptyDir: {medium: Memory, sizeLimit: 256Mi}}]
+  containers:
+  - name: disk
+    image: tools:1
+    command: [sleep, infinity]
+    volumeMounts: [{name: disk, mountPath: /disk}]
+    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+)");
+        ASSERT_TRUE(kubectl({"wait", "pod/disk", "--for=condition=Ready"}).ok());
+        apply("apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: " + ns() +
+              "}\nspec:\n  storageClassName: " + ns() +
+              "\n  hostPath: {type: Directory, path: /var/lib/kubelet/pods/" +
+              field("pod", "disk", "/metadata/uid") + R"(/volumes/kubernetes.io~empty-dir/disk}
+  capacity: {storage: 10Gi}
+  accessModes: [ReadWriteOnce]
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [kn1]}]
+)");
+    }
+};
+
+TEST_F(ServerCauses, AnImageWithoutThePrograms) {
+    for (const auto& [tier, image, more] : {std::tuple<std::string, std::string, std::string>(
+                                                "database", "postgres:15", "replicas: 0"),
+                                            {"cache", "redis:7", "memoryMiB: 64"},
+                                            {"queue", "rabbitmq:3", "queues: [{name: orders}]"}}) {
+        apply(shop("  " + tier + ": {image: \"tools:1\", " + more + "}\n"));
+        ASSERT_TRUE(readySays(tier + ": ImageLacksPrograms \"tools:1\""));
+        becomes(base::dumpJson({{"spec", {{tier, {{"image", image}}}}}}));
+    }
+}
+
+TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
+    if (!havePower()) {
+        GTEST_SKIP() << "needs the nodes of the local cluster";
+    }
+    apply(shop("  database: {image: \"postgres:15\", replicas: 0, storage: {storageClassName: " +
+               ns() + "}}\n"));
+    ASSERT_TRUE(readySays("database: ClaimPending \"data-shop-pg-0\""));
+    provideSmallVolume();
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    ask("shop-pg-0", "create table written as select 1 as number");
+
+    kubectl({"exec", "disk", "--", "cp", "/dev/zero", "/disk/ballast"});
+    ASSERT_TRUE(readySays("database: DiskFull \"data-shop-pg-0\""));
+    // A member that starts on a full disk has to say so too.
+    ASSERT_TRUE(kubectl({"delete", "pod", "shop-pg-0", "--wait=false"}).ok());
+    auto before = field("pod", "shop-pg-0", "/metadata/uid");
+    ASSERT_TRUE(eventually(120s, "another pod runs", [&] {
+        kubectl({"exec", "disk", "--", "sh", "-c", "cat /dev/zero >>/disk/ballast"});
+        return field("pod", "shop-pg-0", "/metadata/uid") != before &&
+               field("pod", "shop-pg-0", "/status/phase") == "Running";
+    }));
+    ASSERT_TRUE(readySays("database: DiskFull \"data-shop-pg-0\""));
+
+    ASSERT_TRUE(kubectl({"exec", "disk", "--", "rm", "/disk/ballast"}).ok());
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    EXPECT_EQ(stored(), std::set{1});
+}
+
+TEST_F(ServerCauses, AParameterThatKeepsPostgresqlFromStarting) {
+    auto mistaken = withDatabase("replicas: 0, parameters: [{name: timezone, value: Nowhere}]");
+    apply(mistaken);
+    ASSERT_TRUE(readySays("database: CrashLoopBackOff"));
+    becomes(R"({"spec":{"database":{"parameters":null}}})");
+
+    // A server that runs ignores the value, and fails on it at its next start.
+    apply(mistaken);
+    ASSERT_TRUE(eventually(60s, "the member has the value", [&] {
+        return ask("shop-pg-0",
+                   "select count(*) from pg_file_settings where setting = 'Nowhere'") == "1\n";
+    }));
+    ASSERT_TRUE(kubectl({"delete", "pod", "shop-pg-0"}).ok());
+    ASSERT_TRUE(readySays("database: PostgreSQLDown \"shop-pg-0\""));
+    becomes(R"({"spec":{"database":{"parameters":null}}})");
+}
+
+TEST_F(ServerCauses, AStandbyThatCannotFollow) {
+    apply(withDatabase("replicas: 1") + "  deletionPolicy: Delete\n");
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    std::string standby = primary() == "shop-pg-0" ? "shop-pg-1" : "shop-pg-0";
+    // While the standby is locked out, the primary writes more WAL than it keeps.
+    auto alone = [&](const std::string& sql) {
+        ask(primary(), "set synchronous_commit = local; " + sql);
+    };
+    alone("alter role replicator nologin");
+    alone("select pg_terminate_backend(pid) from pg_stat_replication");
+    alone(
+        "select pg_logical_emit_message(false, '', ''), pg_switch_wal() from generate_series(1, "
+        "24)");
+    alone("checkpoint");
+    alone("alter role replicator login");
+    ASSERT_TRUE(readySays("database: StandbyCannotFollow \"" + standby + "\""));
+    ASSERT_TRUE(kubectl({"delete", "pvc/data-" + standby, "pod/" + standby}).ok());
+    ASSERT_TRUE(becomesReady("shop", 240s));
+
+    ASSERT_TRUE(kubectl({"delete", "scalableapp", "shop"}).ok());
+    EXPECT_TRUE(eventually(120s, "its claims go with it",
+                           [&] { return list("persistentvolumeclaims").empty(); }));
+}
+
+}  // namespace

@@ -1,0 +1,114 @@
+// What `Ready` says of a database that cannot work, and that a correction reaches its members.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "api/condition.h"
+#include "plan/database/members.h"
+#include "plan/root_cause.h"
+
+namespace {
+
+using namespace database_test;
+using base::Json;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+constexpr const char* kManyConnections =
+    R"({"replicas":0,"parameters":[{"name":"max_connections","value":"262143"}]})";
+
+std::string readyMessage(const api::ScalableApp& spec, const plan::Observed& seen) {
+    auto plan = plan::planApp(spec, seen);
+    auto all = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    return api::findCondition(all, "Ready")->message;
+}
+
+TEST(DatabaseCauses, AFullDiskComesBeforeTheCrashThatItCauses) {
+    auto spec = app(R"({"replicas":0})");
+    auto seen =
+        running(spec, {{"replica", {.ready = false, .state = "crashed", .diskFull = true}}});
+    EXPECT_EQ(readyMessage(spec, seen),
+              "database: DiskFull \"data-shop-pg-0\": less than 32 MiB are free: raise "
+              "`database.storage.sizeGiB`, which is 10");
+}
+
+TEST(DatabaseCauses, AStandbyWithoutWalIsNamedOnceItHadTimeToConnect) {
+    auto spec = app();
+    auto seen = running(spec, {{"leader"}, {"replica", {.state = "running"}}, {"replica"}});
+    auto first = plan::planApp(spec, seen);
+    spec.conditions = api::parseConditions(base::arrayAt(first.status, "/conditions"));
+    EXPECT_THAT(readyMessage(spec, seen), Not(HasSubstr("StandbyCannotFollow")));
+    seen.now += std::chrono::seconds(20);
+    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("StandbyCannotFollow \"shop-pg-1\""));
+    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("delete pvc/data-shop-pg-1 pod/shop-pg-1"));
+}
+
+TEST(DatabaseCauses, APendingClaimIsNamedWithWhatItsProvisionerSays) {
+    auto spec = app(R"({"replicas":0})");
+    auto seen = running(spec, {{"replica", {.ready = false, .state = "stopped"}}});
+    auto& claim = *find(seen, "PersistentVolumeClaim", "data-shop-pg-0");
+    EXPECT_FALSE(plan::needsEvents(claim));
+    claim["status"]["phase"] = "Pending";
+    EXPECT_TRUE(plan::needsEvents(claim));
+    EXPECT_THAT(readyMessage(spec, seen), Not(HasSubstr("ClaimPending")));
+    claim["events"] = Json::array({{{"reason", "ProvisioningFailed"}, {"message", "no quota"}}});
+    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("ClaimPending \"data-shop-pg-0\": no quota"));
+}
+
+TEST(DatabaseCauses, AnImageWithoutTheProgramsIsNamedWithItsField) {
+    auto spec = app(R"({"replicas":0})");
+    auto seen = running(spec, {{"replica", {.ready = false, .state = "stopped"}}});
+    auto& pod = *find(seen, "Pod", "shop-pg-0");
+    pod["spec"]["containers"] = Json::array({{{"name", "postgres"}, {"image", "debian:12"}}});
+    pod["status"]["containerStatuses"] =
+        *base::parseJson(R"([{"name":"postgres","state":{"terminated":{"exitCode":127}}}])");
+    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("ImageLacksPrograms \"debian:12\""));
+    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("set `database.image`"));
+}
+
+TEST(DatabaseCauses, AMistakenSpecIsRefusedAndNoMemberIsTouched) {
+    auto seen = running(app(), {{"leader"}, {"sync_standby"}, {"replica"}});
+    for (const auto& [database, message] :
+         {std::pair(R"({"resources":{"limits":{"memory":"16Mi"}}})", "is 16Mi: set it to 256Mi"),
+          {R"({"parameters":[{"name":"shared_buffers","value":"2GB"}]})",
+           "is 1Gi: set it to 2176Mi"},
+          {R"({"parameters":[{"name":"work_mem","value":"64Mi"}]})",
+           "has \"64Mi\": write a number"},
+          {R"({"parameters":[{"name":"shared_buffers","value":"nan"}]})", "has \"nan\""}}) {
+        auto plan = plan::planApp(app(database), seen);
+        EXPECT_THAT(plan.refusals, testing::ElementsAre(HasSubstr(message)));
+        EXPECT_EQ(find(plan, "StatefulSet", "shop-pg"), nullptr);
+        EXPECT_THAT(plan.removals, IsEmpty());
+        EXPECT_THAT(plan.orders, IsEmpty());
+    }
+}
+
+TEST(DatabaseCauses, ValuesAsPostgresqlWritesThemPass) {
+    auto spec = app(R"({"resources":{"limits":{"memory":"256Mi"}},"parameters":[
+        {"name":"shared_buffers","value":"16384"},{"name":"work_mem","value":"4 MB"},
+        {"name":"random_page_cost","value":"1.1"},{"name":"log_temp_files","value":"-1"},
+        {"name":"lock_timeout","value":"2min"},{"name":"timezone","value":"Europe/Berlin"}]})");
+    EXPECT_THAT(plan::planApp(spec, {}).refusals, IsEmpty());
+}
+
+TEST(DatabaseCauses, ACorrectedParameterIsStoredWithoutAPrimary) {
+    auto seen =
+        running(app(kManyConnections), {{"replica", {.ready = false, .state = "start failed"}}});
+    auto plan = plan::planApp(app(R"({"replicas":0})"), seen);
+    ASSERT_EQ(plan.orders.size(), 1U);
+    EXPECT_EQ(plan.orders[0].body, R"({"postgresql":{"parameters":{"max_connections":"100"}}})");
+}
+
+TEST(DatabaseCauses, ACorrectedParameterReachesADatabaseThatNeverRan) {
+    auto seen = running(app(kManyConnections), {{"replica", {.ready = false, .state = "stopped"}}});
+    auto spec = app(R"({"replicas":0})");
+    auto members = [&] {
+        return base::dumpJson(*find(plan::planApp(spec, seen), "StatefulSet", "shop-pg"));
+    };
+    EXPECT_THAT(members(), Not(HasSubstr("262143")));
+    // One that has run no longer reads the first settings, and may be in crash recovery.
+    spec.lastStatus = {{"database", {{"timeline", 1}}}};
+    EXPECT_THAT(members(), HasSubstr("262143"));
+}
+
+}  // namespace

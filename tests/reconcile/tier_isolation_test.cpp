@@ -1,0 +1,93 @@
+// What the API server refuses of one tier holds up no patch and no order of another.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "reconcile/world.h"
+
+namespace {
+
+using base::Json;
+
+class TierIsolation : public testing::Test {
+  protected:
+    // Each tier with a claim that has to grow.
+    TierIsolation() {
+        auto app = test::app();
+        app["spec"]["database"] = {{"replicas", 0}};
+        app["spec"]["cache"] = {{"purpose", "Session"}, {"highlyAvailable", false}};
+        app["spec"]["queue"] = {{"queues", Json::array({{{"name", "orders"}}})}};
+        world.put(app);
+        world.settle();
+        for (const char* tier : {"database", "cache", "queue"}) {
+            auto claim = child("PersistentVolumeClaim", tier, tier);
+            claim["spec"]["resources"]["requests"]["storage"] = "1Mi";
+            claim["status"]["phase"] = "Bound";
+            world.put(claim);
+        }
+    }
+
+    static Json child(const char* kind, const char* name, const char* tier) {
+        Json labels{{"scalableapp.dev/app", "shop"}, {"scalableapp.dev/tier", tier}};
+        return {{"apiVersion", "v1"},
+                {"kind", kind},
+                {"metadata", {{"name", name}, {"namespace", "ns"}, {"labels", labels}}}};
+    }
+
+    bool hasGrown(const char* claim) const {
+        return base::textAt(*world.find("PersistentVolumeClaim", claim),
+                            "/spec/resources/requests/storage") != "1Mi";
+    }
+
+    void refuseService(const std::string& name) {
+        world.server->drop(test::typeOf("Service"), {"ns", name});
+        world.server->failNext(1, "PATCH", "/services/" + name, 403);
+    }
+
+    test::World world;
+};
+
+TEST_F(TierIsolation, AClaimThatCannotGrowStopsNoOtherTiersClaim) {
+    world.server->failNext(1, "PATCH", "/persistentvolumeclaims/cache", 403);
+    world.pass();
+    EXPECT_FALSE(hasGrown("cache"));
+    EXPECT_TRUE(hasGrown("database"));
+    EXPECT_TRUE(hasGrown("queue"));
+    EXPECT_THAT(base::textAt(world.condition("Ready"), "/message"),
+                testing::StartsWith("cache: VolumeCannotGrow"));
+}
+
+TEST_F(TierIsolation, ARefusedObjectStopsThePatchesOfItsOwnTierOnly) {
+    refuseService("shop-pg-ro");
+    world.pass();
+    EXPECT_FALSE(hasGrown("database"));
+    EXPECT_TRUE(hasGrown("queue"));
+}
+
+TEST_F(TierIsolation, OrdersGoOutBesideARefusedObjectAndARefusedLoginIsAnEvent) {
+    auto pod = child("Pod", "shop-pg-0", "database");
+    pod["metadata"]["ownerReferences"] = Json::array(
+        {{{"apiVersion", "apps/v1"},
+          {"kind", "StatefulSet"},
+          {"name", "shop-pg"},
+          {"controller", true},
+          {"uid", base::textAt(*world.find("StatefulSet", "shop-pg"), "/metadata/uid")}}});
+    pod["status"] = {{"phase", "Running"}, {"podIP", "10.0.0.1"}};
+    world.put(pod);
+    world.answers = {{"database/shop-pg-0/cluster", {200, R"({"members":[{"name":"shop-pg-0"}]})"}},
+                     {"database/shop-pg-0/config", {200, R"({"ttl":30})"}},
+                     {"database/shop-pg-0/PATCH /config", {401, ""}}};
+    auto refusedLogins = [&] {
+        return std::count_if(world.events.begin(), world.events.end(),
+                             [](const auto& event) { return event.reason == "LoginRefused"; });
+    };
+    refuseService("shop-pg-ro");
+    world.pass();
+    EXPECT_EQ(refusedLogins(), 0);
+    refuseService("shop-queue");
+    world.pass();
+    EXPECT_EQ(refusedLogins(), 1);
+}
+
+}  // namespace
