@@ -226,4 +226,24 @@ TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
     EXPECT_FALSE(pod["spec"]["automountServiceAccountToken"]);
 }
 
+TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {
+    auto after = [](int64_t lost, int64_t doubled) {
+        World world;
+        world.app->hasQueue = true;
+        world.run.spec.load.messagesPerSecond = 50;
+        world.run.spec.expectations.queue.lostMessages = 0;
+        world.run.spec.expectations.queue.maxDuplicates = 5;
+        world.ledger = [=](probe::Series& messages, const World&) {
+            messages.readBack->lost = lost;
+            messages.readBack->doubled = doubled;
+        };
+        world.runToEnd();
+        return world.run.status;
+    };
+    EXPECT_EQ(after(0, 5).verdict, Verdict::Resilient);
+    EXPECT_EQ(after(1, 0).verdict, Verdict::Failed);
+    EXPECT_EQ(after(1, 0).reason, "LostMessages");
+    EXPECT_EQ(after(0, 6).reason, "Duplicates");
+}
+
 }  // namespace

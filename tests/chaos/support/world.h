@@ -125,7 +125,8 @@ class World {
             seen.ledger.uid = ledgerUid_;
             seen.ledger.running = now >= ledgerCreated_ + probeStart;
             if (needs.series && seen.ledger.running) {
-                seen.ledgerSeries.emplace().views.push_back({run::kWrites, ledgerLog()});
+                seen.ledgerSeries.emplace().views.push_back(
+                    {run.spec.load.messagesPerSecond ? run::kMessages : run::kWrites, ledgerLog()});
             }
         }
         seen.results = results_;
@@ -135,7 +136,8 @@ class World {
     // It reads everything back each time that somebody looks.
     probe::Series ledgerLog() const {
         auto start = ledgerCreated_ + probeStart;
-        auto rate = run.spec.load.writesPerSecond.value_or(0);
+        auto rate =
+            run.spec.load.messagesPerSecond.value_or(run.spec.load.writesPerSecond.value_or(0));
         auto past = std::chrono::floor<std::chrono::seconds>(now - start - 100ms).count();
         auto out = series(std::max<int64_t>(0, past), rate, start);
         out.readBack = probe::ReadBack{.at = now, .acknowledged = past * rate, .problem = ""};

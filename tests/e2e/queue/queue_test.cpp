@@ -1,6 +1,8 @@
 // The message queue and its workers on a real cluster: nothing that was confirmed is lost when a
 // broker goes, and there are workers when there is work.
+#include <algorithm>
 #include <filesystem>
+#include <iostream>
 
 #include "e2e/support/cluster.h"
 
@@ -93,6 +95,29 @@ TEST_F(Queue, LosesNothingWithABrokerAndHasWorkersWhenThereIsWork) {
     EXPECT_TRUE(eventually(90s, "no worker is left",
                            [&] { return list("pods", "scalableapp.dev/tier=workers").empty(); }));
     EXPECT_TRUE(becomesReady("shop", 120s)) << "the broker is back";
+}
+
+TEST_F(Queue, KeepsItsQuorumInARollingRestart) {
+    apply(with(kApp, "$SHOP", shopImage()));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    start("ledger", R"(ledger, ledger, --seconds, "150")");
+    change(R"({"spec":{"queue":{"resources":{"limits":{"memory":"600Mi"}}}}})");
+    size_t fewest = 3;
+    ASSERT_TRUE(eventually(300s, "every broker has the new limit", [&] {
+        auto ready = readyPods("shop", "queue");
+        fewest = std::min(fewest, ready.size());
+        return std::count_if(ready.begin(), ready.end(), [](const base::Json& pod) {
+                   return base::textAt(pod, "/spec/containers/0/resources/limits/memory") ==
+                          "600Mi";
+               }) == 3;
+    }));
+    EXPECT_EQ(fewest, 2U);
+    ASSERT_TRUE(eventually(240s, "the ledger is closed", [&] { return ended("ledger"); }));
+    auto ledger = base::parseJson(kubectl({"logs", "ledger"}).out);
+    ASSERT_TRUE(ledger.ok());
+    std::cout << *ledger << "\n";
+    EXPECT_GT(base::intAt(*ledger, "/confirmed").value_or(0), 100);
+    EXPECT_EQ(base::intAt(*ledger, "/lost"), 0);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // A database that loses its primary, and an application that loses its database: no acknowledged
 // write is lost.
+#include <future>
 #include <iostream>
 
 #include "e2e/servers/writer.h"
@@ -32,7 +33,15 @@ TEST_F(Database, KeepsEveryAcknowledgedWriteWhateverGoes) {
                            [&] { return acknowledged().numbers.size() > 20; }));
 
     auto lost = primary();
-    ASSERT_EQ(kubectl({"delete", "pod", lost, "--wait=false"}).exitCode, 0);
+    auto log = std::async(std::launch::async, [&] { return kubectl({"logs", "-f", lost}).out; });
+    ASSERT_TRUE(eventually(30s, "the primary is evicted, as by a drain", [&] {
+        return kubectl({"create", "--raw",
+                        "/api/v1/namespaces/" + ns() + "/pods/" + lost + "/eviction", "-f", "-"},
+                       R"({"apiVersion":"policy/v1","kind":"Eviction","metadata":{"name":")" +
+                           lost + "\"}}")
+            .ok();
+    }));
+    EXPECT_NE(log.get().find("switchover: demoting myself"), std::string::npos);
     ASSERT_TRUE(eventually(60s, "another member is the primary",
                            [&] { return !primary().empty() && primary() != lost; }));
     auto until = acknowledged().numbers.size() + 20;
@@ -45,7 +54,7 @@ TEST_F(Database, KeepsEveryAcknowledgedWriteWhateverGoes) {
     }));
     auto all = acknowledged();
     EXPECT_EQ(missing(stored(), all.numbers), 0U);
-    std::cout << "primary deleted: " << all.longestGapMs << " ms without writes, of "
+    std::cout << "primary evicted: " << all.longestGapMs << " ms without writes, of "
               << all.numbers.size() << " acknowledged none is lost\n";
     EXPECT_LT(all.longestGapMs, 15000);
 

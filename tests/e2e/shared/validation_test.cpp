@@ -55,4 +55,24 @@ TEST_F(Validation, BadResourcesAreRefusedWithOurMessage) {
     }
 }
 
+TEST_F(Validation, EveryExampleIsTaken) {
+    for (const char* folder : {E2E_EXAMPLES "/stages", E2E_EXAMPLES "/chaos"}) {
+        auto result = kubectl({"create", "--dry-run=server", "-f", folder});
+        EXPECT_TRUE(result.ok()) << result.err;
+    }
+}
+
+TEST_F(Validation, StorageDoesNotShrink) {
+    auto sized = [](const std::string& database, const std::string& queue) {
+        return appYaml("shop", "replicas: 1") + "  management: Observe\n" +
+               "  database: {storage: {sizeGiB: " + database + "}}\n" +
+               "  queue: {queues: [{name: orders}], storage: {sizeGiB: " + queue + "}}\n";
+    };
+    apply(sized("5", "5"));
+    for (const auto& smaller : {sized("4", "5"), sized("5", "4")}) {
+        EXPECT_NE(tryApply(smaller).err.find("set at least the size that it had"),
+                  std::string::npos);
+    }
+}
+
 }  // namespace
