@@ -1,7 +1,9 @@
 # Each test has a namespace of its own. Those that switch nodes off, kill the operator or count the requests
 # that failed run alone: visitors who get no processor in time say nothing about the product.
 add_library(e2e_support STATIC support/process.cpp support/reader.cpp support/cluster.cpp support/faults.cpp support/inside.cpp
-                               support/visitors.cpp)
+                               support/visitors.cpp support/browser.cpp)
+set_source_files_properties(support/browser.cpp PROPERTIES COMPILE_DEFINITIONS
+                            E2E_SHOP_PAGE="${CMAKE_CURRENT_SOURCE_DIR}/support/shop_page.py")
 target_link_libraries(e2e_support PUBLIC sa_base crowd GTest::gtest PRIVATE sa_kube)
 target_include_directories(e2e_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(

@@ -29,6 +29,7 @@ needsLocalCluster() {
 prepare() {
     local groups=(build test)
     needsLocalCluster && groups+=(cluster)
+    needsLocalCluster && wants e2e && groups+=(browser)
     must "Packages" tests/setup/install "${groups[@]}" || return
     must "Configure ($preset)" cmake --preset "$preset" || return
     # The checks of lint need no binary: they come before minutes of building.

@@ -3,6 +3,7 @@
 #include <future>
 #include <set>
 
+#include "e2e/support/browser.h"
 #include "e2e/support/faults.h"
 
 namespace {
@@ -105,7 +106,7 @@ class NetworkPolicies : public FaultTest {
 
 TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     apply(
-        appYaml("shop", "replicas: 2") +
+        appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]") +
         "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 60}]}\n"
         "  database: {replicas: 2, image: \"postgres:15\"}\n"
         "  cache: {purpose: CacheAndSession, memoryMiB: 64}\n"
@@ -133,6 +134,8 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     EXPECT_TRUE(eventually(60s, "products come from the cache", [&] {
         return get(stranger, shop + "/products").find(R"("from":"cache")") != std::string::npos;
     }));
+    EXPECT_TRUE(
+        buysInBrowser(power({"netns", "kn1"}).out, field("service", "shop", "/spec/clusterIP")));
 
     auto own = guest(ns(), "own", "{scalableapp.dev/app: shop}");
     using Ports = std::vector<int>;

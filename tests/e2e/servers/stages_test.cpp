@@ -3,6 +3,7 @@
 #include <iostream>
 #include <iterator>
 
+#include "e2e/support/browser.h"
 #include "e2e/support/visitors.h"
 
 namespace {
@@ -76,7 +77,7 @@ TEST_F(Stages, UpToTheCacheFailNobody) {
     expectNobodyFailed("a cache");
 }
 
-TEST_F(Stages, FromTheEdgesToTheQueueFailNobody) {
+TEST_F(Stages, FromTheEdgesToAutomationFailNobody) {
     reach("06-cdn.yaml", "CDN");
     EXPECT_EQ(entry(), "cdn");
     sendVisitors(kPatient);
@@ -99,6 +100,19 @@ TEST_F(Stages, FromTheEdgesToTheQueueFailNobody) {
     reach("09-message-queue.yaml", "Queue");
     sells("queued-order", "shop-worker-orders-");
     expectNobodyFailed("a queue and workers");
+    reach("10-logs-metrics-automation.yaml", "Queue");
+    EXPECT_TRUE(eventually(60s, "a slow statement is logged", [&] {
+        auto primary = field("scalableapp", "shop", "/status/database/primary");
+        kubectl({"exec", primary, "--", "psql", "-c", "select pg_sleep(0.3)"});
+        return kubectl({"logs", primary}).out.find("statement: select pg_sleep") !=
+               std::string::npos;
+    }));
+    EXPECT_TRUE(kubectl({"wait", "chaosschedule/shop-daily", "--for=condition=Scheduled"}).ok());
+    expectNobodyFailed("logs and a schedule");
+    if (havePower()) {
+        EXPECT_TRUE(buysInBrowser(power({"netns", "kn1"}).out,
+                                  field("service", "shop", "/spec/clusterIP")));
+    }
 }
 
 }  // namespace

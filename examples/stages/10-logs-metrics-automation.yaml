@@ -1,0 +1,94 @@
+# Stage 10: logs, metrics, automation.
+#
+# Limit it removes: visitors are the first to notice what is slow or no longer redundant. Now the database logs slow
+#                   statements, and each weekday a chaos run kills a web pod under traffic and records a verdict.
+# Duty it brings:   somebody has to read the verdicts and answer the alerts.
+# Before:           09-message-queue.yaml. Apply this file over it: no pod restarts.
+#
+#   kubectl apply -f 10-logs-metrics-automation.yaml
+#   kubectl logs -l scalableapp.dev/app=shop --all-containers --prefix
+#   kubectl get chaosschedules,chaosruns
+#
+# Metrics belong to the installation. Where the Prometheus operator runs, this adds scraping, alerts and a Grafana dashboard:
+#
+#   helm upgrade scalableapp ../../charts/scalableapp -n scalableapp-system --reuse-values \
+#       --set serviceMonitor.enabled=true,alerts.enabled=true,dashboard.enabled=true
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata:
+  name: shop
+  labels:
+    scalableapp.dev/chaos: allowed        # without it no experiment touches the shop
+spec:
+  zones:
+    - {name: z1, weight: 100}
+    - {name: z2, weight: 100}
+    - {name: z3, weight: 50}
+  web:
+    image: shop:1
+    resources:
+      requests: {cpu: 100m, memory: 32Mi}
+      limits: {memory: 128Mi}
+    autoscaling: {minReplicas: 5, maxReplicas: 15, targetCPUUtilizationPercent: 70}
+    health: {path: /healthz, startupSeconds: 60}
+    drainSeconds: 5
+    overrides:
+      podTemplatePatch: >-
+        {"spec": {"containers": [{"name": "web", "env": [{"name": "ZONE", "valueFrom": {"fieldRef":
+        {"fieldPath": "metadata.labels['topology.kubernetes.io/zone']"}}}]}]}}
+  loadBalancer:
+    algorithm: WeightedRoundRobin
+  resilience:
+    timeoutSeconds: 10
+    circuitBreaker: {}
+    bulkhead: {maxConcurrentRequests: 200}
+    retry: {}
+    degradation:
+      staticResponse: {body: "The shop is busy, please come back in a moment."}
+  database:
+    image: postgres:15
+    replicas: 2
+    parameters:                           # slow statements and lock waits go to the members' logs
+      - {name: log_min_duration_statement, value: 250ms}
+      - {name: log_lock_waits, value: "on"}
+  cache:
+    purpose: CacheAndSession
+    memoryMiB: 128
+    ttlSeconds: 60
+  cdn:
+    replicasPerZone: 1
+    cacheSizeMiB: 256
+    paths:
+      - {match: "/static/*", ttlSeconds: 86400, clientTTLSeconds: 60}
+      - {match: /, ttlSeconds: 5, cacheKey: {query: []}}
+    staleIfErrorSeconds: 3600
+    staleWhileRevalidateSeconds: 30
+  queue:
+    queues:
+      - name: orders
+  workers:
+    - name: orders
+      queue: orders
+      args: [worker]
+      env: [{name: HANDLING_MILLISECONDS, value: "200"}]
+      resources:
+        requests: {cpu: 50m, memory: 32Mi}
+        limits: {memory: 128Mi}
+      scaling:
+        minReplicas: 1
+        maxReplicas: 10
+        messagesPerWorker: 200
+        drainTargetSeconds: 60
+---
+apiVersion: scalableapp.dev/v1alpha1
+kind: ChaosSchedule
+metadata:
+  name: shop-daily
+spec:
+  schedule: 0 11 * * MON-FRI              # UTC; choose a time when people are at work
+  cooldownSeconds: 3600                   # only when the shop has been Ready for an hour
+  experiment:
+    app: shop
+    fault: {type: PodKill}
+    load: {requestsPerSecond: 50}
+    expectations: {webErrorPercent: 1, redundancyRestoredSeconds: 60}
