@@ -28,6 +28,7 @@ lint(format)
 lint(scripts)
 lint(hosts)
 lint(links)
+lint(python-new)
 lint(tidy-new)
 set_tests_properties(lint.tidy-new PROPERTIES TIMEOUT 900 COST 40)
 
