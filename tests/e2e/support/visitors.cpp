@@ -45,10 +45,18 @@ void VisitedTest::sendVisitors(const Visitors& visitors) {
 
 Tally VisitedTest::tally(const std::string& visitors) const {
     Tally out;
+    bool reached = false;
     std::istringstream lines(kubectl({"logs", visitors}).out);
     for (std::string line; std::getline(lines, line);) {
         auto second = base::parseJson(line);
         if (!second || !second->contains("second")) {
+            continue;
+        }
+        // An application is Ready before each node has the rules of its new Service. Counting begins
+        // after the first second without a failure; sendVisitors waits for that before any change.
+        if (!reached) {
+            auto ok = base::intAt(*second, "/ok");
+            reached = ok > 0 && ok == base::intAt(*second, "/sent");
             continue;
         }
         out.sent += base::intAt(*second, "/sent").value_or(0);
