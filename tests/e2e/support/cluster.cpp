@@ -98,6 +98,10 @@ void ClusterTest::TearDown() {
         saveEvidence();
     }
     cluster({"delete", "namespace", namespace_, "--wait=false"});
+    // Brokers that drain take both processors for ten seconds and starve the pods of the next test.
+    // Nobody needs their data any more, so the servers end at once, and the test waits for that.
+    kubectl({"delete", "pods", "-l", "scalableapp.dev/tier in (database,cache,queue)",
+             "--grace-period=1", "--timeout=20s"});
 }
 
 void ClusterTest::saveEvidence() const {

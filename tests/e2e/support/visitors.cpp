@@ -22,6 +22,8 @@ void VisitedTest::SetUp() {
     ClusterTest::SetUp();
 }
 
+// The pod requests CPU as the probes of a chaos run do. Without a request, any busy pod on its node
+// starves it, and it reports its own delay as timeouts.
 void VisitedTest::sendVisitors(const Visitors& visitors) {
     apply("apiVersion: v1\nkind: Pod\nmetadata: {name: " + visitors.name +
           "}\nspec:\n  nodeSelector: " + visitors.where +
@@ -30,7 +32,7 @@ void VisitedTest::sendVisitors(const Visitors& visitors) {
           "RuntimeDefault}}\n"
           "  containers:\n  - name: probe\n    image: " +
           operatorImage() +
-          "\n    imagePullPolicy: IfNotPresent\n"
+          "\n    imagePullPolicy: IfNotPresent\n    resources: {requests: {cpu: 50m}}\n"
           "    command: [/usr/bin/scalableapp-probe, '--url=http://shop." +
           ns() + ".svc.cluster.local" + visitors.path +
           "', --duration-seconds=" + std::to_string(visitors.seconds) +
@@ -45,23 +47,16 @@ void VisitedTest::sendVisitors(const Visitors& visitors) {
 
 Tally VisitedTest::tally(const std::string& visitors) const {
     Tally out;
-    bool reached = false;
     std::istringstream lines(kubectl({"logs", visitors}).out);
     for (std::string line; std::getline(lines, line);) {
         auto second = base::parseJson(line);
         if (!second || !second->contains("second")) {
             continue;
         }
-        // An application is Ready before each node has the rules of its new Service. Counting begins
-        // after the first second without a failure; sendVisitors waits for that before any change.
-        if (!reached) {
-            auto ok = base::intAt(*second, "/ok");
-            reached = ok > 0 && ok == base::intAt(*second, "/sent");
-            continue;
-        }
         out.sent += base::intAt(*second, "/sent").value_or(0);
         out.ok += base::intAt(*second, "/ok").value_or(0);
         out.longestGapMs = std::max(out.longestGapMs, base::intAt(*second, "/gapMs").value_or(0));
+        out.probeLateMs = std::max(out.probeLateMs, base::intAt(*second, "/lateMs").value_or(0));
         const auto errors = second->value("errors", base::Json::object());
         for (const auto& [kind, count] : errors.items()) {
             out.errors[kind] += count.get<int64_t>();
@@ -80,7 +75,9 @@ void VisitedTest::expectNobodyFailed(const std::string& what) {
     auto all = tally();
     std::cout << what << ": " << all.sent << " requests, " << all.sent - all.ok
               << " failed, longest gap " << all.longestGapMs << " ms\n";
-    EXPECT_EQ(all.sent - all.ok, 0) << what << ": " << base::dumpJson(base::Json(all.errors));
+    EXPECT_EQ(all.sent - all.ok, 0)
+        << what << ": " << base::dumpJson(base::Json(all.errors)) << ", the last in second "
+        << all.lastFailure << "; the probe itself was up to " << all.probeLateMs << " ms late";
 }
 
 }  // namespace e2e

@@ -35,6 +35,7 @@ struct Tally {
     int64_t sent = 0;
     int64_t ok = 0;
     int64_t longestGapMs = 0;
+    int64_t probeLateMs = 0;  // A high value means that the machine was overloaded.
     int64_t lastSecond = 0;
     int64_t lastFailure = 0;  // the second of it
     std::map<std::string, int64_t> errors;
