@@ -66,6 +66,8 @@ struct ExtraCondition {
 struct TierState {
     bool serving = false;  // with at least the capacity that is asked for
     bool settled = false;  // nothing is left to do: no rollout, no missing pod
+    // The tier would serve, but it refuses new work until the application has caught up.
+    bool backpressure = false;
     std::string progress;  // where it stands, in words: "2 of 3 pods ready"
     std::string doing;     // CamelCase, while not settled: "RollingOut"
     std::optional<Cause> cause;

@@ -331,4 +331,14 @@ TEST(StatusView, TheNameThatVisitorsAskForIsLookedUp) {
                 HasSubstr("  ✔ dns  shop.example is 192.0.2.1\n"));
 }
 
+TEST(StatusView, TheCacheAndTheQueueAreOnTheWay) {
+    auto shop = app({condition("CacheReady", "True", "Serving", "3 of 3 pods ready"),
+                     condition("QueueReady", "False", "DiskAlarm", "queue: DiskAlarm")});
+    shop["status"]["cache"]["summary"] = "3/3";
+    shop["status"]["queue"]["summary"] = "2/3";
+    EXPECT_THAT(screen(shop), HasSubstr("✔ cache  3/3 ready"));
+    EXPECT_THAT(screen(shop), HasSubstr("✖ queue  2/3 ready"));
+    EXPECT_THAT(screen(app(Json::array())), Not(HasSubstr("queue")));
+}
+
 }  // namespace

@@ -10,6 +10,7 @@
 #include "plan/workload/children.h"
 #include "plan/workload/names.h"
 #include "plan/workload/network_policy.h"
+#include "plan/workload/rollout.h"
 #include "plan/workload/secrets.h"
 #include "plan/workload/stateful_set.h"
 #include "plan/workload/volumes.h"
@@ -176,6 +177,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+std::optional<Hop> hop(const HopEvidence& seen) {
+    return hopByCondition(seen, kCacheTier, kCacheCondition);
+}
+
 bool wanted(const ScalableApp& app) {
     return app.cache.has_value();
 }
@@ -200,10 +205,11 @@ std::vector<Binding> bindings(const ScalableApp& app) {
 Tier cacheTier() {
     return {
         .name = kCacheTier,
-        .condition = "CacheReady",
+        .condition = kCacheCondition,
         .wanted = wanted,
         .intents = intents,
         .state = cacheState,
+        .hop = hop,
         .questions = cacheQuestions,
         .bindings = bindings,
         .remedies = {{"NoPrimary",

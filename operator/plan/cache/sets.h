@@ -19,6 +19,7 @@
 namespace plan {
 
 inline constexpr const char* kCacheTier = "cache";
+inline constexpr const char* kCacheCondition = "CacheReady";
 inline constexpr const char* kSetLabel = "scalableapp.dev/set";
 inline constexpr const char* kSessions = "sessions";
 inline constexpr int64_t kRedisPort = 6379;

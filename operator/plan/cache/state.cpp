@@ -33,7 +33,7 @@ struct SetState {
 
 // Pods are fine, and still nobody takes writes.
 std::optional<Cause> withoutPrimary(const ScalableApp& app, base::WallTime now) {
-    const auto* before = api::findCondition(app.conditions, "CacheReady");
+    const auto* before = api::findCondition(app.conditions, kCacheCondition);
     base::WallTime since;
     if (before == nullptr || before->status == api::kTrue ||
         !base::parseTime(before->lastTransitionTime, since) || now < since + kLongWithout) {

@@ -22,10 +22,15 @@ using base::textAt;
 // Of earlier releases.
 constexpr size_t kMostKept = 10;
 
-// It would fail without the servers that it is to change.
+// It would fail without the servers that it is to change. Backpressure does not hold it back:
+// the release may bring the workers that end it.
 bool boundServersServe(const ScalableApp& app, const Observed& observed) {
     return std::all_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
-        return tier.bindings == nullptr || !tier.wanted(app) || tier.state(app, observed).serving;
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            return true;
+        }
+        auto state = tier.state(app, observed);
+        return state.serving || state.backpressure;
     });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/diff.h"
+#include "plan/queue/alarms.h"
 #include "plan/queue/embedded.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/state.h"
@@ -13,6 +14,7 @@
 #include "plan/workload/network_policy.h"
 #include "plan/workload/notes.h"
 #include "plan/workload/pod_template.h"
+#include "plan/workload/rollout.h"
 #include "plan/workload/secrets.h"
 #include "plan/workload/stateful_set.h"
 #include "plan/workload/volumes.h"
@@ -372,9 +374,14 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 // The backlog goes into the status, and the workers read the same answers.
 std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observed) {
     auto out = topologyQuestions(app, observed);
-    auto backlog = backlogQuestions(observed);
-    out.insert(out.end(), backlog.begin(), backlog.end());
+    for (const auto& more : {alarmQuestions(app, observed), backlogQuestions(observed)}) {
+        out.insert(out.end(), more.begin(), more.end());
+    }
     return out;
+}
+
+std::optional<Hop> hop(const HopEvidence& seen) {
+    return hopByCondition(seen, kQueueTier, kQueueCondition);
 }
 
 bool wanted(const ScalableApp& app) {
@@ -403,6 +410,7 @@ Tier queueTier() {
         .wanted = wanted,
         .intents = intents,
         .state = queueState,
+        .hop = hop,
         .questions = questions,
         .bindings = bindings,
         .remedies = {{"QueueNotReplicated",
@@ -411,6 +419,8 @@ Tier queueTier() {
                      {"LoginRefused",
                       "restore the Secret `scalableapp-key` in the operator's namespace, as it was "
                       "when the brokers were made"},
+                     {"DiskAlarm", "empty the queues, or raise `queue.storage.sizeGiB`"},
+                     {"MemoryAlarm", "empty the queues, or raise `queue.resources.limits.memory`"},
                      {"BrokersHaveData", "set `queue.replicas` to 3"}}};
 }
 

@@ -1,5 +1,6 @@
 #include "plan/queue/state.h"
 
+#include "plan/queue/alarms.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/topology.h"
 #include "plan/workload/brokers.h"
@@ -65,23 +66,29 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     int64_t ready = countAt(workload.deployment, "/status/readyReplicas");
 
     TierState out;
-    out.serving = 2 * ready > wanted && declared;
+    auto alarm = alarmOf(observed);
+    bool delivers = 2 * ready > wanted && declared;
+    out.serving = delivers && !alarm;
+    out.backpressure = delivers && alarm;
     out.progress = countOf(ready, wanted) + backlogs(app, observed);
     out.doing = unfinished(workload, wanted, ready, wanted);
     if (out.doing.empty() && !declared) {
         out.doing = "DeclaringQueues";
     }
-    out.settled = out.doing.empty();
+    out.settled = out.doing.empty() && !alarm;
     out.cause = topology.problem ? topology.problem : rootCause(workload);
     if (!out.cause) {
         out.cause = growthProblem(observed, kQueueTier, app.queue->storage.sizeGiB);
+    }
+    if (alarm && (!out.cause || out.cause->starting)) {
+        out.cause = alarm;
     }
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
                    {"ready", ready},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};
-    out.requeueAfter = declared ? untilNextRound(observed.now) : kSoon;
+    out.requeueAfter = declared && !alarm ? untilNextRound(observed.now) : kSoon;
     return out;
 }
 

@@ -146,10 +146,13 @@ std::chrono::milliseconds untilNextRound(base::WallTime now) {
     return std::chrono::ceil<std::chrono::milliseconds>(kRound - now.time_since_epoch() % kRound);
 }
 
+bool roundIsDue(const ScalableApp& app, base::WallTime now) {
+    return !wasDeclared(app) || now.time_since_epoch() % kRound < kAsked;
+}
+
 std::vector<PodRequest> topologyQuestions(const ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    bool due = !wasDeclared(app) || observed.now.time_since_epoch() % kRound < kAsked;
-    return broker == nullptr || !due
+    return broker == nullptr || !roundIsDue(app, observed.now)
                ? std::vector<PodRequest>()
                : std::vector{managementRequest(*broker, kQuestion, kDefinitions)};
 }

@@ -40,6 +40,9 @@ std::string deadLettersOf(const api::MessageQueue& queue);
 // Once all is declared it is looked after in the first seconds of each half minute only.
 std::chrono::milliseconds untilNextRound(base::WallTime now);
 
+// Brokers that do not serve are asked at every reconcile.
+bool roundIsDue(const api::ScalableApp& app, base::WallTime now);
+
 std::vector<PodRequest> topologyQuestions(const api::ScalableApp& app, const Observed& observed);
 
 Topology topologyOf(const api::ScalableApp& app, const Observed& observed);

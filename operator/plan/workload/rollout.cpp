@@ -87,4 +87,16 @@ std::vector<SinglePoint> sharedPlaces(const char* tier, const std::vector<const 
     return {};
 }
 
+std::optional<Hop> hopByCondition(const HopEvidence& seen, const char* tier,
+                                  const char* condition) {
+    const auto* state = api::findCondition(seen.conditions, condition);
+    if (state == nullptr) {
+        return std::nullopt;
+    }
+    auto summary = std::string("/status/") + tier + "/summary";
+    return Hop{.name = tier,
+               .detail = base::textAt(seen.app, summary.c_str(), "none") + " ready",
+               .works = state->status == api::kTrue};
+}
+
 }  // namespace plan

@@ -30,4 +30,7 @@ std::vector<const base::Json*> readyPodsOf(const std::vector<const base::Json*>&
 std::vector<SinglePoint> sharedPlaces(const char* tier,
                                       const std::vector<const base::Json*>& readyPods);
 
+// The hop of a tier that works while its condition is True. Empty when the status lacks the tier.
+std::optional<Hop> hopByCondition(const HopEvidence& seen, const char* tier, const char* condition);
+
 }  // namespace plan

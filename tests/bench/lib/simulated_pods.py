@@ -40,7 +40,7 @@ def answer(port: int, path: str, pod: dict[str, str]) -> str:
     if port == BROKER_METRICS:
         return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n'
     if port == BROKER_MANAGEMENT:
-        return DEFINITIONS
+        return '{"status":"ok"}' if path.endswith("/alarms") else DEFINITIONS
     if path == "/tally/":
         counts = {"hit": tick, "miss": tick, "pass": tick, "fetched": tick, "stale": 0, "failed": 0}
         return json.dumps([{"name": name, "size": size} for name, size in counts.items()])

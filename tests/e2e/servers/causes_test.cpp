@@ -115,6 +115,31 @@ TEST_F(ServerCauses, AParameterThatKeepsPostgresqlFromStarting) {
     becomes(R"({"spec":{"database":{"parameters":null}}})");
 }
 
+TEST_F(ServerCauses, ABrokerThatBlocksPublishers) {
+    apply(shop("  queue: {queues: [{name: orders}]}\n"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    auto control = [&](const std::string& command) {
+        auto done = kubectl(
+            {"exec", "shop-rabbitmq-1", "--", "bash", "-c",
+             "HOME=/var/lib/rabbitmq PATH=/usr/lib/rabbitmq/bin:$PATH rabbitmqctl " + command});
+        EXPECT_TRUE(done.ok()) << done.err;
+    };
+    control("set_disk_free_limit 1000000GB");
+    ASSERT_TRUE(readySays("queue: DiskAlarm \"shop-rabbitmq-1\""));
+    // The operator asks another broker every half minute, and each must know of the alarm.
+    EXPECT_FALSE(
+        kubectl({"wait", "scalableapp/shop", "--for=condition=QueueReady", "--timeout=35s"}, "",
+                60s)
+            .ok());
+    control("set_disk_free_limit 256MB");
+    ASSERT_TRUE(becomesReady("shop"));
+
+    control("set_vm_memory_high_watermark absolute 1MB");
+    ASSERT_TRUE(readySays("queue: MemoryAlarm \"shop-rabbitmq-1\""));
+    change(R"({"spec":{"queue":{"resources":{"limits":{"memory":"600Mi"}}}}})");
+    EXPECT_TRUE(becomesReady("shop", 300s));
+}
+
 TEST_F(ServerCauses, AStandbyThatCannotFollow) {
     apply(withDatabase("replicas: 1") + "  deletionPolicy: Delete\n");
     ASSERT_TRUE(becomesReady("shop", 240s));

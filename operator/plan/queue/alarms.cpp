@@ -1,0 +1,47 @@
+#include "plan/queue/alarms.h"
+
+#include "plan/queue/topology.h"
+#include "plan/workload/brokers.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kQuestion = "queue/alarms";
+
+// A broker's node is called rabbit@POD.
+std::string podOf(const std::string& node) {
+    return node.substr(node.find('@') + 1);
+}
+
+}  // namespace
+
+std::vector<PodRequest> alarmQuestions(const api::ScalableApp& app, const Observed& observed) {
+    const auto* broker = brokerToAsk(observed);
+    if (broker == nullptr || !roundIsDue(app, observed.now)) {
+        return {};
+    }
+    return {managementRequest(*broker, kQuestion, "/api/health/checks/alarms")};
+}
+
+std::optional<Cause> alarmOf(const Observed& observed) {
+    auto answer = observed.answers.find(kQuestion);
+    auto check = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
+    if (!check) {
+        return std::nullopt;
+    }
+    for (const auto& alarm : base::arrayAt(*check, "/alarms")) {
+        auto resource = base::textAt(alarm, "/resource");
+        bool disk = resource.starts_with("disk");
+        if (disk || resource == "memory") {
+            return Cause{
+                .reason = disk ? "DiskAlarm" : "MemoryAlarm",
+                .subject = podOf(base::textAt(alarm, "/node")),
+                .detail = std::string("publishers are blocked: empty the queues, or raise ") +
+                          (disk ? "`queue.storage.sizeGiB`" : "`queue.resources.limits.memory`"),
+                .since = ""};
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace plan

@@ -1,0 +1,19 @@
+// RabbitMQ's resource alarms. One broker that is short of memory or disk blocks every publisher of
+// the cluster, while all pods stay ready.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "plan/tier.h"
+
+namespace plan {
+
+std::vector<PodRequest> alarmQuestions(const api::ScalableApp& app, const Observed& observed);
+
+// Empty when no broker has reported an alarm.
+std::optional<Cause> alarmOf(const Observed& observed);
+
+}  // namespace plan

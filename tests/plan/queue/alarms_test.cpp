@@ -1,0 +1,63 @@
+// Brokers that block their publishers: the status says so, and releases go on.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/objects.h"
+#include "plan/queue/alarms.h"
+#include "plan/queue/brokers.h"
+
+namespace {
+
+using namespace plan_test;
+using namespace std::chrono_literals;
+using testing::HasSubstr;
+
+plan::Observed shortOf(const api::ScalableApp& app, const std::string& resource) {
+    auto seen = seenWith(app, 3);
+    answer(seen, "queue/definitions", definitions(app));
+    answer(seen, "queue/alarms",
+           R"({"alarms":[{"node":"rabbit@shop-rabbitmq-1","resource":")" + resource + "\"}]}", 503);
+    return seen;
+}
+
+TEST(BrokerAlarms, NameTheBrokerAndTheFieldToRaise) {
+    auto app = queued();
+    for (const auto& [resource, reason, field] :
+         {std::tuple("disk space", "DiskAlarm", "`queue.storage.sizeGiB`"),
+          std::tuple("memory", "MemoryAlarm", "`queue.resources.limits.memory`")}) {
+        auto plan = plan::planApp(app, shortOf(app, resource));
+        EXPECT_EQ(condition(plan, "QueueReady")->status, "False");
+        EXPECT_EQ(condition(plan, "Ready")->reason, reason);
+        EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("\"shop-rabbitmq-1\""));
+        EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr(field));
+    }
+}
+
+TEST(BrokerAlarms, ArePolledBetweenRoundsUntilTheyEnd) {
+    auto app = queued();
+    auto seen = shortOf(app, "disk space");
+    seen.now = std::chrono::floor<std::chrono::minutes>(seen.now) + 10s;
+    auto plan = plan::planApp(app, seen);
+    EXPECT_LE(plan.requeueAfter.value_or(1h), 2s);
+    remember(app, plan);
+    EXPECT_EQ(plan::alarmQuestions(app, seen).size(), 1U);
+
+    answer(seen, "queue/alarms", R"({"status":"ok"})");
+    plan = plan::planApp(app, seen);
+    EXPECT_EQ(condition(plan, "QueueReady")->status, "True");
+    remember(app, plan);
+    EXPECT_TRUE(plan::alarmQuestions(app, seen).empty());
+}
+
+TEST(BrokerAlarms, DoNotHoldBackTheMigrationOfARelease) {
+    auto app = queued("{}", R"({"migration":{"command":["migrate"]}})");
+    auto migrates = [&](const plan::Observed& seen) {
+        return std::ranges::any_of(plan::planApp(app, seen).intents, [](const auto& intent) {
+            return base::textAt(intent.object, "/kind") == "Job";
+        });
+    };
+    EXPECT_TRUE(migrates(shortOf(app, "memory")));
+    EXPECT_FALSE(migrates(seenWith(app, 1)));
+}
+
+}  // namespace
