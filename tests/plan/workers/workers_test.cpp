@@ -184,7 +184,7 @@ TEST(Workers, WhoIsBusyIsAskedOnlyWhenSomebodyMayHaveToGo) {
     };
     EXPECT_THAT(asked(seenTooMany(app)), Contains("queue/clients"));
     EXPECT_THAT(asked(seenWorking(app, 3)),
-                ElementsAre("queue/definitions", "queue/backlog/shop-rabbitmq-0",
+                ElementsAre("queue/definitions", "queue/alarms", "queue/backlog/shop-rabbitmq-0",
                             "queue/backlog/shop-rabbitmq-1", "queue/backlog/shop-rabbitmq-2"));
 }
 
