@@ -78,11 +78,19 @@ const Json* replaceable(const Observed& observed, const DatabaseCluster& cluster
     return well ? out : nullptr;
 }
 
+// A standby keeps a higher limit until the primary has the lower one, however often it restarts.
+// So it takes its turn after the primary.
+int restartTurnOf(const DatabaseCluster& cluster, const DatabaseMember& member) {
+    constexpr int kAfterPrimary = 3;
+    bool waits = member.onlyLowersLimits && &member != cluster.primary();
+    return turnOf(cluster, member.name) + (waits ? kAfterPrimary : 0);
+}
+
 std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluster& cluster) {
     const DatabaseMember* next = nullptr;
     for (const auto& member : cluster.members) {
         if (member.restartPending &&
-            (next == nullptr || turnOf(cluster, member.name) < turnOf(cluster, next->name))) {
+            (next == nullptr || restartTurnOf(cluster, member) < restartTurnOf(cluster, *next))) {
             next = &member;
         }
     }

@@ -1,6 +1,8 @@
 #include "plan/database/patroni.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <set>
 
 #include "api/labels.h"
 #include "plan/database/names.h"
@@ -65,6 +67,24 @@ void addDifference(const Json& present, const Json& wanted, Json& patch) {
             patch[name] = value;
         }
     }
+}
+
+// Patroni gives each pending parameter as {"old_value": "100", "new_value": "50"}.
+bool onlyLowersLimits(const Json& member) {
+    static const std::set<std::string> kLimits{"max_connections", "max_locks_per_transaction",
+                                               "max_worker_processes"};
+    const auto* pending = base::at(member, "/pending_restart_reason");
+    if (pending == nullptr || pending->empty()) {
+        return false;
+    }
+    for (const auto& [name, change] : pending->items()) {
+        if (!kLimits.contains(name) ||
+            std::strtoll(base::textAt(change, "/new_value").c_str(), nullptr, 10) >=
+                std::strtoll(base::textAt(change, "/old_value").c_str(), nullptr, 10)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 }  // namespace
@@ -193,6 +213,7 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .timeline = base::intAt(member, "/timeline").value_or(0),
              .lagBytes = base::intAt(member, "/replay_lag").value_or(-1),
              .restartPending = base::boolAt(member, "/pending_restart").value_or(false),
+             .onlyLowersLimits = onlyLowersLimits(member),
              .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false)});
     }
     return out;

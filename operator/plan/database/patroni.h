@@ -35,6 +35,8 @@ struct DatabaseMember {
     int64_t timeline = 0;
     int64_t lagBytes = -1;  // of replaying; -1: not known
     bool restartPending = false;
+    // The pending restart only lowers limits that a standby may not have below the primary's.
+    bool onlyLowersLimits = false;
     bool diskFull = false;  // a tag that operator/patroni/member.py sets
 
     // A standby that follows the primary.

@@ -67,6 +67,12 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
     ASSERT_TRUE(becomesReady("shop", 120s));
     tell("a parameter that needs a restart");
 
+    apply(database(1, "500Mi", "60"));
+    ASSERT_TRUE(eventually(120s, "both members have the lower limit",
+                           [&] { return everyMemberAnswers(2, "show max_connections", "60"); }));
+    ASSERT_TRUE(becomesReady("shop", 120s));
+    tell("a lower limit");
+
     auto before = primary();
     auto asked = plugin({"switchover", "shop"});
     EXPECT_EQ(asked.exitCode, 0) << asked.err;
@@ -86,12 +92,12 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
     ASSERT_TRUE(becomesReady("shop", 120s));
     tell("a lost disk");
 
-    apply(database(2, "500Mi", "120"));
+    apply(database(2, "500Mi", "60"));
     ASSERT_TRUE(eventually(180s, "a third member follows", [&] {
         return everyMemberAnswers(3, "select count(*) > 0 from written", "t");
     }));
     ASSERT_TRUE(becomesReady("shop", 120s));
-    apply(database(1, "500Mi", "120"));
+    apply(database(1, "500Mi", "60"));
     ASSERT_TRUE(eventually(120s, "the third member is gone",
                            [&] { return gone("pod", "shop-pg-2") && !primary().empty(); }));
     EXPECT_TRUE(exists("persistentvolumeclaim", "data-shop-pg-2"));

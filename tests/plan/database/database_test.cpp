@@ -254,12 +254,32 @@ TEST(Database, WritesWaitForNoStandbyThatIsStillBeingMade) {
 
 TEST(Database, WhatNeedsARestartGetsOneStandbysFirst) {
     auto spec = app();
-    Condition pending{.restartPending = true};
+    Condition pending{.pendingRestart =
+                          R"({"max_connections":{"old_value":"90","new_value":"100"}})"};
     std::vector<Member> members{{"leader", pending}, {"sync_standby", pending}, {"replica"}};
     auto plan = plan::planApp(spec, running(spec, members));
     ASSERT_EQ(plan.orders.size(), 1U);
     EXPECT_EQ(plan.orders[0].path, "/restart");
     EXPECT_EQ(plan.orders[0].address, "10.0.0.2");
+}
+
+// The first standby restarted for ever, and the primary never.
+TEST(Database, ALowerLimitRestartsThePrimaryFirst) {
+    auto restarted = [spec = app()](const std::vector<Member>& members) {
+        return plan::planApp(spec, running(spec, members)).orders.at(0).address;
+    };
+    const std::string lower = R"("max_connections":{"old_value":"100","new_value":"50"})";
+    Condition alone{.pendingRestart = "{" + lower + "}"};
+    EXPECT_EQ(restarted({{"sync_standby", alone}, {"leader", alone}, {"replica", alone}}),
+              "10.0.0.2");
+    EXPECT_EQ(restarted({{"sync_standby", alone}, {"leader"}, {"replica", alone}}), "10.0.0.3");
+
+    // Standbys stop replaying when the primary has a higher limit than they have.
+    Condition mixed{.pendingRestart =
+                        "{" + lower +
+                        R"(,"max_worker_processes":{"old_value":"8","new_value":"16"}})"};
+    EXPECT_EQ(restarted({{"sync_standby", mixed}, {"leader", mixed}, {"replica", alone}}),
+              "10.0.0.1");
 }
 
 TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {

@@ -20,8 +20,9 @@ Json patroniSays(const std::vector<Member>& members) {
         if (role != "leader") {
             one["replay_lag"] = condition.lagBytes;
         }
-        if (condition.restartPending) {
+        if (!condition.pendingRestart.empty()) {
             one["pending_restart"] = true;
+            one["pending_restart_reason"] = *base::parseJson(condition.pendingRestart);
         }
         if (condition.diskFull) {
             one["tags"]["diskFull"] = true;

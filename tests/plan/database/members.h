@@ -15,9 +15,9 @@ namespace database_test {
 
 struct Condition {
     bool ready = true;
-    bool outdated = false;  // of an older template
-    bool restartPending = false;
-    std::string state = {};  // as Patroni has it; empty: as the role has it
+    bool outdated = false;            // of an older template
+    std::string pendingRestart = {};  // Patroni's reason, as JSON
+    std::string state = {};           // as Patroni has it; empty: as the role has it
     int64_t lagBytes = 0;
     bool diskFull = false;
 };
