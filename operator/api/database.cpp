@@ -1,56 +1,26 @@
 #include "api/database.h"
 
+#include "api/database_parameters.h"
+
 namespace api {
 namespace {
 
-// By name, because some of the others run programs or open the server to everybody.
 const std::vector<std::string>& allowedParameters() {
-    static const std::vector<std::string> kNames{"autovacuum_analyze_scale_factor",
-                                                 "autovacuum_max_workers",
-                                                 "autovacuum_naptime",
-                                                 "autovacuum_vacuum_cost_delay",
-                                                 "autovacuum_vacuum_cost_limit",
-                                                 "autovacuum_vacuum_scale_factor",
-                                                 "checkpoint_completion_target",
-                                                 "checkpoint_timeout",
-                                                 "default_statistics_target",
-                                                 "effective_cache_size",
-                                                 "effective_io_concurrency",
-                                                 "hash_mem_multiplier",
-                                                 "idle_in_transaction_session_timeout",
-                                                 "idle_session_timeout",
-                                                 "jit",
-                                                 "lock_timeout",
-                                                 "log_autovacuum_min_duration",
-                                                 "log_lock_waits",
-                                                 "log_min_duration_statement",
-                                                 "log_temp_files",
-                                                 "maintenance_work_mem",
-                                                 "max_connections",
-                                                 "max_locks_per_transaction",
-                                                 "max_parallel_maintenance_workers",
-                                                 "max_parallel_workers",
-                                                 "max_parallel_workers_per_gather",
-                                                 "max_wal_size",
-                                                 "max_worker_processes",
-                                                 "min_wal_size",
-                                                 "random_page_cost",
-                                                 "shared_buffers",
-                                                 "statement_timeout",
-                                                 "temp_buffers",
-                                                 "temp_file_limit",
-                                                 "timezone",
-                                                 "track_io_timing",
-                                                 "wal_buffers",
-                                                 "wal_compression",
-                                                 "work_mem"};
+    static const auto kNames = [] {
+        std::vector<std::string> names;
+        for (const auto& parameter : databaseParameters()) {
+            names.push_back(parameter.name);
+        }
+        return names;
+    }();
     return kNames;
 }
 
 void readParameters(Fields& database, std::vector<NameValue>& out) {
     database.list(
         "parameters", {.most = 64, .key = "name"},
-        "Settings of PostgreSQL. Those that only count after a restart bring one, standbys first.",
+        "Settings of PostgreSQL. Those that only count after a restart bring one, member by "
+        "member.",
         [&](Fields& item) {
             NameValue parameter;
             item.require("name", "name a setting of PostgreSQL, for example `work_mem`");

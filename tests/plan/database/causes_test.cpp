@@ -83,10 +83,35 @@ TEST(DatabaseCauses, AMistakenSpecIsRefusedAndNoMemberIsTouched) {
     }
 }
 
+TEST(DatabaseCauses, AValueThatPatroniWouldClampOrDropIsRefused) {
+    for (const auto& [name, value, remedy] :
+         {std::tuple("max_connections", "10", "write a value from 25 to 262143"),
+          {"max_connections", "100MB", "write a number without a unit"},
+          {"checkpoint_timeout", "2d", "write a value from 30s to 86400s"},
+          {"checkpoint_completion_target", "90", "write a value from 0 to 1"},
+          {"shared_buffers", "64kB", "write a value from 128kB to"},
+          {"shared_buffers", "1e300", "write a value from 128kB to"},
+          {"max_wal_size", "16MB", "write a value from 32MB to"},
+          {"log_temp_files", "-2", "write a value from -1 to"},
+          {"work_mem", "5s", "write a number, with a unit of PostgreSQL (kB, MB"},
+          {"work_mem", "64mb", "write a number, with a unit of PostgreSQL (kB, MB"},
+          {"work_mem", "64 8kB", "write a number, with a unit of PostgreSQL (kB, MB"},
+          {"lock_timeout", "5m", "write a number, with a unit of PostgreSQL (ms, s, min"},
+          {"lock_timeout", "s", "write a number"},
+          {"jit", "enabled", R"(write "on" or "off")"},
+          {"wal_compression", "gzip", R"(write "on", "off", pglz)"}}) {
+        Json database{{"parameters", Json::array({{{"name", name}, {"value", value}}})}};
+        EXPECT_THAT(plan::planApp(app(base::dumpJson(database)), {}).refusals,
+                    testing::ElementsAre(HasSubstr(std::string(value) + "\": " + remedy)));
+    }
+}
+
 TEST(DatabaseCauses, ValuesAsPostgresqlWritesThemPass) {
     auto spec = app(R"({"resources":{"limits":{"memory":"256Mi"}},"parameters":[
         {"name":"shared_buffers","value":"16384"},{"name":"work_mem","value":"4 MB"},
         {"name":"random_page_cost","value":"1.1"},{"name":"log_temp_files","value":"-1"},
+        {"name":"jit","value":"OFF"},{"name":"wal_compression","value":"lz4"},
+        {"name":"max_connections","value":"25"},{"name":"checkpoint_timeout","value":"1d"},
         {"name":"lock_timeout","value":"2min"},{"name":"timezone","value":"Europe/Berlin"}]})");
     EXPECT_THAT(plan::planApp(spec, {}).refusals, IsEmpty());
 }

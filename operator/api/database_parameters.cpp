@@ -1,0 +1,57 @@
+#include "api/database_parameters.h"
+
+#include <limits>
+
+namespace api {
+
+// The bounds are those of pg_settings, with two exceptions. Patroni has floors of its own for
+// max_connections, max_locks_per_transaction and max_worker_processes. PostgreSQL does not start
+// with room for less than two WAL segments.
+const std::vector<DatabaseParameter>& databaseParameters() {
+    using enum DatabaseParameter::Kind;
+    constexpr int64_t kInt = std::numeric_limits<int32_t>::max();
+    constexpr int64_t kProcesses = 262143;
+    static const std::vector<DatabaseParameter> kAll{
+        {"autovacuum_analyze_scale_factor", Number, 0, 100},
+        {"autovacuum_max_workers", Number, 1, kProcesses},
+        {"autovacuum_naptime", Number, 1, kInt / 1000, "s"},
+        {"autovacuum_vacuum_cost_delay", Number, -1, 100, "ms"},
+        {"autovacuum_vacuum_cost_limit", Number, -1, 10000},
+        {"autovacuum_vacuum_scale_factor", Number, 0, 100},
+        {"checkpoint_completion_target", Number, 0, 1},
+        {"checkpoint_timeout", Number, 30, 86400, "s"},
+        {"default_statistics_target", Number, 1, 10000},
+        {"effective_cache_size", Number, 1, kInt, "8kB"},
+        {"effective_io_concurrency", Number, 0, 1000},
+        {"hash_mem_multiplier", Number, 1, 1000},
+        {"idle_in_transaction_session_timeout", Number, 0, kInt, "ms"},
+        {"idle_session_timeout", Number, 0, kInt, "ms"},
+        {"jit", Boolean},
+        {"lock_timeout", Number, 0, kInt, "ms"},
+        {"log_autovacuum_min_duration", Number, -1, kInt, "ms"},
+        {"log_lock_waits", Boolean},
+        {"log_min_duration_statement", Number, -1, kInt, "ms"},
+        {"log_temp_files", Number, -1, kInt, "kB"},
+        {"maintenance_work_mem", Number, 1024, kInt, "kB"},
+        {"max_connections", Number, 25, kProcesses},
+        {"max_locks_per_transaction", Number, 32, kInt},
+        {"max_parallel_maintenance_workers", Number, 0, 1024},
+        {"max_parallel_workers", Number, 0, 1024},
+        {"max_parallel_workers_per_gather", Number, 0, 1024},
+        {"max_wal_size", Number, 32, kInt, "MB"},
+        {"max_worker_processes", Number, 2, kProcesses},
+        {"min_wal_size", Number, 32, kInt, "MB"},
+        {"random_page_cost", Number, 0, kInt},
+        {"shared_buffers", Number, 16, kInt / 2, "8kB"},
+        {"statement_timeout", Number, 0, kInt, "ms"},
+        {"temp_buffers", Number, 100, kInt / 2, "8kB"},
+        {"temp_file_limit", Number, -1, kInt, "kB"},
+        {"timezone", TimeZone},
+        {"track_io_timing", Boolean},
+        {"wal_buffers", Number, -1, 262143, "8kB"},
+        {"wal_compression", Compression},
+        {"work_mem", Number, 64, kInt, "kB"}};
+    return kAll;
+}
+
+}  // namespace api
