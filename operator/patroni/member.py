@@ -8,6 +8,7 @@ import subprocess
 import sys
 
 import first_member
+import time_zone
 
 PROGRAMS = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_basebackup", "pg_rewind")
 # The operator blames the image for the exit code that shells give for a missing command.
@@ -54,20 +55,21 @@ def begin_anew(data, settings):
         shutil.rmtree(data + ".incomplete")
 
 
-def tag_full_disk(ha, volume):
+def publish_tags(ha, volume, tags):
     """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
     configured = ha.get_effective_tags
 
-    def with_disk(self):
+    def with_ours(self):
         full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), "diskFull": True} if full else configured(self)
+        return {**configured(self), **tags, **({"diskFull": True} if full else {})}
 
-    ha.get_effective_tags = with_disk
+    ha.get_effective_tags = with_ours
 
 
 def prepare(file):
     from patroni.dcs.kubernetes import Kubernetes
     from patroni.ha import Ha
+    from patroni.postgresql.config import ConfigHandler
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)
@@ -81,7 +83,9 @@ def prepare(file):
     else:
         first_member.take_back_own(settings, os.environ["PATRONI_NAME"])
     first_member.sign_notes(Kubernetes, settings, os.environ["PATRONI_NAME"])
-    tag_full_disk(Ha, os.path.dirname(data))
+    tags = {}
+    time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
+    publish_tags(Ha, os.path.dirname(data), tags)
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

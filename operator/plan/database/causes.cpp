@@ -1,10 +1,12 @@
 #include "plan/database/causes.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 
 #include "api/condition.h"
 #include "plan/database/names.h"
+#include "plan/database/parameters.h"
 #include "plan/pod_cause.h"
 
 namespace plan {
@@ -31,6 +33,20 @@ std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster
                              std::to_string(app.database->storage.sizeGiB),
                          .since = "",
                          .needsHelp = true};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<Cause> unknownTimeZone(const api::Database& database,
+                                     const DatabaseCluster& cluster) {
+    // A tag outlives the correction by a moment.
+    for (const auto& member : cluster.members) {
+        api::NameValue rejected{"timezone", member.unknownTimeZone};
+        if (std::ranges::find(database.parameters, rejected) != database.parameters.end()) {
+            return invalidParameter(rejected,
+                                    "write a time zone that `database.image` knows, such as UTC "
+                                    "or Europe/Berlin");
         }
     }
     return std::nullopt;

@@ -16,6 +16,9 @@ namespace plan {
 
 std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster);
 
+// The members go on with the time zone that they had.
+std::optional<Cause> unknownTimeZone(const api::Database& database, const DatabaseCluster& cluster);
+
 std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
 
 // A standby that answers queries and gets no WAL from a primary that runs.

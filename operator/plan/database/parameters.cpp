@@ -111,6 +111,14 @@ std::string parameterRemedy(const api::NameValue& parameter) {
     return "";
 }
 
+Cause invalidParameter(const api::NameValue& parameter, const std::string& remedy) {
+    return {.reason = "InvalidParameter",
+            .subject = parameter.name,
+            .detail = "`database.parameters` has \"" + parameter.value + "\": " + remedy,
+            .since = "",
+            .needsHelp = true};
+}
+
 std::optional<double> parameterAmount(const api::NameValue& parameter) {
     const auto* known = described(parameter.name);
     return known == nullptr ? std::nullopt : amountOf(*known, parameter.value);

@@ -8,11 +8,14 @@
 #include <string>
 
 #include "api/pod_fields.h"
+#include "plan/root_cause.h"
 
 namespace plan {
 
 // What to write instead; empty when the value is valid. Only a member can judge a time zone.
 std::string parameterRemedy(const api::NameValue& parameter);
+
+Cause invalidParameter(const api::NameValue& parameter, const std::string& remedy);
 
 // A number in bytes or milliseconds, where its parameter has a unit. Empty when it is no number.
 std::optional<double> parameterAmount(const api::NameValue& parameter);

@@ -214,7 +214,8 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .lagBytes = base::intAt(member, "/replay_lag").value_or(-1),
              .restartPending = base::boolAt(member, "/pending_restart").value_or(false),
              .onlyLowersLimits = onlyLowersLimits(member),
-             .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false)});
+             .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false),
+             .unknownTimeZone = base::textAt(member, "/tags/unknownTimeZone")});
     }
     return out;
 }

@@ -37,7 +37,9 @@ struct DatabaseMember {
     bool restartPending = false;
     // The pending restart only lowers limits that a standby may not have below the primary's.
     bool onlyLowersLimits = false;
-    bool diskFull = false;  // a tag that operator/patroni/member.py sets
+    // operator/patroni/member.py publishes these two as tags.
+    bool diskFull = false;
+    std::string unknownTimeZone = {};
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }

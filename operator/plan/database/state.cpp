@@ -240,6 +240,10 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.cause = out.cause ? out.cause : problem;
         out.doing = out.doing.empty() ? "GrowingVolumes" : out.doing;
     }
+    if (auto problem = unknownTimeZone(*app.database, database.cluster)) {
+        out.cause = out.cause && !out.cause->starting ? out.cause : problem;
+        out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
+    }
     out.settled = out.doing.empty();
     out.summary = summaryOf(database);
     followTimeline(app, database, out);

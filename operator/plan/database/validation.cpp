@@ -47,12 +47,7 @@ std::optional<Cause> memoryProblem(const api::Database& database) {
 std::optional<Cause> specProblem(const api::Database& database) {
     for (const auto& parameter : database.parameters) {
         if (auto remedy = parameterRemedy(parameter); !remedy.empty()) {
-            return Cause{
-                .reason = "InvalidParameter",
-                .subject = parameter.name,
-                .detail = "`database.parameters` has \"" + parameter.value + "\": " + remedy,
-                .since = "",
-                .needsHelp = true};
+            return invalidParameter(parameter, remedy);
         }
     }
     return memoryProblem(database);

@@ -99,20 +99,33 @@ TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
 }
 
 TEST_F(ServerCauses, AParameterThatKeepsPostgresqlFromStarting) {
-    auto mistaken = withDatabase("replicas: 0, parameters: [{name: timezone, value: Nowhere}]");
+    // The value is in range, but it leaves no room for PostgreSQL's own processes.
+    auto mistaken =
+        withDatabase(R"(replicas: 0, parameters: [{name: max_connections, value: "262143"}])");
     apply(mistaken);
     ASSERT_TRUE(readySays("database: CrashLoopBackOff"));
     becomes(R"({"spec":{"database":{"parameters":null}}})");
 
-    // A server that runs ignores the value, and fails on it at its next start.
     apply(mistaken);
-    ASSERT_TRUE(eventually(60s, "the member has the value", [&] {
-        return ask("shop-pg-0",
-                   "select count(*) from pg_file_settings where setting = 'Nowhere'") == "1\n";
-    }));
-    ASSERT_TRUE(kubectl({"delete", "pod", "shop-pg-0"}).ok());
     ASSERT_TRUE(readySays("database: PostgreSQLDown \"shop-pg-0\""));
     becomes(R"({"spec":{"database":{"parameters":null}}})");
+}
+
+TEST_F(ServerCauses, AnUnknownTimeZoneEndsNoMember) {
+    auto inZone = [](const std::string& zone) {
+        return withDatabase("replicas: 0, parameters: [{name: timezone, value: " + zone + "}]");
+    };
+    apply(inZone("Asia/Tokyo"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    apply(inZone("Berlin"));
+    ASSERT_TRUE(readySays("database: InvalidParameter \"timezone\""));
+    ASSERT_TRUE(kubectl({"delete", "pod", "shop-pg-0"}).ok());
+    EXPECT_TRUE(eventually(120s, "the member starts with the time zone that it had",
+                           [&] { return ask("shop-pg-0", "show timezone") == "Asia/Tokyo\n"; }));
+    apply(inZone("Europe/Berlin"));
+    EXPECT_TRUE(eventually(60s, "the correction reaches the member",
+                           [&] { return ask("shop-pg-0", "show timezone") == "Europe/Berlin\n"; }));
+    EXPECT_TRUE(becomesReady("shop"));
 }
 
 TEST_F(ServerCauses, ABrokerThatBlocksPublishers) {

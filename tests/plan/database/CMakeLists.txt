@@ -3,5 +3,6 @@ add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/operator/patroni)
 set_tests_properties(unit.DatabaseMembers.OneOfThemMakesTheFirstData PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/leave_test.py)
-set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops PROPERTIES LABELS unit TIMEOUT 60
-                     ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)
+add_test(NAME unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/time_zone_test.py)
+set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne
+                     PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)

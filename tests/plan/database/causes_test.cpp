@@ -106,6 +106,15 @@ TEST(DatabaseCauses, AValueThatPatroniWouldClampOrDropIsRefused) {
     }
 }
 
+TEST(DatabaseCauses, ATimeZoneThatAMemberDoesNotKnowIsNamedUntilItIsCorrected) {
+    auto spec = app(R"({"replicas":0,"parameters":[{"name":"timezone","value":"Berlin"}]})");
+    auto seen = running(spec, {{"leader", {.unknownTimeZone = "Berlin"}}});
+    EXPECT_THAT(readyMessage(spec, seen),
+                HasSubstr("InvalidParameter \"timezone\": `database.parameters` has \"Berlin\""));
+    spec.database->parameters[0].value = "Europe/Berlin";
+    EXPECT_THAT(readyMessage(spec, seen), Not(HasSubstr("InvalidParameter")));
+}
+
 TEST(DatabaseCauses, ValuesAsPostgresqlWritesThemPass) {
     auto spec = app(R"({"resources":{"limits":{"memory":"256Mi"}},"parameters":[
         {"name":"shared_buffers","value":"16384"},{"name":"work_mem","value":"4 MB"},

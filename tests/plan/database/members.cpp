@@ -27,6 +27,9 @@ Json patroniSays(const std::vector<Member>& members) {
         if (condition.diskFull) {
             one["tags"]["diskFull"] = true;
         }
+        if (!condition.unknownTimeZone.empty()) {
+            one["tags"]["unknownTimeZone"] = condition.unknownTimeZone;
+        }
         list.push_back(std::move(one));
     }
     return {{"members", list}, {"scope", "shop-pg-rw"}};

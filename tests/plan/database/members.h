@@ -20,6 +20,7 @@ struct Condition {
     std::string state = {};           // as Patroni has it; empty: as the role has it
     int64_t lagBytes = 0;
     bool diskFull = false;
+    std::string unknownTimeZone = {};
 };
 
 struct Member {

@@ -1,0 +1,41 @@
+"""Keeps a time zone that this image does not know out of postgresql.conf. A running server ignores such a value and then cannot
+start again, so a typing error would end each member at its next restart. The operator cannot know an image's time zones."""
+import functools
+import os
+import subprocess
+from typing import Any
+
+TAG = "unknownTimeZone"
+
+
+def ask_postgres(config_file: str, *options: str) -> "subprocess.CompletedProcess[str]":
+    """-C prints a setting and starts no server."""
+    return subprocess.run(["postgres", "-C", "timezone", "-D", os.path.dirname(config_file), f"--config-file={config_file}", *options],
+                          capture_output=True, text=True, errors="replace", check=False)
+
+
+@functools.lru_cache(maxsize=16)
+def is_unknown(name: str) -> bool:
+    """An error that does not name the setting says nothing about its value."""
+    answer = ask_postgres(os.devnull, f"--timezone={name}")
+    return answer.returncode != 0 and "TimeZone" in answer.stderr
+
+
+def guard(config_handler: Any, config_file: str, tags: dict[str, Any]) -> None:
+    """config_handler: Patroni's class. The server keeps the time zone that it has, and the tag tells the operator."""
+    asked_for = config_handler.get_server_parameters
+
+    def with_known_zone(self: Any, config: Any) -> Any:
+        parameters = asked_for(self, config)
+        name = parameters.get("timezone")
+        if name is None or not is_unknown(name):
+            tags.pop(TAG, None)
+            return parameters
+        tags[TAG] = name
+        del parameters["timezone"]
+        present = ask_postgres(config_file)
+        if present.returncode == 0:
+            parameters["timezone"] = present.stdout.strip()
+        return parameters
+
+    config_handler.get_server_parameters = with_known_zone
