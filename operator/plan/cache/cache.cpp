@@ -76,6 +76,13 @@ void addServices(const ScalableApp& app, const CacheSet& set, const Observed& ob
     }
 }
 
+// Each set has a quorum of its own, so a missing member of one holds up no drain of the other.
+Json budget(const ScalableApp& app, const CacheSet& set) {
+    Json out = memberBudget(app, app.name + "-" + set.type, kCacheTier);
+    out["spec"]["selector"]["matchLabels"][kSetLabel] = set.type;
+    return out;
+}
+
 std::string hostOf(const ScalableApp& app, const CacheSet& set, const char* suffix) {
     return set.name + suffix + "." + app.namespace_ + ".svc";
 }
@@ -151,6 +158,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.secrets.push_back(secretFor(app, set));
         }
         addServices(app, set, observed, out);
+        out.objects.push_back(budget(app, set));
         auto addresses = addressesOf(set, observed);
         const auto* there = statefulSetOf(set, observed);
         if (set.members > 1 && addresses.empty()) {
@@ -168,7 +176,6 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.replaced.push_back(pod);
         }
     }
-    out.objects.push_back(memberBudget(app, app.name + "-cache", kCacheTier));
     out.objects.push_back(
         closedTo(app, app.name + "-cache", kCacheTier,
                  {.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},

@@ -346,6 +346,19 @@ TEST(CacheTier, SessionsShareNoMemoryWithTheCache) {
     EXPECT_EQ(cluster.variable("Deployment", "shop-web", "CACHE_TTL_SECONDS"), "7");
 }
 
+TEST(CacheTier, EachSetMayLoseOneMemberToADrain) {
+    Cluster cluster(R"({"purpose":"CacheAndSession"})");
+    cluster.settle();
+    EXPECT_THAT(cluster.names("PodDisruptionBudget"), ElementsAre("shop-cache", "shop-sessions"));
+    for (const auto& child : cluster.seen.children) {
+        if (child.at("kind") == "PodDisruptionBudget") {
+            EXPECT_EQ(
+                "shop-" + base::textAt(child, "/spec/selector/matchLabels/scalableapp.dev~1set"),
+                base::textAt(child, "/metadata/name"));
+        }
+    }
+}
+
 // The members that stay have the data of those that go.
 TEST(CacheTier, OfThreeToOneTheLastGoFirst) {
     Cluster cluster(R"({"purpose":"Session"})");
