@@ -12,7 +12,7 @@ const std::vector<topology::Tier>& topology::tiers() {
                                        {"CDN", "cdn", edgeFloor},
                                        {"Database", "database", databaseFloor, true},
                                        {"Cache", "cache", cacheFloor, true},
-                                       {"Queue", "queue", queueFloor},
+                                       {"Queue", "queue", queueFloor, true},
                                        {"Workers", "workers", workerFloor}};
     return all;
 }

@@ -25,6 +25,7 @@ struct Flags {
     int messagesPerSecond = 0;
     int durationSeconds = 60;
     int timeoutMilliseconds = 2000;
+    std::string queueLeader;
 };
 
 // The process's exit code when it is to end now.
@@ -41,6 +42,8 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     app.add_option("--messages-per-second", flags.messagesPerSecond, "through the queue; 0: none")
         ->check(CLI::Range(0, 1000))
         ->capture_default_str();
+    app.add_option("--queue-leader", flags.queueLeader,
+                   "the address of the broker that is to lead the ledger's queue");
     app.add_option("--duration-seconds", flags.durationSeconds, "for how long")
         ->check(CLI::Range(1, 90000))
         ->capture_default_str();
@@ -132,8 +135,9 @@ base::Status fill(Ledgers& ledgers, const Flags& flags) {
         return chaos::ledger::Postgres::at(uri, until);
     });
     if (added) {
-        added = ledgers.add("messages", flags.messagesPerSecond, "QUEUE_URL",
-                            [](const char* uri) { return chaos::ledger::Rabbit::at(uri); });
+        added = ledgers.add("messages", flags.messagesPerSecond, "QUEUE_URL", [&](const char* uri) {
+            return chaos::ledger::Rabbit::at(uri, flags.queueLeader);
+        });
     }
     if (added && ledgers.empty()) {
         return base::fail("nothing to write: give --writes-per-second or --messages-per-second");

@@ -228,6 +228,7 @@ class RabbitLine final : public Line {
 struct Rabbit::Impl {
     Login login;
     std::string queue;
+    std::string leader;
     std::unique_ptr<Address> name;
 
     std::mutex mutex;  // of everything below
@@ -310,7 +311,8 @@ struct Rabbit::Impl {
 Rabbit::Rabbit(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Rabbit::~Rabbit() = default;
 
-base::Result<std::unique_ptr<Rabbit>> Rabbit::at(const std::string& uri) {
+base::Result<std::unique_ptr<Rabbit>> Rabbit::at(const std::string& uri,
+                                                 const std::string& leader) {
     std::string text = uri;
     amqp_connection_info info;
     amqp_default_connection_info(&info);
@@ -328,6 +330,7 @@ base::Result<std::unique_ptr<Rabbit>> Rabbit::at(const std::string& uri) {
     std::array<char, 40> name{};
     std::snprintf(name.data(), name.size(), "scalableapp-ledger-%08x", std::random_device()());
     impl->queue = name.data();
+    impl->leader = leader;
     return std::unique_ptr<Rabbit>(new Rabbit(std::move(impl)));
 }
 
@@ -342,17 +345,22 @@ std::string Rabbit::queue() const {
 
 base::Status Rabbit::prepare(SteadyTime deadline) {
     Channel channel;
-    auto opened = channel.open(impl_->login, impl_->address(), 0, deadline);
+    auto broker = impl_->leader.empty() ? impl_->address() : impl_->leader;
+    auto opened = channel.open(impl_->login, broker, 0, deadline);
     if (!opened.ok()) {
         return statusOf(opened, "cannot connect to the queue");
     }
-    std::array<amqp_table_entry_t, 2> wishes{};
+    std::array<amqp_table_entry_t, 3> wishes{};
     wishes[0].key = amqp_cstring_bytes("x-queue-type");
     wishes[0].value.kind = AMQP_FIELD_KIND_UTF8;
     wishes[0].value.value.bytes = amqp_cstring_bytes("quorum");
     wishes[1].key = amqp_cstring_bytes("x-expires");
     wishes[1].value.kind = AMQP_FIELD_KIND_I32;
     wishes[1].value.value.i32 = kExpiresMilliseconds;
+    // The broker that declares the queue leads it.
+    wishes[2].key = amqp_cstring_bytes("x-queue-leader-locator");
+    wishes[2].value.kind = AMQP_FIELD_KIND_UTF8;
+    wishes[2].value.value.bytes = amqp_cstring_bytes("client-local");
     amqp_queue_declare(channel.state(), kChannel, bytes(impl_->queue), 0, 1, 0, 0,
                        {static_cast<int>(wishes.size()), wishes.data()});
     auto declared = channel.check();

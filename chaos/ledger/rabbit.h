@@ -20,7 +20,9 @@ namespace chaos::ledger {
 
 class Rabbit final : public Store {
   public:
-    static base::Result<std::unique_ptr<Rabbit>> at(const std::string& uri);
+    // `leader`: the address of the broker that is to lead the queue; empty: any.
+    static base::Result<std::unique_ptr<Rabbit>> at(const std::string& uri,
+                                                    const std::string& leader = "");
     ~Rabbit() override;
 
     std::string target() const override;

@@ -110,11 +110,11 @@ std::optional<Refusal> withoutPrimary(const api::ChaosExperimentSpec& spec) {
     std::string names;
     for (const auto& tier : topology::tiers()) {
         if (tier.hasPrimary) {
-            names += (names.empty() ? "" : " or ") + std::string(tier.name);
+            names += (names.empty() ? "" : ", ") + std::string(tier.name);
         }
     }
     return Refusal{"Contradiction", "spec.expectations.failover: tier " + quoted(spec.target.tier) +
-                                        " has no primary; set spec.target.tier to " + names +
+                                        " has no primary; set spec.target.tier to one of " + names +
                                         ", or leave it out"};
 }
 

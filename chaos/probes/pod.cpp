@@ -65,10 +65,14 @@ base::Json visitorArgs(const PodRequest& request) {
 }
 
 base::Json ledgerArgs(const PodRequest& request) {
-    return base::Json::array(
+    auto args = base::Json::array(
         {"--writes-per-second=" + std::to_string(request.ledger->writesPerSecond),
          "--messages-per-second=" + std::to_string(request.ledger->messagesPerSecond),
          "--duration-seconds=" + std::to_string(request.lifetime.count())});
+    if (!request.ledger->queueLeader.empty()) {
+        args.push_back("--queue-leader=" + request.ledger->queueLeader);
+    }
+    return args;
 }
 
 base::Json logIns(const Ledger& ledger) {

@@ -40,6 +40,7 @@ struct Ledger {
     std::string app{};
     int64_t writesPerSecond = 0;    // into the database; 0: none
     int64_t messagesPerSecond = 0;  // through the queue
+    std::string queueLeader{};  // the address of the broker that is to lead its queue; empty: any
 };
 
 struct PodRequest {

@@ -265,6 +265,11 @@ probes::PodRequest Turn::ledgerRequest() const {
     pod.ledger = probes::Ledger{.app = spec_.app,
                                 .writesPerSecond = spec_.load.writesPerSecond.value_or(0),
                                 .messagesPerSecond = spec_.load.messagesPerSecond.value_or(0)};
+    // The ledger's queue has to lose its leader when the application's queue does.
+    auto brokers = topology::ofTier(seen_.pods, "queue");
+    if (const auto* primary = topology::primaryOf(brokers)) {
+        pod.ledger->queueLeader = primary->address;
+    }
     pod.avoidZones.merge(pod.nearZones);
     pod.nearZones.clear();
     return pod;

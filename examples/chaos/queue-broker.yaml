@@ -1,5 +1,6 @@
-# A broker of the queue dies at once. Meanwhile the run sends 50 messages a second through a queue of its own: all that were
-# confirmed have to arrive, and few of them twice. The application needs spec.queue with three replicas.
+# The broker that leads the application's first queue dies at once, and another one takes over. Meanwhile the run sends 50
+# messages a second through a queue of its own, which the same broker leads: all that were confirmed have to arrive, and few of
+# them twice. The application needs spec.queue with three replicas.
 apiVersion: scalableapp.dev/v1alpha1
 kind: ChaosExperiment
 metadata:
@@ -8,6 +9,7 @@ spec:
   app: shop
   target:
     tier: Queue
+    role: Primary
   fault:
     type: PodKill
     graceSeconds: 1
@@ -15,6 +17,7 @@ spec:
     requestsPerSecond: 50
     messagesPerSecond: 50
   expectations:
+    failover: Required
     queue:
       lostMessages: 0
       maxDuplicates: 100

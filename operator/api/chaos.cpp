@@ -14,8 +14,9 @@ void readTarget(Fields& spec, ChaosTarget& out) {
             from.oneOf("tier", out.tier, {kChaosTiers.begin(), kChaosTiers.end()},
                        "The tier whose pods are hit.");
             from.oneOf("role", out.role, {"", "Primary", "Replica", "Leader", "Standby", "Any"},
-                       "Only pods of this role; empty means any. `Database` and `Cache` have one "
-                       "`Primary` and its `Replica`s, the other tiers no roles. `OperatorKill` "
+                       "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` "
+                       "have a `Primary` and its `Replica`s, the other tiers no roles. The queue's "
+                       "is the broker that leads the first of `queues`. `OperatorKill` "
                        "takes `Leader` (when empty), `Standby` or `Any`.");
             from.text("zone", out.zone, {.most = 63, .emptyByDefault = true},
                       "Only pods in this zone; empty means any. `ZoneOutage` and "

@@ -205,6 +205,7 @@ spec:
                     replicas: {<<: *pods, description: "Brokers that there are."}
                     ready: {<<: *pods, description: "Brokers that are ready."}
                     summary: {description: "Ready and wanted brokers, for the eye.", type: string, maxLength: 32}
+                    primary: {description: "The broker that leads the first of `queues`; absent while none does.", type: string, maxLength: 253}
                 workers:
                   description: The pods that empty the queues.
                   type: object

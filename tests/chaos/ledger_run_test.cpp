@@ -188,7 +188,7 @@ TEST(DatabaseRun, WhatCannotBeAnsweredIsRefusedWithItsField) {
     EXPECT_EQ(
         refusal([](World& w) { w.run.spec.target = {.tier = "Web", .role = "", .zone = ""}; }),
         "Contradiction\nspec.expectations.failover: tier \"Web\" has no primary; set "
-        "spec.target.tier to Database or Cache, or leave it out");
+        "spec.target.tier to one of Database, Cache, Queue, or leave it out");
     EXPECT_EQ(refusal([](World& w) {
                   w.run.spec.load.writesPerSecond = 1000;
                   w.run.spec.safety.abortAfterSeconds = 5001;
@@ -196,18 +196,22 @@ TEST(DatabaseRun, WhatCannotBeAnsweredIsRefusedWithItsField) {
               "TooManyWrites\n");
 }
 
-// Whose log-in is only ever named.
-TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
-    DatabaseWorld world;
+base::Json ledgerPodOf(const World& world) {
     run::Seen seen;
     seen.now = world.now;
     seen.app = world.app;
     seen.pods = world.pods;
-    world.run.status.phase = run::Phase::SteadyState;
-    world.run.status.phaseSince = seen.now;
-    auto step = run::next(world.run, seen);
-    ASSERT_EQ(step.actions.size(), 2U);
-    auto pod = probes::probePod(std::get<run::CreateProbe>(step.actions[1]).pod);
+    auto waiting = world.run;
+    waiting.status.phase = run::Phase::SteadyState;
+    waiting.status.phaseSince = seen.now;
+    auto step = run::next(waiting, seen);
+    EXPECT_EQ(step.actions.size(), 2U);
+    return probes::probePod(std::get<run::CreateProbe>(step.actions.at(1)).pod);
+}
+
+// Whose log-in is only ever named.
+TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
+    auto pod = ledgerPodOf(DatabaseWorld());
     EXPECT_EQ(pod["metadata"]["name"], "kill-1-ledger");
     EXPECT_EQ(pod["metadata"]["labels"]["scalableapp.dev/app"], "shop")
         << "or the database's NetworkPolicy keeps it out";
@@ -224,6 +228,24 @@ TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
               "NotIn")
         << "acknowledgements are kept elsewhere: " << affinity;
     EXPECT_FALSE(pod["spec"]["automountServiceAccountToken"]);
+}
+
+TEST(QueueRun, TheLedgersQueueIsLedByTheBrokerThatIsHit) {
+    DatabaseWorld world;
+    world.run.spec.target.tier = "Queue";
+    world.run.spec.load.messagesPerSecond = 50;
+    world.app->hasQueue = true;
+    world.app->brokers = 3;
+    for (auto& pod : world.pods) {
+        pod.tier = pod.tier == "database" ? "queue" : pod.tier;
+        pod.address = pod.role == "Primary" ? "10.0.0.7" : "10.0.0.8";
+    }
+    auto args = ledgerPodOf(world)["spec"]["containers"][0]["args"];
+    EXPECT_EQ(args.back(), "--queue-leader=10.0.0.7");
+
+    world.runToEnd();
+    EXPECT_EQ(world.run.status.verdict, Verdict::Resilient) << textOf(world);
+    EXPECT_EQ(world.run.status.prediction->failover, true);
 }
 
 TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {

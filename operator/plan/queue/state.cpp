@@ -14,7 +14,7 @@ namespace {
 using api::ScalableApp;
 using namespace std::chrono_literals;
 
-// What is declared in the brokers no watch tells of.
+// Declarations, alarms and elections cause no watch event, so requeue.
 constexpr auto kSoon = 2s;
 
 // Without an answer what was known of the same spec stands.
@@ -86,9 +86,13 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
                    {"ready", ready},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
+    auto primary = leaderOf(observed, app.queue->queues.front().name);
+    if (!primary.empty()) {
+        out.summary["primary"] = primary;
+    }
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};
-    out.requeueAfter = declared && !alarm ? untilNextRound(observed.now) : kSoon;
+    out.requeueAfter = out.settled && !primary.empty() ? untilNextRound(observed.now) : kSoon;
     return out;
 }
 

@@ -44,6 +44,22 @@ const PodAnswer* answerTo(const Observed& observed, const std::string& question)
     return good ? &answer->second : nullptr;
 }
 
+std::map<std::string, int64_t> backlogByLeader(const Observed& observed, const std::string& queue) {
+    std::map<std::string, int64_t> out;
+    for (const auto* broker : runningBrokers(observed)) {
+        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        std::string_view text = answer == nullptr ? "" : std::string_view(answer->body);
+        // What does not end with a line feed was cut off, perhaps within a number.
+        for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+            if (auto count = countIn(text.substr(0, end), queue)) {
+                out[textAt(*broker, "/metadata/name")] = *count;
+            }
+            text.remove_prefix(end + 1);
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 std::vector<const Json*> runningBrokers(const Observed& observed) {
@@ -91,19 +107,16 @@ std::vector<PodRequest> backlogQuestions(const Observed& observed) {
 
 std::optional<int64_t> backlogOf(const Observed& observed, const std::string& queue) {
     std::optional<int64_t> out;
-    for (const auto* broker : runningBrokers(observed)) {
-        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
-        std::string_view text = answer == nullptr ? "" : std::string_view(answer->body);
-        // What does not end with a line feed was cut off, perhaps within a number.
-        for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
-            // Of two that say they lead it one does no longer: the higher count stops no worker.
-            if (auto count = countIn(text.substr(0, end), queue)) {
-                out = std::max(out.value_or(0), *count);
-            }
-            text.remove_prefix(end + 1);
-        }
+    // Of two that say they lead it one does no longer: the higher count stops no worker.
+    for (const auto& [broker, count] : backlogByLeader(observed, queue)) {
+        out = std::max(out.value_or(0), count);
     }
     return out;
+}
+
+std::string leaderOf(const Observed& observed, const std::string& queue) {
+    auto leaders = backlogByLeader(observed, queue);
+    return leaders.size() == 1 ? leaders.begin()->first : "";
 }
 
 bool brokersAreSilent(const Observed& observed) {

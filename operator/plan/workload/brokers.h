@@ -44,6 +44,9 @@ std::vector<PodRequest> backlogQuestions(const Observed& observed);
 // knows: without its answer nobody does.
 std::optional<int64_t> backlogOf(const Observed& observed, const std::string& queue);
 
+// The pod that leads the queue. Empty while none or several say so.
+std::string leaderOf(const Observed& observed, const std::string& queue);
+
 // Nobody leads the queue, or the answers do not come through.
 bool brokersAreSilent(const Observed& observed);
 

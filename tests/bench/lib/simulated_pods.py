@@ -15,8 +15,8 @@ from kube import Api, Watch
 POD_RANGE = "100.64.0.0/14"
 PATRONI, REDIS_MEMBERS, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6382, 8405, 15692, 15672
 QUEUE = "orders"
-# Only these pods answer with something of their own: the names of members, an epoch.
-NAMED = "scalableapp.dev/tier in (database,cdn)"
+# Only these pods answer with something of their own: the names of members, an epoch, the queue that one broker leads.
+NAMED = "scalableapp.dev/tier in (database,cdn,queue)"
 
 DEFINITIONS = json.dumps({
     "users": [{"name": "app"}],
@@ -38,7 +38,8 @@ def answer(port: int, path: str, pod: dict[str, str]) -> str:
     if port == REDIS_MEMBERS:
         return '{"named": [3, 0, 0], "primary": [1, 0, 0], "replicas": 2}'
     if port == BROKER_METRICS:
-        return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n'
+        leads = pod["name"].endswith("-0")
+        return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n' if leads else ""
     if port == BROKER_MANAGEMENT:
         return '{"status":"ok"}' if path.endswith("/alarms") else DEFINITIONS
     if path == "/tally/":
@@ -64,7 +65,8 @@ class SimulatedPods:
     def _note(self, _: str, pod: dict[str, Any]) -> None:
         meta = pod["metadata"]
         self._pods[pod["status"].get("podIP", "")] = {
-            "app": meta["labels"]["scalableapp.dev/app"], "epoch": meta["annotations"].get("scalableapp.dev/epoch", "")}
+            "name": meta["name"], "app": meta["labels"]["scalableapp.dev/app"],
+            "epoch": meta["annotations"].get("scalableapp.dev/epoch", "")}
 
     def _serve(self) -> None:
         while not self._over:

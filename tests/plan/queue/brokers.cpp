@@ -75,6 +75,11 @@ void answer(plan::Observed& seen, const std::string& question, const std::string
     seen.answers[question] = {.status = status, .body = body};
 }
 
+void leads(plan::Observed& seen, int number, const std::string& queue) {
+    answer(seen, "queue/backlog/" + nameOf(number),
+           "rabbitmq_detailed_queue_messages{vhost=\"/\",queue=\"" + queue + "\"} 0\n");
+}
+
 std::string definitions(const api::ScalableApp& app) {
     Json queues = Json::array();
     Json policies = Json::array();

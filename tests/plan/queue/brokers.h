@@ -22,6 +22,9 @@ base::Json claimOf(int number, bool member);
 void answer(plan::Observed& seen, const std::string& question, const std::string& body,
             int status = 200);
 
+// That broker reports the queue's length, as only its leader does.
+void leads(plan::Observed& seen, int number, const std::string& queue);
+
 // What the brokers say when all that the plan orders has been declared.
 std::string definitions(const api::ScalableApp& app);
 

@@ -190,6 +190,22 @@ TEST(Queue, WithoutAnAnswerWhatWasKnownOfTheSameSpecStands) {
     EXPECT_EQ(condition(plan::planApp(app, seen), "QueueReady")->status, "False");
 }
 
+TEST(Queue, ItsPrimaryIsTheOnlyBrokerThatReportsTheFirstQueue) {
+    auto app = queued(R"({"queues":[{"name":"orders"},{"name":"mails"}]})");
+    auto seen = seenWith(app, 3);
+    answer(seen, "queue/definitions", definitions(app));
+    auto primary = [&] {
+        return base::textAt(plan::planApp(app, seen).status, "/queue/primary", "none");
+    };
+    leads(seen, 0, "mails");
+    EXPECT_EQ(primary(), "none");
+    EXPECT_EQ(plan::planApp(app, seen).requeueAfter, std::chrono::seconds(2));
+    leads(seen, 2, "orders");
+    EXPECT_EQ(primary(), "shop-rabbitmq-2");
+    leads(seen, 1, "orders");
+    EXPECT_EQ(primary(), "none");
+}
+
 TEST(Queue, AtRestNothingIsWritten) {
     auto app = queued();
     auto seen = seenWith(app, 3);

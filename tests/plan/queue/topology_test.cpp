@@ -92,6 +92,7 @@ TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
     EXPECT_TRUE(asks(0s));
     EXPECT_TRUE(asks(10s)) << "not declared yet";
     answer(seen, "queue/definitions", definitions(app));
+    leads(seen, 0, "orders");
     auto plan = plan::planApp(app, seen);
     remember(app, plan);
     EXPECT_FALSE(asks(10s));
