@@ -68,5 +68,5 @@ spec:
       scaling:
         minReplicas: 1                    # with 0 the first order waits until a worker has started
         maxReplicas: 10
-        messagesPerWorker: 200            # that one handles within `drainTargetSeconds`
+        messagesPerWorker: 200            # that one handles in a minute
         drainTargetSeconds: 60

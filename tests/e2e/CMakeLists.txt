@@ -4,6 +4,8 @@ add_library(e2e_support STATIC support/process.cpp support/reader.cpp support/cl
                                support/visitors.cpp support/browser.cpp)
 set_source_files_properties(support/browser.cpp PROPERTIES COMPILE_DEFINITIONS
                             E2E_SHOP_PAGE="${CMAKE_CURRENT_SOURCE_DIR}/support/shop_page.py")
+set_source_files_properties(support/faults.cpp PROPERTIES COMPILE_DEFINITIONS
+                            E2E_CHAOS_EXAMPLES="${PROJECT_SOURCE_DIR}/examples/chaos")
 target_link_libraries(e2e_support PUBLIC sa_base crowd GTest::gtest PRIVATE sa_kube)
 target_include_directories(e2e_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(

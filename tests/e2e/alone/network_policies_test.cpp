@@ -106,7 +106,8 @@ class NetworkPolicies : public FaultTest {
 
 TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     apply(
-        appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]") +
+        appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]",
+                "{scalableapp.dev/chaos: allowed}") +
         "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 60}]}\n"
         "  database: {replicas: 2, image: \"postgres:15\"}\n"
         "  cache: {purpose: CacheAndSession, memoryMiB: 64}\n"
@@ -155,6 +156,10 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
         EXPECT_NE(get(prometheus, metrics).find("scalableapp_"), std::string::npos) << process;
         EXPECT_EQ(get(stranger, metrics), "") << process;
     }
+
+    // The policies let a run's ledger in.
+    EXPECT_GT(
+        base::intAt(survives("database-failover"), "/status/measurements/writes/acknowledged"), 0);
 }
 
 // The verdict is another matter: visitors of other zones are not sent to the one that is cut off.

@@ -5,6 +5,8 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
 
 namespace e2e {
 namespace {
@@ -68,6 +70,16 @@ std::optional<base::Json> FaultTest::judged(const std::string& name, const std::
         EXPECT_TRUE(
             eventually(60s, "its run is gone", [&] { return !exists("chaosrun", name + "-1"); }));
     }
+}
+
+base::Json FaultTest::survives(const std::string& name) {
+    std::ifstream file(std::string(E2E_CHAOS_EXAMPLES) + "/" + name + ".yaml");
+    auto run = judged(name, {std::istreambuf_iterator<char>(file), {}}, 300s)
+                   .value_or(base::Json::object());
+    auto report = plugin({"chaos", "report", name + "-1"}).out;
+    std::printf("%s\n", report.c_str());
+    EXPECT_EQ(base::textAt(run, "/status/verdict"), "Resilient") << name;
+    return run;
 }
 
 std::string FaultTest::faulty(const std::string& name, const std::string& fault,

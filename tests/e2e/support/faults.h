@@ -34,6 +34,8 @@ class FaultTest : public ClusterTest {
     std::optional<base::Json> judged(
         const std::string& name, const std::string& experiment, std::chrono::seconds bound,
         const std::function<void()>& before = [] {});
+    // Runs examples/chaos/NAME.yaml as it is, and expects the verdict Resilient.
+    base::Json survives(const std::string& name);
     // The experiment as YAML; arguments are contents of YAML flows.
     static std::string faulty(const std::string& name, const std::string& fault,
                               const std::string& target, int errorPercent = 2,

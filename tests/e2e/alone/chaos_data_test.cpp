@@ -1,0 +1,42 @@
+// The experiments of examples/chaos that are about data, against real servers.
+#include "e2e/support/faults.h"
+
+namespace {
+
+using namespace e2e;
+
+class DataChaos : public FaultTest {
+  protected:
+    void shopWith(const std::string& tiers) {
+        apply(appYaml("shop", "replicas: 2", "{scalableapp.dev/chaos: allowed}") + tiers);
+        ASSERT_TRUE(becomesReady("shop", 240s));
+    }
+};
+
+TEST_F(DataChaos, ALostStandbyOfTheDatabaseIsNoFailover) {
+    shopWith("  database: {image: \"postgres:15\"}\n");
+    EXPECT_EQ(base::boolAt(survives("database-standby"), "/status/prediction/failover"), false);
+}
+
+TEST_F(DataChaos, TheCacheFailsOverAndEachSetHasItsBudget) {
+    shopWith("  cache: {purpose: CacheAndSession, memoryMiB: 64}\n");
+    EXPECT_EQ(base::boolAt(survives("cache-failover"), "/status/prediction/failover"), true);
+    EXPECT_EQ(field("pdb", "shop-cache", "/status/desiredHealthy"), "2");
+    EXPECT_EQ(field("pdb", "shop-sessions", "/status/desiredHealthy"), "2");
+}
+
+TEST_F(DataChaos, TheQueueLosesItsLeaderAndAWorker) {
+    shopWith(
+        "  database: {image: \"postgres:15\", replicas: 0}\n"
+        "  queue: {queues: [{name: orders}]}\n"
+        "  workers: [{name: orders, queue: orders, args: [worker], scaling: {minReplicas: 2}}]\n");
+    auto primary = [&] { return field("scalableapp", "shop", "/status/queue/primary"); };
+    ASSERT_TRUE(eventually(30s, "a broker leads", [&] { return !primary().empty(); }));
+    auto run = survives("queue-broker");
+    EXPECT_EQ(base::textAt(run, "/status/targets/0/role"), "Primary");
+    EXPECT_NE(primary(), base::textAt(run, "/status/targets/0/name"));
+    EXPECT_GT(base::intAt(run, "/status/measurements/messages/acknowledged"), 0);
+    survives("worker-kill");
+}
+
+}  // namespace
