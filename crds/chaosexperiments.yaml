@@ -100,7 +100,7 @@ spec:
                     - Workers
                     default: Web
                   role:
-                    description: "Only pods of this role; empty means any. `Database` and `Cache` have one `Primary` and its `Replica`s, the other tiers no roles. `OperatorKill` takes `Leader` (when empty), `Standby` or `Any`."
+                    description: "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` have a `Primary` and its `Replica`s, the other tiers no roles. The queue's is the broker that leads the first of `queues`. `OperatorKill` takes `Leader` (when empty), `Standby` or `Any`."
                     type: string
                     enum:
                     - ""

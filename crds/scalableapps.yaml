@@ -2109,7 +2109,7 @@ spec:
                     - PreferSynchronous
                     - Asynchronous
                   parameters:
-                    description: Settings of PostgreSQL. Those that only count after a restart bring one, standbys first.
+                    description: Settings of PostgreSQL. Those that only count after a restart bring one, member by member.
                     type: array
                     minItems: 0
                     maxItems: 64
@@ -3139,6 +3139,10 @@ spec:
                     description: Ready and wanted brokers, for the eye.
                     type: string
                     maxLength: 32
+                  primary:
+                    description: "The broker that leads the first of `queues`; absent while none does."
+                    type: string
+                    maxLength: 253
               workers:
                 description: The pods that empty the queues.
                 type: object
