@@ -96,6 +96,11 @@ if [ ! -d "$data" ]; then
         echo "start.sh: founds the cluster"
         rm "$joining"
     fi
+elif [ "$PEERS" != "$HOSTNAME" ]; then
+    # The peers keep dialling the previous pod's address until the Service leads here, and each attempt
+    # lasts 7 s (net_setuptime). A broker that connects meanwhile breaks the handshake of Erlang's
+    # `global`, and RabbitMQ 3.10.8 then never finishes its boot.
+    sleep 8
 fi
 
 if [ -e "$copying" ]; then finish_joining & fi
