@@ -26,6 +26,24 @@ int say(const Globals& globals, const std::string& app, const std::string& prima
     return kOk;
 }
 
+// Empty when the pod is a standby that follows, or when the status lists no members.
+std::string whyNot(const Json& app, const std::string& pod) {
+    const auto& members = base::arrayAt(app, "/status/database/members");
+    std::string standbys;
+    for (const auto& member : members) {
+        if (textAt(member, "/state") != "streaming") {
+            continue;
+        }
+        if (textAt(member, "/name") == pod) {
+            return "";
+        }
+        standbys += (standbys.empty() ? "" : " or ") + textAt(member, "/name");
+    }
+    return members.empty() ? ""
+                           : "--to " + pod + " is no standby that follows the primary: " +
+                                 (standbys.empty() ? "wait until one does" : "name " + standbys);
+}
+
 int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const NamedApp& app,
                  const std::string& before) {
     auto begin = std::chrono::steady_clock::now();
@@ -36,6 +54,10 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
         }
         auto primary = now ? textAt((*now)->json(), "/status/database/primary") : before;
         if (!primary.empty() && primary != before) {
+            if (!flags.to.empty() && primary != flags.to) {
+                return complain(primary + " took over instead of " + flags.to + ": ask again",
+                                kFailed);
+            }
             return say(globals, flags.name, primary, "now");
         }
         std::this_thread::sleep_for(kTryAgain);
@@ -49,7 +71,6 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
 
 base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::string& to) {
     auto primary = textAt(app, "/status/database/primary");
-    auto standby = textAt(app, "/status/database/synchronousStandby");
     auto name = textAt(app, "/metadata/name");
     if (base::at(app, "/spec/database") == nullptr) {
         return base::fail(name + " has no `database`");
@@ -63,9 +84,8 @@ base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::st
     if (base::intAt(app, "/spec/database/replicas") == 0) {
         return base::fail("the database of " + name + " has no standby: raise `database.replicas`");
     }
-    if (!to.empty() && !standby.empty() && to != standby && to != primary) {
-        return base::fail(to + " may lack acknowledged writes: only " + standby +
-                          " has them all, leave --to away");
+    if (auto problem = to.empty() || to == primary ? "" : whyNot(app, to); !problem.empty()) {
+        return base::fail(problem);
     }
     return SwitchoverRequest{.primary = primary, .to = to.empty() ? "any" : to};
 }

@@ -136,7 +136,9 @@ void declareSwitchover(CLI::App& app, CommandLine& line) {
         verb<SwitchoverFlags>(app, line, "switchover",
                               "another member of the database takes the writes", switchoverCommand);
     addName(*command, flags->name);
-    command->add_option("--to", flags->to, "the pod that takes them; default: the one that can")
+    command
+        ->add_option("--to", flags->to,
+                     "the standby that takes them; default: the one that can at once")
         ->type_name("POD");
     command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for it")
         ->check(CLI::Range(1, 3600))

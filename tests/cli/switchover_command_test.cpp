@@ -14,8 +14,11 @@ using testing::HasSubstr;
 Json app() {
     return {{"metadata", {{"name", "shop"}}},
             {"spec", {{"database", {{"replicas", 2}}}}},
-            {"status",
-             {{"database", {{"primary", "shop-pg-0"}, {"synchronousStandby", "shop-pg-1"}}}}}};
+            {"status", *base::parseJson(R"({"database":{"primary":"shop-pg-0","members":[
+                {"name":"shop-pg-0","role":"Primary","state":"running"},
+                {"name":"shop-pg-1","role":"SynchronousStandby","state":"streaming"},
+                {"name":"shop-pg-2","role":"Standby","state":"streaming"},
+                {"name":"shop-pg-3","role":"Standby","state":"starting"}]}})")}};
 }
 
 std::string refusal(const Json& of, const std::string& to = "") {
@@ -29,10 +32,12 @@ TEST(Switchover, AsksThePrimaryToHandOver) {
     EXPECT_EQ(request->primary, "shop-pg-0");
     EXPECT_EQ(request->to, "any");
     EXPECT_EQ(cli::switchoverRequest(app(), "shop-pg-1")->to, "shop-pg-1");
+    EXPECT_EQ(refusal(app(), "shop-pg-2"), "");
 }
 
 TEST(Switchover, RefusesWhatWouldLoseWritesOrCannotBe) {
-    EXPECT_THAT(refusal(app(), "shop-pg-2"), HasSubstr("only shop-pg-1"));
+    EXPECT_THAT(refusal(app(), "shop-pg-3"), HasSubstr("name shop-pg-1 or shop-pg-2"));
+    EXPECT_THAT(refusal(app(), "shop-web"), HasSubstr("--to shop-web is no standby"));
     auto other = app();
     other["spec"]["database"]["replicas"] = 0;
     EXPECT_THAT(refusal(other), HasSubstr("has no standby"));

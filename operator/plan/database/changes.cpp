@@ -101,14 +101,8 @@ std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluste
     return databaseOrder(observed, next->name, "POST", "/restart", {{"restart_pending", true}});
 }
 
-bool mayTakeOver(const ScalableApp& app, const DatabaseCluster& cluster, const std::string& name) {
-    if (name == "any") {
-        return true;
-    }
-    const auto* member = cluster.find(name);
-    return durabilityOf(*app.database) == api::Durability::Asynchronous
-               ? member != nullptr && member->streams()
-               : member != nullptr && member == cluster.synchronous();
+bool mayTakeOver(const ScalableApp& app, const DatabaseMember& member) {
+    return durabilityOf(*app.database) == api::Durability::Asynchronous || member.isSynchronous();
 }
 
 // What people ask for by an annotation of the primary's pod. One that cannot be, or that is on
@@ -121,15 +115,25 @@ void switchOver(const ScalableApp& app, const Observed& observed, const Database
         if (to.empty() || primary == nullptr) {
             continue;
         }
-        if (nameOf(*pod) == primary->name && mayTakeOver(app, cluster, to)) {
-            Json body{{"leader", primary->name}};
-            // Where only one can, naming it costs time: the others would wait to see it lead.
-            if (to != "any" && cluster.synchronous() == nullptr) {
-                body["candidate"] = to;
-            }
-            out.order = databaseOrder(observed, primary->name, "POST", "/switchover", body);
-        } else {
+        const auto* candidate = cluster.find(to);
+        bool possible = to == "any" || (candidate != nullptr && candidate->streams());
+        if (nameOf(*pod) != primary->name || !possible) {
             out.answered.push_back(noteFor(*pod, api::kSwitchoverAnnotation, ""));
+            continue;
+        }
+        Json body{{"leader", primary->name}};
+        if (candidate != nullptr) {
+            bool onlyOne =
+                candidate->isSynchronous() &&
+                std::ranges::count_if(cluster.members, &DatabaseMember::isSynchronous) == 1;
+            // Where only one can, naming it costs time: the others would wait to see it lead.
+            if (!onlyOne) {
+                body["candidate"] = to;
+                out.allSynchronous = durabilityOf(*app.database) != api::Durability::Asynchronous;
+            }
+        }
+        if (candidate == nullptr || mayTakeOver(app, *candidate)) {
+            out.order = databaseOrder(observed, primary->name, "POST", "/switchover", body);
         }
     }
 }

@@ -21,6 +21,9 @@ struct DatabaseStep {
     const base::Json* replaced = nullptr;  // a pod
     std::optional<PodRequest> order = {};
     std::vector<Note> answered = {};  // requests for a switchover that are over
+    // Only a synchronous standby may take over, and Patroni cannot be told which one to appoint. So
+    // all standbys are synchronous until the one that people named is the primary.
+    bool allSynchronous = false;
 };
 
 // The members that the StatefulSet is to have now: fewer are asked for one by one, so that the place

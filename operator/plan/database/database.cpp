@@ -80,7 +80,8 @@ std::string keeperOfSettings(const DatabaseCluster& cluster, const Observed& obs
     return "";
 }
 
-void changeSettings(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+void changeSettings(const ScalableApp& app, const Observed& observed, const DatabaseStep& step,
+                    TierIntents& out) {
     const auto cluster = databaseCluster(app, observed);
     const auto keeper = keeperOfSettings(cluster, observed);
     auto present = presentSettings(observed, keeper);
@@ -93,6 +94,9 @@ void changeSettings(const ScalableApp& app, const Observed& observed, TierIntent
     // The first standby has to copy everything before any write could wait for it.
     if (cluster.synchronous() == nullptr && !present->value(kStrict, false)) {
         wanted[kStrict] = false;
+    }
+    if (step.allSynchronous) {
+        wanted["synchronous_node_count"] = app.database->replicas;
     }
     auto patch = settingsPatch(*present, wanted);
     if (patch.empty()) {
@@ -124,8 +128,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                                    observed.around.operatorNamespace));
     out.objects.push_back(members(app, observed));
     out.patches = growVolumes(observed, kDatabaseTier, app.database->storage.sizeGiB);
-    changeSettings(app, observed, out);
     auto step = nextStep(app, observed);
+    changeSettings(app, observed, step, out);
     if (step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
     }

@@ -193,9 +193,7 @@ const DatabaseMember* DatabaseCluster::primary() const {
 }
 
 const DatabaseMember* DatabaseCluster::synchronous() const {
-    auto found = std::find_if(members.begin(), members.end(), [](const DatabaseMember& member) {
-        return member.role == "sync_standby" && member.streams();
-    });
+    auto found = std::ranges::find_if(members, &DatabaseMember::isSynchronous);
     return found == members.end() ? nullptr : &*found;
 }
 

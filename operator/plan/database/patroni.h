@@ -43,6 +43,8 @@ struct DatabaseMember {
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }
+    // A standby that has every acknowledged write.
+    bool isSynchronous() const { return role == "sync_standby" && streams(); }
 };
 
 struct DatabaseCluster {

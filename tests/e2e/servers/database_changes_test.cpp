@@ -97,6 +97,15 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
         return everyMemberAnswers(3, "select count(*) > 0 from written", "t");
     }));
     ASSERT_TRUE(becomesReady("shop", 120s));
+    ASSERT_NE(field("scalableapp", "shop", "/status/database/synchronousStandby"), "shop-pg-2");
+    asked = plugin({"switchover", "shop", "--to", "shop-pg-2"});
+    EXPECT_EQ(asked.exitCode, 0) << asked.err;
+    EXPECT_TRUE(eventually(60s, "one standby is synchronous again", [&] {
+        return ask("shop-pg-2", "select sync_state from pg_stat_replication order by 1") ==
+               "async\nsync\n";
+    }));
+    tell("switchover to a standby that was not synchronous");
+
     apply(database(1, "500Mi", "60"));
     ASSERT_TRUE(eventually(120s, "the third member is gone",
                            [&] { return gone("pod", "shop-pg-2") && !primary().empty(); }));

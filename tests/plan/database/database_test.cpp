@@ -292,8 +292,7 @@ TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {
     EXPECT_EQ(plan.orders[0].path, "/switchover");
     EXPECT_EQ(plan.orders[0].body, R"({"leader":"shop-pg-0"})");
     EXPECT_TRUE(plan.notes.empty());
-    // It lacks what the synchronous standby has.
-    notes["scalableapp.dev/switchover"] = "shop-pg-2";
+    notes["scalableapp.dev/switchover"] = "shop-pg-7";
     plan = plan::planApp(spec, seen);
     EXPECT_TRUE(plan.orders.empty());
     EXPECT_EQ(plan.notes.size(), 1U);
@@ -310,6 +309,27 @@ TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {
     ASSERT_EQ(plan.notes.size(), 1U);
     EXPECT_EQ(plan.notes[0].name, "shop-pg-0");
     EXPECT_EQ(plan.notes[0].value, "");
+}
+
+TEST(Database, AStandbyThatIsNamedBecomesSynchronousBeforeItTakesOver) {
+    auto bodies = [spec = app()](const std::vector<Member>& members, const std::string& to) {
+        auto seen = running(spec, members);
+        (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"]["scalableapp.dev/switchover"] =
+            to;
+        std::vector<std::string> out;
+        for (const auto& order : plan::planApp(spec, seen).orders) {
+            out.push_back(order.body);
+        }
+        return out;
+    };
+    using testing::ElementsAre;
+    const std::string both = R"({"synchronous_node_count":2})";
+    EXPECT_THAT(bodies(kThree, "shop-pg-1"), ElementsAre(R"({"leader":"shop-pg-0"})"));
+    EXPECT_THAT(bodies(kThree, "shop-pg-2"), ElementsAre(both));
+    EXPECT_THAT(bodies({{"leader"}, {"sync_standby"}, {"sync_standby"}}, "shop-pg-2"),
+                ElementsAre(both, R"({"candidate":"shop-pg-2","leader":"shop-pg-0"})"));
+    EXPECT_THAT(bodies({{"replica"}, {"sync_standby"}, {"leader"}}, "shop-pg-2"),
+                testing::IsEmpty());
 }
 
 TEST(Database, VolumesGrowAndTheStatefulSetStaysAsItIs) {
