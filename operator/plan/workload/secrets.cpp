@@ -10,11 +10,19 @@ namespace {
 
 using base::Json;
 
+// A Secret that a variable lacks is named in the container's state, one that a volume lacks only in
+// an event.
 bool waitsFor(const Json& pod, const std::string& secret) {
+    const auto missing = "secret \"" + secret + "\" not found";
+    for (const auto& event : base::arrayAt(pod, "/events")) {
+        if (base::textAt(event, "/message").find(missing) != std::string::npos) {
+            return true;
+        }
+    }
     for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
         for (const auto& container : base::arrayAt(pod, list)) {
             auto message = base::textAt(container, "/state/waiting/message");
-            if (message.find("secret \"" + secret + "\" not found") != std::string::npos) {
+            if (message.find(missing) != std::string::npos) {
                 return true;
             }
         }

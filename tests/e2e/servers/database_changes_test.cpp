@@ -116,6 +116,15 @@ TEST_F(DatabaseChanges, GoOneMemberAtATimeAndLoseNothing) {
     EXPECT_EQ(missing(stored(), acknowledged().numbers), 0U);
 }
 
+TEST_F(DatabaseChanges, ADeletedBindingComesBackAsItWas) {
+    apply(withDatabase("replicas: 0"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    auto uri = field("secret", "shop-database", "/data/uri");
+    ASSERT_TRUE(kubectl({"delete", "secret", "shop-database"}).ok());
+    becomes(R"({"spec":{"web":{"env":[{"name":"ROLLOUT","value":"2"}]}}})", 90s);
+    EXPECT_TRUE(field("secret", "shop-database", "/data/uri") == uri);
+}
+
 // Nobody resizes the local cluster's volumes: their claims tell what was asked of the driver.
 TEST_F(DatabaseChanges, GrowVolumesWhereTheirClassCan) {
     apply("apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: " + ns() +

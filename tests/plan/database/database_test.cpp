@@ -80,6 +80,14 @@ TEST(Database, RunsAndNothingIsLeftToDo) {
     }
 }
 
+TEST(Database, ADeletedSecretIsMadeAgainWhenAPodCannotMountIt) {
+    auto seen = running(app(), kThree);
+    seen.children.push_back(*base::parseJson(R"({"apiVersion":"v1","kind":"Pod",
+        "metadata":{"name":"shop-web-1","labels":{"scalableapp.dev/tier":"web"}},
+        "events":[{"reason":"FailedMount","message":"SetUp failed: secret \"shop-database\" not found"}]})"));
+    EXPECT_EQ(plan::planApp(app(), seen).secrets.size(), 2U);
+}
+
 TEST(Database, PasswordsAreInNoObjectButSecrets) {
     auto plan = plan::planApp(app(), {.children = {}, .now = {}});
     ASSERT_EQ(plan.secrets.size(), 2U);
