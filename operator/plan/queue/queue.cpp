@@ -29,6 +29,8 @@ using base::textAt;
 constexpr const char* kContainer = "rabbitmq";
 constexpr int64_t kUser = 999;  // "rabbitmq" of the image
 constexpr int64_t kPort = 5672;
+// rabbitmqctl listens here, and the other brokers send it their part of a listing.
+constexpr int64_t kCliPort = 35672;
 // stop.sh has a minute to wait and forty seconds to hand over.
 constexpr int64_t kGraceSeconds = 120;
 // A broker that is ready again takes part in every queue a little later.
@@ -84,11 +86,11 @@ Json brokerService(const ScalableApp& app, int64_t number) {
     Json out = childOf(app, "v1", "Service", brokerAt(app, number), kQueueTier);
     Json selector = selectorFor(app, kQueueTier);
     selector["statefulset.kubernetes.io/pod-name"] = brokerAt(app, number);
-    out["spec"] = {
-        {"selector", std::move(selector)},
-        {"publishNotReadyAddresses", true},
-        {"ports", Json::array({portOf("epmd", 4369), portOf("erlang", 25672), portOf("amqp", kPort),
-                               portOf("management", kBrokerManagementPort)})}};
+    out["spec"] = {{"selector", std::move(selector)},
+                   {"publishNotReadyAddresses", true},
+                   {"ports", Json::array({portOf("epmd", 4369), portOf("erlang", 25672),
+                                          portOf("cli", kCliPort), portOf("amqp", kPort),
+                                          portOf("management", kBrokerManagementPort)})}};
     return out;
 }
 

@@ -77,6 +77,10 @@ TEST_F(Queue, LosesNothingWithABrokerAndHasWorkersWhenThereIsWork) {
     EXPECT_EQ(readyPods("shop", "queue").size(), 3U);
     EXPECT_TRUE(readyPods("shop", "workers").empty()) << "nothing waits";
 
+    auto listed = kubectl({"exec", "shop-rabbitmq-2", "--", "env", "HOME=/var/lib/rabbitmq",
+                           "/usr/lib/rabbitmq/bin/rabbitmqctl", "-t", "20", "list_queues", "name"});
+    EXPECT_NE(listed.out.find("orders.dead"), std::string::npos) << listed.err;
+
     start("burst", R"(publish, orders, --count, "200")");
     EXPECT_TRUE(
         eventually(60s, "three workers", [&] { return readyPods("shop", "workers").size() == 3; }));
