@@ -4,13 +4,14 @@
 
 namespace api {
 
-// The bounds are those of pg_settings, with two exceptions. Patroni has floors of its own for
+// The bounds are those of pg_settings, with three exceptions. Patroni has floors of its own for
 // max_connections, max_locks_per_transaction and max_worker_processes. PostgreSQL does not start
-// with room for less than two WAL segments.
+// with room for less than two WAL segments. All kinds of processes share a limit of 262,143: a
+// server that runs ignores a higher sum, and fails on it at its next start.
 const std::vector<DatabaseParameter>& databaseParameters() {
     using enum DatabaseParameter::Kind;
     constexpr int64_t kInt = std::numeric_limits<int32_t>::max();
-    constexpr int64_t kProcesses = 262143;
+    constexpr int64_t kProcesses = 65535;
     static const std::vector<DatabaseParameter> kAll{
         {"autovacuum_analyze_scale_factor", Number, 0, 100},
         {"autovacuum_max_workers", Number, 1, kProcesses},

@@ -99,9 +99,9 @@ TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
 }
 
 TEST_F(ServerCauses, AParameterThatKeepsPostgresqlFromStarting) {
-    // The value is in range, but it leaves no room for PostgreSQL's own processes.
-    auto mistaken =
-        withDatabase(R"(replicas: 0, parameters: [{name: max_connections, value: "262143"}])");
+    // The value is in range, but no machine has the memory for so many locks.
+    auto mistaken = withDatabase(
+        R"(replicas: 0, parameters: [{name: max_locks_per_transaction, value: "2147483647"}])");
     apply(mistaken);
     ASSERT_TRUE(readySays("database: CrashLoopBackOff"));
     becomes(R"({"spec":{"database":{"parameters":null}}})");

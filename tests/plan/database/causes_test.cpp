@@ -15,7 +15,7 @@ using testing::IsEmpty;
 using testing::Not;
 
 constexpr const char* kManyConnections =
-    R"({"replicas":0,"parameters":[{"name":"max_connections","value":"262143"}]})";
+    R"({"replicas":0,"parameters":[{"name":"max_connections","value":"65535"}]})";
 
 std::string readyMessage(const api::ScalableApp& spec, const plan::Observed& seen) {
     auto plan = plan::planApp(spec, seen);
@@ -85,7 +85,7 @@ TEST(DatabaseCauses, AMistakenSpecIsRefusedAndNoMemberIsTouched) {
 
 TEST(DatabaseCauses, AValueThatPatroniWouldClampOrDropIsRefused) {
     for (const auto& [name, value, remedy] :
-         {std::tuple("max_connections", "10", "write a value from 25 to 262143"),
+         {std::tuple("max_connections", "10", "write a value from 25 to 65535"),
           {"max_connections", "100MB", "write a number without a unit"},
           {"checkpoint_timeout", "2d", "write a value from 30s to 86400s"},
           {"checkpoint_completion_target", "90", "write a value from 0 to 1"},
@@ -139,10 +139,10 @@ TEST(DatabaseCauses, ACorrectedParameterReachesADatabaseThatNeverRan) {
     auto members = [&] {
         return base::dumpJson(*find(plan::planApp(spec, seen), "StatefulSet", "shop-pg"));
     };
-    EXPECT_THAT(members(), Not(HasSubstr("262143")));
+    EXPECT_THAT(members(), Not(HasSubstr("65535")));
     // One that has run no longer reads the first settings, and may be in crash recovery.
     spec.lastStatus = {{"database", {{"timeline", 1}}}};
-    EXPECT_THAT(members(), HasSubstr("262143"));
+    EXPECT_THAT(members(), HasSubstr("65535"));
 }
 
 }  // namespace
