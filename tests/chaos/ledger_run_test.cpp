@@ -1,6 +1,8 @@
 // Runs against a database: a primary and its standbys, and a ledger whose word decides.
 #include <gtest/gtest.h>
 
+#include <utility>
+
 #include "chaos/support/world.h"
 
 namespace {
@@ -232,8 +234,11 @@ TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
 
 TEST(QueueRun, TheLedgersQueueIsLedByTheBrokerThatIsHit) {
     DatabaseWorld world;
-    world.run.spec.target.tier = "Queue";
-    world.run.spec.load.messagesPerSecond = 50;
+    auto& spec = world.run.spec;
+    spec.target.tier = "Queue";
+    spec.load.messagesPerSecond = std::exchange(spec.load.writesPerSecond, {});
+    spec.expectations.queue.lostMessages = std::exchange(spec.expectations.lostWrites, {});
+    spec.expectations.maxWriteOutageSeconds.reset();
     world.app->hasQueue = true;
     world.app->brokers = 3;
     for (auto& pod : world.pods) {

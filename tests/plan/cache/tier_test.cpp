@@ -350,12 +350,10 @@ TEST(CacheTier, EachSetMayLoseOneMemberToADrain) {
     Cluster cluster(R"({"purpose":"CacheAndSession"})");
     cluster.settle();
     EXPECT_THAT(cluster.names("PodDisruptionBudget"), ElementsAre("shop-cache", "shop-sessions"));
-    for (const auto& child : cluster.seen.children) {
-        if (child.at("kind") == "PodDisruptionBudget") {
-            EXPECT_EQ(
-                "shop-" + base::textAt(child, "/spec/selector/matchLabels/scalableapp.dev~1set"),
-                base::textAt(child, "/metadata/name"));
-        }
+    for (const std::string set : {"cache", "sessions"}) {
+        const auto* budget = cluster.find("PodDisruptionBudget", "shop-" + set);
+        ASSERT_NE(budget, nullptr);
+        EXPECT_EQ(base::textAt(*budget, "/spec/selector/matchLabels/scalableapp.dev~1set"), set);
     }
 }
 

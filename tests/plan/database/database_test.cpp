@@ -335,7 +335,7 @@ TEST(Database, AStandbyThatIsNamedBecomesSynchronousBeforeItTakesOver) {
     EXPECT_THAT(bodies(kThree, "shop-pg-1"), ElementsAre(R"({"leader":"shop-pg-0"})"));
     EXPECT_THAT(bodies(kThree, "shop-pg-2"), ElementsAre(both));
     EXPECT_THAT(bodies({{"leader"}, {"sync_standby"}, {"sync_standby"}}, "shop-pg-2"),
-                ElementsAre(both, R"({"candidate":"shop-pg-2","leader":"shop-pg-0"})"));
+                ElementsAre(both, R"({"leader":"shop-pg-0","candidate":"shop-pg-2"})"));
     EXPECT_THAT(bodies({{"replica"}, {"sync_standby"}, {"leader"}}, "shop-pg-2"),
                 testing::IsEmpty());
 }
