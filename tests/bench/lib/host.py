@@ -41,8 +41,9 @@ def build(folder):
         go(f"build: the {module}", module, "build", "-trimpath", "-ldflags=-s -w", "-o", BINARIES[module], ".", log=log)
 
 
-def need_binaries():
-    for path in BINARIES.values():
+def need_binaries(scenes):
+    """The scene `tiers` runs our operator alone."""
+    for path in [BINARIES[OURS]] if set(scenes) == {"tiers"} else BINARIES.values():
         if not os.path.exists(path):
             raise Failed(f"{path} is not built: leave --no-build away")
 
