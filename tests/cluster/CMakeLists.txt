@@ -1,5 +1,5 @@
 # The tests of the local cluster itself: each raises and removes the one cluster of this machine.
-foreach(test leaks preflight lifecycle kill9 nodes network-policies images dns-metrics-hpa scale)
+foreach(test leaks preflight lifecycle default-timers kill9 nodes network-policies images dns-metrics-hpa scale)
   add_test(NAME cluster.${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/${test})
   set_tests_properties(cluster.${test} PROPERTIES LABELS cluster TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE
                                                   RESOURCE_LOCK cluster)

@@ -1,7 +1,8 @@
 # What is made once per machine, all of it.
 
 caches_filled() {
-    [ -e "$(binaries_folder)/done" ] && [ -e "$(images_folder)/done" ] && [ -e "$(store_folder)/done" ] && pki_fresh
+    [ -e "$(binaries_folder)/done" ] && [ -e "$(images_folder)/done" ] && [ -e "$(servers_folder)/done" ] &&
+        [ -e "$(store_folder)/done" ] && pki_fresh
 }
 
 build_caches() {
@@ -28,7 +29,7 @@ together() {
 # cluster uses.
 prune_caches() {
     local kind folder
-    for kind in bin images store; do
+    for kind in bin images servers store; do
         find "$CACHE" -maxdepth 1 -name "$kind-*" -printf '%T@ %p\n' | sort -rn | cut -d' ' -f2- | tail -n +3 |
             while read -r folder; do
                 in_use "$folder" || with_progress "caches: removing what is outdated" - \
@@ -39,7 +40,7 @@ prune_caches() {
 
 in_use() {
     case $1 in
-        "$(binaries_folder)" | "$(images_folder)" | "$(store_folder)" | "$(readlink -f "$STATE/bin")") ;;
+        "$(binaries_folder)" | "$(images_folder)" | "$(servers_folder)" | "$(store_folder)" | "$(readlink -f "$STATE/bin")") ;;
         *) return 1 ;;
     esac
 }

@@ -48,8 +48,9 @@ etcd_flags() {
 	FLAGS
 }
 
-# Pods leave a dead node after 10 s (default 300): tests of failover wait for it.
 apiserver_flags() {
+    # Pods leave a dead node after 10 s (default 300): tests of failover wait for it.
+    ! short_timers || printf -- '--default-%s-toleration-seconds=10\n' not-ready unreachable
     cat <<-FLAGS
 	--etcd-servers=http://127.0.0.1:2379
 	--advertise-address=$CONTROL_IP
@@ -77,15 +78,26 @@ apiserver_flags() {
 	--proxy-client-cert-file=$PKI/front-proxy.crt
 	--proxy-client-key-file=$PKI/front-proxy.key
 	--enable-aggregator-routing=true
-	--default-not-ready-toleration-seconds=10
-	--default-unreachable-toleration-seconds=10
 	--v=1
 	FLAGS
 }
 
-# Short monitor and autoscaler periods, and request rates that let 40 service accounts or thousands of
-# simulated pods appear in seconds. Simulated nodes renew their leases slower: see scale.sh.
+# Simulated nodes renew their leases slower: see scale.sh.
+short_controller_timers() {
+    cat <<-FLAGS
+	--node-monitor-period=1s
+	--node-monitor-grace-period=$(monitor_grace)
+	--node-eviction-rate=100
+	--secondary-node-eviction-rate=100
+	--horizontal-pod-autoscaler-sync-period=5s
+	--horizontal-pod-autoscaler-cpu-initialization-period=20s
+	--horizontal-pod-autoscaler-initial-readiness-delay=5s
+	FLAGS
+}
+
+# Request rates that let 40 service accounts or thousands of simulated pods appear in seconds.
 controller_flags() {
+    ! short_timers || short_controller_timers
     cat <<-FLAGS
 	--bind-address=127.0.0.1
 	--leader-elect=false
@@ -96,13 +108,6 @@ controller_flags() {
 	--cluster-signing-key-file=$PKI/ca.key
 	--allocate-node-cidrs=false
 	--service-cluster-ip-range=$SERVICE_RANGE
-	--node-monitor-period=1s
-	--node-monitor-grace-period=$(monitor_grace)
-	--node-eviction-rate=100
-	--secondary-node-eviction-rate=100
-	--horizontal-pod-autoscaler-sync-period=5s
-	--horizontal-pod-autoscaler-cpu-initialization-period=20s
-	--horizontal-pod-autoscaler-initial-readiness-delay=5s
 	--kube-api-qps=300
 	--kube-api-burst=600
 	--v=1

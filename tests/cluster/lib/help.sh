@@ -27,6 +27,7 @@ help_verbs() {
 	  cluster exec -- CMD                run CMD where the API server and the pods can be reached
 	  cluster kubeconfig                 print the path of the kubeconfig (for use with exec)
 	  cluster netns NODE                 print the path of a node's network namespace
+	  cluster images                     print the images of the current servers, as "postgres postgres:17.12"
 	  cluster load-image FILE.tar        an OCI or docker archive into every node
 	  cluster logs [-f] COMPONENT        of the control plane or of NODE/DAEMON
 
@@ -42,13 +43,16 @@ help_verbs() {
 
 help_up() {
     cat <<-TEXT
-	cluster up [--nodes N] [--zones N] [--profile real|scale]
+	cluster up [--nodes N] [--zones N] [--profile real|scale] [--kubernetes-defaults]
 
 	  --nodes N       real: 0 to $MAX_NODES (6); 0 is the control plane only, in 3 s.
 	                  scale: 0 to $MAX_FAKE_NODES simulated nodes ($DEFAULT_FAKE_NODES)
 	  --zones N       1 to 9 (3); nodes kn1, kn2, ... are spread over z1, z2, ... in turn
 	  --profile real  kubelets, containers, cluster DNS, metrics, volumes
 	  --profile scale the real control plane with nodes and pods simulated by kwok
+	  --kubernetes-defaults
+	                  Kubernetes' own timers: a node is missed after 50 s instead of 8, its pods are
+	                  evicted 300 s later instead of 10, and the autoscaler runs every 15 s instead of 5
 
 	The first time compiles Kubernetes and makes the images (up to 10 minutes), later 20 s.
 	A cluster that is up already stays as it is. Interrupted (Ctrl-C) or failed, it takes itself back.
@@ -135,7 +139,8 @@ help_load_image() {
 	  tests/cluster/image --name shop:1 --entrypoint /usr/bin/shop --out shop.tar build/dev/examples/shop/shop
 	  cluster load-image shop.tar
 
-	Images every node has from the start: postgres:15 redis:7 nginx:1 haproxy:3.4 rabbitmq:4 pgbouncer:1, and
+	Images every node has from the start: those of "cluster images"; the oldest supported servers
+	postgres:15 redis:7.0 rabbitmq:3.10 haproxy:2.6 nginx:1.22; pgbouncer:1; and
 	for tests base:1 (a Debian), tools:1 (dig, ping, tcpdump), web:1 (a tiny web server), pause:1.
 	TEXT
 }
@@ -145,6 +150,7 @@ help_small() {
         down) echo "cluster down: ends every process and removes every namespace, mount, cgroup and file of the cluster. Caches stay. Twice is harmless." ;;
         status) echo "cluster status: what is up, and whether each part runs. Exit 0 when a cluster is up, 1 when not." ;;
         build) echo "cluster build: compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --print only the names of the folders it fills." ;;
+        images) echo "cluster images: one line for each current server, its name and its image. The tag is the version that Debian had when the image was built." ;;
         preflight) echo "cluster preflight: names what this machine lacks, each with its remedy. Changes nothing. Exit 0 when nothing is lacking." ;;
         logs) echo "cluster logs [-f] COMPONENT: etcd, kube-apiserver, ..., or kn1/kubelet, kn1/containerd, kn1/kube-proxy, kn1/boot." ;;
         *) help_verbs ;;

@@ -2,6 +2,8 @@
 
 images_key() { content_key images/build images/oci.py images/pause.c images/web.c; }
 images_folder() { echo "$CACHE/images-$(images_key)"; }
+servers_key() { content_key images/servers images/debian.sh images/oci.py images/rabbitmq-defaults.escript; }
+servers_folder() { echo "$CACHE/servers-$(servers_key)"; }
 
 # debian_mirror: the mirror this machine already uses for Debian 12, as apt itself resolves it (both
 # formats of source lists, and "mirror+file:" lists).
@@ -17,16 +19,20 @@ debian_mirror() {
 }
 
 images_build() {
-    local out work=$CACHE/images-work
-    out=$(images_folder)
+    images_with images/build "$(images_folder)" "test images and the oldest servers"
+    images_with images/servers "$(servers_folder)" "current servers"
+}
+
+# images_with SCRIPT OUT_FOLDER WHAT
+images_with() {
+    local out=$2 work=$CACHE/images-work mirror
     [ ! -e "$out/done" ] || return 0
-    say "images: building from Debian packages (about a minute, once per machine)"
+    say "images: building $3 from Debian packages (a few minutes, once per machine)"
     rm -rf --one-file-system "$work" "$out"
     mkdir -p "$work" "$out" "$CACHE/packages"/{bootstrap,archives,lists}
-    local mirror
     mirror=$(debian_mirror)
     with_progress "images" - unshare --mount --propagation private -- \
-        "$HERE/images/build" "$out" "$work" "$CACHE/packages" "$mirror" ||
+        "$HERE/$1" "$out" "$work" "$CACHE/packages" "$mirror" ||
         die "images: building failed; its logs are in $work"
     rm -rf --one-file-system "$work"
     touch "$out/done"

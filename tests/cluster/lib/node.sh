@@ -30,6 +30,8 @@ node_make() {
     for file in containerd.toml kubelet.yaml proxy.yaml; do
         node_template "$node" "$file" >"$own/etc-kubernetes/$file"
     done
+    short_timers || sed -i -E '/^(nodeStatusUpdateFrequency|nodeLeaseDurationSeconds|syncFrequency):/d' \
+        "$own/etc-kubernetes/kubelet.yaml"
     node_template "$node" 10-bridge.conflist >"$own/cni-net.d/10-bridge.conflist"
 }
 

@@ -46,3 +46,6 @@ nodes_of_zone() {
     done
 }
 profile() { cat "$STATE/profile" 2>/dev/null; }
+# "short", or "default" after `up --kubernetes-defaults`.
+timers() { cat "$STATE/timers" 2>/dev/null || echo short; }
+short_timers() { [ "$(timers)" = short ]; }

@@ -1,7 +1,7 @@
 # The image store: a containerd root with every image imported and unpacked, made once. Each node gets
 # hard links to it, which is safe because blobs and committed snapshots are never written in place.
 
-store_folder() { echo "$CACHE/store-$(images_key)-$(binaries_key)"; }
+store_folder() { echo "$CACHE/store-$(images_key)-$(servers_key)-$(binaries_key)"; }
 
 store_build() {
     local out work
@@ -15,7 +15,8 @@ store_build() {
     printf '%s\t%s\t%s\n' docker.io/library/coredns:1 '{"Entrypoint":["/coredns"]}' "$work/coredns" |
         python3 "$HERE/images/oci.py" "$work/coredns.tar"
     with_progress "images: importing" "$work/log" unshare --mount --propagation private -- \
-        "$HERE/images/import" "$out/containerd" "$work" "$(images_folder)/services.tar" "$work/coredns.tar" ||
+        "$HERE/images/import" "$out/containerd" "$work" "$(images_folder)/services.tar" \
+        "$(servers_folder)/servers.tar" "$work/coredns.tar" ||
         die "importing images failed: $(tail -n 3 "$work/log")"
     rm -rf --one-file-system "$work"
     touch "$out/done"

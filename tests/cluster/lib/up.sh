@@ -2,7 +2,7 @@
 
 is_up() { [ -e "$STATE/ready" ] && ! cgroup_empty; }
 
-# raise NODES ZONES PROFILE: takes itself back when it fails or is interrupted.
+# raise NODES ZONES PROFILE TIMERS: takes itself back when it fails or is interrupted.
 raise() {
     mkdir -p "$STATE"/{pid,log,nodes,disks}
     supervised raise_steps "$@"
@@ -25,6 +25,7 @@ raise_steps() {
     say "caches ready"
     echo "$zones" >"$STATE/zones"
     echo "$profile" >"$STATE/profile"
+    echo "$4" >"$STATE/timers"
     echo "$nodes" >"$STATE/size"
     ln -sfn "$(binaries_folder)" "$STATE/bin"
     cp -r "$PKI_CACHE" "$PKI"

@@ -1,23 +1,24 @@
 # One function per verb: checks the words of the command line, then calls what does the work.
 
 verb_up() {
-    local nodes="" zones=3 profile=real explicit=
+    local nodes="" zones=3 profile=real timers=short explicit=
     while [ $# != 0 ]; do
         case $1 in
             --nodes | --zones | --profile) [ $# -ge 2 ] || misuse "up: $1 needs a value" ;;
+            --kubernetes-defaults) timers=default explicit=yes && shift && continue ;;
         esac
         case $1 in
             --nodes) nodes=$2 ;;
             --zones) zones=$2 ;;
             --profile) profile=$2 ;;
-            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale" ;;
+            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale, --kubernetes-defaults" ;;
         esac
         explicit=yes
         shift 2
     done
     check_size "$nodes" "$zones" "$profile"
     [ -n "$nodes" ] || nodes=$([ "$profile" = scale ] && echo $DEFAULT_FAKE_NODES || echo 6)
-    bring_up "$nodes" "$zones" "$profile" $explicit
+    bring_up "$nodes" "$zones" "$profile" "$timers" $explicit
 }
 
 check_size() {
@@ -30,25 +31,27 @@ check_size() {
 }
 
 bring_up() {
-    local nodes=$1 zones=$2 profile=$3 explicit=${4:-} running
+    local nodes=$1 zones=$2 profile=$3 timers=$4 explicit=${5:-} running
     need_root up
     lock
     if is_up; then
-        running="$(cat "$STATE/size") $(cat "$STATE/zones") $(profile)"
+        running="$(cat "$STATE/size") $(cat "$STATE/zones") $(profile) $(timers)"
         unlock
-        [ -z "$explicit" ] || [ "$running" = "$nodes $zones $profile" ] ||
-            die "already up, with other nodes ($(describe)): run 'cluster down' first"
+        [ -z "$explicit" ] || [ "$running" = "$nodes $zones $profile $timers" ] ||
+            die "already up, with other nodes or timers ($(describe)): run 'cluster down' first"
         say "already up: $(describe)"
         return
     fi
     ! something_left || take_down || die "an earlier cluster cannot be removed: see above"
     preflight || { unlock && exit 1; }
-    raise "$nodes" "$zones" "$profile"
+    raise "$nodes" "$zones" "$profile" "$timers"
     unlock
     say "up: $(describe)"
 }
 
-describe() { echo "profile $(profile), $(cat "$STATE/size") nodes in $(cat "$STATE/zones") zones"; }
+describe() {
+    echo "profile $(profile), $(cat "$STATE/size") nodes in $(cat "$STATE/zones") zones$(short_timers || echo ", Kubernetes' default timers")"
+}
 
 need_root() { [ "$(id -u)" = 0 ] || die "$1: needs root (namespaces, mounts, cgroups): run it with sudo"; }
 
@@ -79,7 +82,7 @@ verb_down() {
 
 verb_build() {
     if [ "${1:-}" = --print ]; then
-        printf '%s\n' "$(binaries_folder)" "$(images_folder)" "$(store_folder)" "$PKI_CACHE"
+        printf '%s\n' "$(binaries_folder)" "$(images_folder)" "$(servers_folder)" "$(store_folder)" "$PKI_CACHE"
         return
     fi
     no_arguments build "$@"
@@ -261,6 +264,12 @@ verb_load_image() {
     [ -r "$1" ] && [ -f "$1" ] || misuse "load-image: '$1' cannot be read"
     need_up
     load_image "$1"
+}
+
+verb_images() {
+    no_arguments images "$@"
+    [ -e "$(servers_folder)/done" ] || die "images: none are built yet: run 'cluster build'"
+    cat "$(servers_folder)/servers"
 }
 
 verb_logs() {

@@ -28,7 +28,7 @@ metadata: {name: nginx}
 spec:
   terminationGracePeriodSeconds: 1
   containers:
-  - {name: nginx, image: nginx:1, readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 1}}
+  - {name: nginx, image: nginx:1.22, readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 1}}
 ---
 apiVersion: v1
 kind: Pod
