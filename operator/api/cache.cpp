@@ -1,6 +1,98 @@
 #include "api/cache.h"
 
+#include <algorithm>
+#include <regex>
+
 namespace api {
+namespace {
+
+// Redis does not start with a value that it does not accept, so each one is checked here.
+struct ParameterGroup {
+    std::vector<std::string> names;
+    std::string pattern;
+    std::string values;  // the pattern in words
+};
+
+// An allow-list: the other settings belong to the operator, or can run code or break replication.
+const std::vector<ParameterGroup>& parameterGroups() {
+    static const std::vector<ParameterGroup> kGroups{
+        {{"notify-keyspace-events"},
+         "^[KEAg$lshzxetmdn]+$",
+         "made of the letters KEAg$lshzxetmdn, for example `Ex`"},
+        {{"appendfsync"}, "^(always|everysec|no)$", "`always`, `everysec` or `\"no\"`"},
+        {{"loglevel"}, "^(verbose|notice|warning)$", "`verbose`, `notice` or `warning`"},
+        {{"active-expire-effort", "maxmemory-samples"}, "^([1-9]|10)$", "a number from 1 to 10"},
+        {{"lazyfree-lazy-eviction", "lazyfree-lazy-expire", "lazyfree-lazy-server-del",
+          "lazyfree-lazy-user-del", "lazyfree-lazy-user-flush"},
+         "^(yes|no)$",
+         "`\"yes\"` or `\"no\"`"},
+        {{"hash-max-listpack-entries", "hash-max-listpack-value", "hz", "latency-monitor-threshold",
+          "lfu-decay-time", "lfu-log-factor", "list-compress-depth", "set-max-intset-entries",
+          "slowlog-log-slower-than", "slowlog-max-len", "stream-node-max-bytes",
+          "stream-node-max-entries", "tcp-keepalive", "timeout", "zset-max-listpack-entries",
+          "zset-max-listpack-value"},
+         "^(0|[1-9][0-9]{0,8})$",
+         "a whole number of at most 9 digits, without a unit"}};
+    return kGroups;
+}
+
+std::vector<std::string> parameterNames() {
+    std::vector<std::string> out;
+    for (const auto& group : parameterGroups()) {
+        out.insert(out.end(), group.names.begin(), group.names.end());
+    }
+    std::sort(out.begin(), out.end());
+    return out;
+}
+
+void checkValue(Fields& item, const NameValue& parameter, const ParameterGroup& group) {
+    std::string names;
+    for (const auto& name : group.names) {
+        names += (names.empty() ? "'" : ", '") + name + "'";
+    }
+    bool applies = std::count(group.names.begin(), group.names.end(), parameter.name) > 0;
+    std::string rule =
+        "!(self.name in [" + names + "]) || self.value.matches('" + group.pattern + "')";
+    item.rule(!applies || std::regex_match(parameter.value, std::regex(group.pattern)),
+              "`value` of this setting must be " + group.values, {rule.c_str()});
+}
+
+void readParameters(Fields& cache, std::vector<NameValue>& out) {
+    cache.list("parameters", {.most = 32, .key = "name"},
+               "Redis settings. A change restarts the members one at a time. Memory, eviction, "
+               "persistence and failover have their own fields; replication, ports and logins "
+               "belong to the operator.",
+               [&](Fields& item) {
+                   NameValue parameter;
+                   item.require("name",
+                                "name a Redis setting, for example `notify-keyspace-events`");
+                   item.oneOf("name", parameter.name, parameterNames(), "Name of the setting.");
+                   item.requiredText("value", parameter.value, {1, 32}, "give its value",
+                                     "Its value, as in redis.conf.");
+                   for (const auto& group : parameterGroups()) {
+                       checkValue(item, parameter, group);
+                   }
+                   out.push_back(std::move(parameter));
+               });
+}
+
+// Unlike readStorage, this has no default size and lets a class be added later: a cache may run
+// without volumes for a long time before it gets a persistent set.
+void readVolumes(Fields& cache, Storage& out) {
+    cache.object("storage", "The PVC of each member of a persistent set.", [&](Fields& from) {
+        std::optional<int64_t> size;
+        from.integer("sizeGiB", size, 1, 65536,
+                     "Its size, in GiB. Redis needs three times `memoryMiB`, so the PVC is never "
+                     "smaller than that. PVCs grow where the StorageClass allows it, and never "
+                     "shrink.");
+        out.sizeGiB = size.value_or(0);
+        from.text("storageClassName", out.storageClassName, {.most = 253},
+                  "Its StorageClass; the cluster's default when not given. It cannot change while "
+                  "the set exists.");
+    });
+}
+
+}  // namespace
 
 void readCache(Fields& spec, std::optional<Cache>& out) {
     spec.object(
@@ -37,6 +129,15 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
                 {{"None", CachePersistence::None}, {"AppendOnly", CachePersistence::AppendOnly}},
                 "Whether what it holds is written to a volume and outlives the loss of all "
                 "members. When not given, `None` for a cache and `AppendOnly` for sessions.");
+            from.integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
+                         "How long the primary may be unresponsive before Sentinel replaces it, in "
+                         "seconds. A script or command that runs longer causes a failover; a "
+                         "higher value makes the outage after a crash longer.");
+            readVolumes(from, cache.storage);
+            readParameters(from, cache.parameters);
+            readOverrides(from, cache.overrides,
+                          "Additional settings for the Redis pods. Their containers are \"redis\", "
+                          "\"sentinel\" and \"proxy\".");
             from.rule(cache.purpose != CachePurpose::Session || cache.evictionPolicy.empty() ||
                           cache.evictionPolicy == "NoEviction",
                       "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: "

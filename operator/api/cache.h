@@ -9,9 +9,11 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/default_images.h"
 #include "api/fields.h"
+#include "api/pod_fields.h"
 
 namespace api {
 
@@ -26,6 +28,11 @@ struct Cache {
     std::string evictionPolicy;   // as in the spec; empty: as safe as the purpose needs
     int64_t ttlSeconds = 300;     // published to the application: Redis has none for all keys
     std::optional<CachePersistence> persistence;  // none: as safe as the purpose needs
+    int64_t failoverAfterSeconds = 3;
+    Storage storage;  // a size of 0: derived from memoryMiB
+    std::vector<NameValue> parameters;
+    Overrides overrides;
+    std::string proxyImage = kHaproxyImage;  // no field: the HAProxy beside each member
     bool operator==(const Cache&) const = default;
 };
 

@@ -10,6 +10,8 @@
 #include <boost/beast/http.hpp>
 #include <memory>
 
+#include "reconcile/ask_redis.h"
+
 namespace reconcile {
 namespace {
 
@@ -17,8 +19,6 @@ namespace asio = boost::asio;
 namespace beast = boost::beast;
 namespace http = boost::beast::http;
 using tcp = asio::ip::tcp;
-
-constexpr uint64_t kMaxBody = 65536;
 
 std::string encoded(const std::string& text) {
     std::string out(beast::detail::base64::encoded_size(text.size()), '\0');
@@ -44,7 +44,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
             request_.body() = question.body;
             request_.prepare_payload();
         }
-        parser_.body_limit(kMaxBody);
+        parser_.body_limit(question.mostBytes);
     }
 
     void ask() {
@@ -82,7 +82,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
                                  const auto& response = self->parser_.get();
                                  self->answer_ =
                                      Answer{.status = static_cast<int>(response.result_int()),
-                                            .body = response.body()};
+                                            .body = response.body(),
+                                            .tooLong = failed == http::error::body_limit};
                              }
                          });
     }
@@ -101,17 +102,23 @@ std::vector<std::optional<Answer>> askAll(const std::vector<Question>& questions
                                           const std::stop_token& stop) {
     asio::io_context io;
     const std::stop_callback end(stop, [&io] { io.stop(); });
-    std::vector<std::shared_ptr<Exchange>> exchanges;
+    std::vector<std::shared_ptr<const std::optional<Answer>>> answers;
     std::chrono::milliseconds longest{};
     for (const auto& question : questions) {
-        exchanges.push_back(std::make_shared<Exchange>(io, question));
-        exchanges.back()->ask();
         longest = std::max(longest, question.within);
+        if (question.method == kRedisMethod) {
+            answers.push_back(askRedis(io, question));
+            continue;
+        }
+        auto exchange = std::make_shared<Exchange>(io, question);
+        exchange->ask();
+        answers.emplace_back(exchange, &exchange->answer());
     }
     io.run_for(longest);
     std::vector<std::optional<Answer>> out;
-    for (const auto& exchange : exchanges) {
-        out.push_back(exchange->answer());
+    out.reserve(answers.size());
+    for (const auto& answer : answers) {
+        out.push_back(*answer);
     }
     return out;
 }

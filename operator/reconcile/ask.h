@@ -27,11 +27,13 @@ struct Question {
     std::string user = {};  // empty: without a log-in
     std::string password = {};
     std::chrono::milliseconds within{2000};  // from the connection to the whole answer
+    size_t mostBytes = 65536;                // of the answer's body
 };
 
 struct Answer {
     int status = 0;
-    std::string body;  // cut off at 64 KiB, or empty where more was announced
+    std::string body;
+    bool tooLong = false;  // the body is cut off at `mostBytes`, or empty where more was announced
 };
 
 // In the order of the questions; none where there was no whole answer in time.

@@ -2,14 +2,15 @@
 
 #include <algorithm>
 
+#include "plan/cache/limits.h"
 #include "plan/cache/pod.h"
 #include "plan/cache/rollout.h"
 #include "plan/cache/sets.h"
 #include "plan/cache/state.h"
-#include "plan/diff.h"
 #include "plan/workload/children.h"
 #include "plan/workload/names.h"
 #include "plan/workload/network_policy.h"
+#include "plan/workload/pod_template.h"
 #include "plan/workload/rollout.h"
 #include "plan/workload/secrets.h"
 #include "plan/workload/stateful_set.h"
@@ -103,33 +104,56 @@ SecretIntent secretFor(const ScalableApp& app, const CacheSet& set) {
          {"masterName", setName(app, set)}});
 }
 
-// An upgrade of the operator restarts no member: other scripts come with the next change that does.
-Json withScriptsOf(const Json& there, Json set) {
-    constexpr const char* kAnnotations = "/spec/template/metadata/annotations";
-    Json same = set;
-    same[Json::json_pointer(kAnnotations)] = *base::at(there, kAnnotations);
-    return differs(same["spec"], there["spec"]) ? set : same;
+SecretIntent loginsFor(const ScalableApp& app, const CacheSet& set) {
+    std::map<std::string, std::string> passwords;
+    for (const char* user : {"admin", "replication", "sentinel"}) {
+        passwords[user] = "${password:" + set.type + "-" + user + "}";
+    }
+    return secretOf(app, loginsSecret(set), kCacheTier, passwords);
+}
+
+void addSecrets(const ScalableApp& app, const CacheSet& set, const Observed& observed,
+                TierIntents& out) {
+    if (secretMayBeMissing(observed, "StatefulSet", set.name, set.secret)) {
+        out.secrets.push_back(secretFor(app, set));
+    }
+    if (hasSeparateLogins(set, observed) &&
+        secretMayBeMissing(observed, "StatefulSet", set.name, loginsSecret(set))) {
+        out.secrets.push_back(loginsFor(app, set));
+    }
+}
+
+// The StatefulSet whose template stays in force; null if `pod` replaces it in any case.
+const Json* runningSet(const CacheSet& set, const Json& pod, const Observed& observed) {
+    const auto* there = statefulSetOf(set, observed);
+    const auto* running = there == nullptr ? nullptr : base::at(*there, "/spec/template");
+    bool changed =
+        running != nullptr && isOfFirstRelease(*running) && specChangedSince(*running, pod);
+    return changed ? nullptr : there;
 }
 
 Json redisSet(const ScalableApp& app, const CacheSet& set,
-              const std::vector<std::string>& addresses, const Observed& observed) {
+              const std::vector<std::string>& addresses, const Json& pod,
+              const Observed& observed) {
     std::vector<Json> claims;
     if (set.persistent) {
-        claims = claimsOf(statefulSetOf(set, observed), claim("data", volumeGiB(set), ""));
+        claims = claimsOf(statefulSetOf(set, observed),
+                          claim("data", volumeGiB(set), app.cache->storage.storageClassName));
     }
     Json out = statefulSet(app, {.name = set.name,
                                  .tier = kCacheTier,
                                  .members = set.replicas,
-                                 .pod = cachePod(app, set, addresses),
-                                 .claims = std::move(claims)});
+                                 .pod = pod,
+                                 .claims = std::move(claims),
+                                 .running = runningSet(set, pod, observed),
+                                 .inputs = cachePodInputs(app, set, addresses)});
     out["metadata"]["labels"][kSetLabel] = set.type;
     out["spec"]["selector"]["matchLabels"][kSetLabel] = set.type;
     if (set.persistent) {
         // Every member has all data. What one that was taken away had would only grow old.
         out["spec"]["persistentVolumeClaimRetentionPolicy"]["whenScaled"] = "Delete";
     }
-    const auto* there = statefulSetOf(set, observed);
-    return there == nullptr ? out : withScriptsOf(*there, std::move(out));
+    return out;
 }
 
 std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& observed) {
@@ -146,20 +170,54 @@ std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& obs
                  .needsHelp = true};
 }
 
+// The PVCs count, not the claim template: without a class, Kubernetes fills in the default one.
+std::optional<Cause> classProblem(const ScalableApp& app, const CacheSet& set,
+                                  const Observed& observed) {
+    const auto& asked = app.cache->storage.storageClassName;
+    if (!set.persistent || asked.empty()) {
+        return std::nullopt;
+    }
+    for (const auto* volume : volumesOf(observed, kCacheTier)) {
+        auto name = base::textAt(*volume, "/metadata/name");
+        auto actual = base::textAt(*volume, "/spec/storageClassName");
+        if (name.starts_with("data-" + set.name + "-") && actual != asked) {
+            return Cause{.reason = "StorageClassFixed",
+                         .subject = "",
+                         .detail = "`cache.storage.storageClassName` is \"" + asked +
+                                   "\", but PVC " + name + " has " +
+                                   (actual.empty() ? "no class" : "the class \"" + actual + "\"") +
+                                   ", which cannot change",
+                         .since = "",
+                         .needsHelp = true};
+        }
+    }
+    return std::nullopt;
+}
+
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
+    AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
+                      .operator_ = {kMembersPort}};
     for (const auto& asked : cacheSets(app)) {
         out.problem = persistenceProblem(asked, observed);
+        out.problem = out.problem ? out.problem : classProblem(app, asked, observed);
         if (out.problem) {
             return out;
         }
         auto set = nextStep(asked, observed);
-        if (secretMayBeMissing(observed, "StatefulSet", set.name, set.secret)) {
-            out.secrets.push_back(secretFor(app, set));
+        auto addresses = addressesOf(set, observed);
+        auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed));
+        if (!pod) {
+            out.problem = invalidPatch(pod.error().message);
+            return out;
         }
+        addSecrets(app, set, observed, out);
         addServices(app, set, observed, out);
         out.objects.push_back(budget(app, set));
-        auto addresses = addressesOf(set, observed);
+        if (startsUnlimited(set, observed)) {
+            open.operator_ = {kRedisPort, kMembersPort};
+            addLimitOrders(set, observed, out);
+        }
         const auto* there = statefulSetOf(set, observed);
         if (set.members > 1 && addresses.empty()) {
             // The Services come first: the next reconcile has their addresses.
@@ -168,19 +226,16 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             }
             continue;
         }
-        out.objects.push_back(redisSet(app, set, addresses, observed));
+        out.objects.push_back(redisSet(app, set, addresses, *pod, observed));
         if (set.persistent) {
             out.patches = growVolumes(observed, kCacheTier, volumeGiB(set));
         }
-        if (const auto* pod = nextReplaced(set, out.objects.back(), observed)) {
-            out.replaced.push_back(pod);
+        if (const auto* next = nextReplaced(set, out.objects.back(), observed)) {
+            out.replaced.push_back(next);
         }
     }
     out.objects.push_back(
-        closedTo(app, app.name + "-cache", kCacheTier,
-                 {.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
-                  .operator_ = {kMembersPort}},
-                 observed.around.operatorNamespace));
+        closedTo(app, app.name + "-cache", kCacheTier, open, observed.around.operatorNamespace));
     return out;
 }
 
@@ -210,19 +265,22 @@ std::vector<Binding> bindings(const ScalableApp& app) {
 }  // namespace
 
 Tier cacheTier() {
-    return {
-        .name = kCacheTier,
-        .condition = kCacheCondition,
-        .wanted = wanted,
-        .intents = intents,
-        .state = cacheState,
-        .hop = hop,
-        .questions = cacheQuestions,
-        .bindings = bindings,
-        .remedies = {{"NoPrimary",
-                      "see why its members do not agree: kubectl -n $NS logs -l $PODS -c sentinel"},
-                     {"PersistenceFixed",
-                      "put `cache.persistence` back, or remove `cache`, apply, and add it again"}}};
+    return {.name = kCacheTier,
+            .condition = kCacheCondition,
+            .wanted = wanted,
+            .intents = intents,
+            .state = cacheState,
+            .hop = hop,
+            .questions = cacheQuestions,
+            .bindings = bindings,
+            .remedies = {
+                {"NoPrimary",
+                 "see why its members do not agree: kubectl -n $NS logs -l $PODS -c sentinel"},
+                {"PersistenceFixed",
+                 "put `cache.persistence` back, or remove `cache`, apply, and add it again"},
+                {"StorageClassFixed",
+                 "set `cache.storage.storageClassName` back; or, to start empty, remove `cache`, "
+                 "apply, run kubectl -n $NS delete pvc -l $PODS, and add `cache` again"}}};
 }
 
 }  // namespace plan

@@ -4,7 +4,9 @@
 #   POD             its name, which ends with the member's place
 #   MEMBERS         the fixed addresses of all members, in order; empty: there is only this one
 #   SET             by what name the sentinels know them
-#   REDISCLI_AUTH   the password. redis-cli reads it there: no argument ever has it
+#   REDISCLI_AUTH   the application's password. redis-cli reads it there: no argument ever has it
+#   ADMIN_PASSWORD  the password of the user `admin`, in sets with separate logins (logins.sh)
+#   FAILOVER_SECONDS  how long the primary may be unresponsive
 set -u
 here=$(dirname "$0")
 folder=${FOLDER:-/data}
@@ -13,14 +15,32 @@ joining_port=6378   # of those that were started and have yet to get it
 sentinel_port=26379
 place=${POD##*-}
 count=$(echo "$MEMBERS" | wc -w)
+failover_seconds=${FAILOVER_SECONDS:-3}
 me=$(echo "$MEMBERS" | cut -d ' ' -f "$((place + 1))")
 
 say() { echo "$(date -u +%T) $(basename "$0" .sh): $*"; }
 # Few processes: all members start at once where a cluster does, and it has other things to do then.
-ask() { timeout 3 redis-cli --no-auth-warning "$@" 2>/dev/null; }
+ask() {
+    REDISCLI_AUTH=${ADMIN_PASSWORD:-$REDISCLI_AUTH} timeout 3 redis-cli --no-auth-warning ${ADMIN_PASSWORD:+--user admin} "$@" 2>/dev/null
+}
 own() { ask -s "$folder/redis/socket" "$@"; } # whatever port it has
 field() { awk -v name="$1:" '{ sub(/\r$/, "") } index($0, name) == 1 { print substr($0, length(name) + 1) }'; }
 first_line() { read -r line && echo "$line"; }
+
+# The rank of this member's data: the time of its last change in seconds, 0 without data, or one of these two.
+partial_rank=100  # an unknown part is missing
+unknown_rank=1000 # complete, but of unknown age
+rank() {
+    if [ -e "$folder/redis/changed" ]; then
+        grep -sxE '0|[1-9][0-9]{0,9}' "$folder/redis/changed" || echo "$unknown_rank"
+    else
+        echo 0
+    fi
+}
+write_rank() {
+    echo "$1" >"$folder/redis/changed.new" && sync "$folder/redis/changed.new" &&
+        mv "$folder/redis/changed.new" "$folder/redis/changed"
+}
 
 # Who leads, as one sentinel has it.
 named_by() { ask -h "$1" -p "$sentinel_port" sentinel get-master-addr-by-name "$SET" | first_line; }

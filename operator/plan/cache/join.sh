@@ -33,7 +33,7 @@ follow() {
     [ "$(echo "$state" | field master_link_status)" = up ] && show "in step with $1"
 }
 
-waited() { [ $(($(date +%s) - silent_since)) -ge "$patience" ]; }
+waited() { [ $(($(date +%s) - silent_since)) -ge "$1" ]; }
 
 # Nobody is seen: the set is new, or all were restarted. Who has the newest data begins; of equals, the one that led.
 begin() {
@@ -43,7 +43,12 @@ begin() {
     answered=$(echo "$ages" | grep -c .)
     # Of three, any two have every write that was acknowledged: one alone accepts none.
     if [ -z "$1" ] || [ "$answered" != "$count" ]; then
-        [ $((answered * 2)) -gt "$count" ] && waited || return 1
+        [ $((answered * 2)) -gt "$count" ] && waited "$patience" || return 1
+        # That is not true of repaired data. The missing member may be the only complete copy, so its node gets time to reboot.
+        if [ -e damaged ] && ! waited $((patience * 15)); then
+            say "has repaired data, and waits for the missing member for up to $((patience * 15)) s"
+            return 1
+        fi
     fi
     first=$(echo "$ages" | sort -n | awk -v led="$1" '
         NR == 1 { newest = $1; first = $2 }
@@ -82,3 +87,4 @@ done
 # What it copied counts as its own once it is on the disk.
 while own info persistence | grep -qE '^aof_rewrite_(in_progress|scheduled):1'; do sleep 2; done
 : >in-step
+rm -f damaged

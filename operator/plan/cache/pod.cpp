@@ -1,10 +1,13 @@
 #include "plan/cache/pod.h"
 
+#include <algorithm>
+#include <array>
 #include <map>
 
 #include "base/quantity.h"
 #include "plan/cache/embedded.h"
 #include "plan/default_images.h"
+#include "plan/workload/kept_template.h"
 #include "plan/workload/names.h"
 #include "plan/workload/pod_template.h"
 
@@ -27,6 +30,8 @@ struct File {
 std::vector<File> filesOf(const CacheSet& set) {
     std::vector<File> out{{"common.sh", kCacheCommonSh},
                           {"redis.sh", kCacheRedisSh},
+                          {"logins.sh", kCacheLoginsSh},
+                          {"repair.sh", kCacheRepairSh},
                           {"redis.conf", kCacheRedisConf}};
     if (set.members > 1) {
         out.insert(out.end(), {{"join.sh", kCacheJoinSh},
@@ -64,6 +69,10 @@ Json variable(const std::string& name, const std::string& value) {
     return {{"name", name}, {"value", value}};
 }
 
+Json secretVariable(const char* name, const std::string& secret, const char* key) {
+    return {{"name", name}, {"valueFrom", {{"secretKeyRef", {{"name", secret}, {"key", key}}}}}};
+}
+
 // What all containers of the pod know. The first is looked up again: see addressesOf.
 Json environment(const ScalableApp& app, const CacheSet& set,
                  const std::vector<std::string>& addresses) {
@@ -79,8 +88,31 @@ Json environment(const ScalableApp& app, const CacheSet& set,
     out.push_back(
         {{"name", "POD"},
          {"valueFrom", {{"fieldRef", {{"apiVersion", "v1"}, {"fieldPath", "metadata.name"}}}}}});
-    out.push_back({{"name", "REDISCLI_AUTH"},
-                   {"valueFrom", {{"secretKeyRef", {{"name", set.secret}, {"key", "password"}}}}}});
+    out.push_back(secretVariable("REDISCLI_AUTH", set.secret, "password"));
+    return out;
+}
+
+// For Redis and Sentinel. The proxy's health checks need only the application's login.
+Json serverEnvironment(const ScalableApp& app, const CacheSet& set, Json env, bool separateLogins) {
+    env.push_back(variable("FAILOVER_SECONDS", std::to_string(app.cache->failoverAfterSeconds)));
+    if (separateLogins) {
+        env.push_back(secretVariable("ADMIN_PASSWORD", loginsSecret(set), "admin"));
+        env.push_back(secretVariable("REPLICATION_PASSWORD", loginsSecret(set), "replication"));
+        env.push_back(secretVariable("SENTINEL_PASSWORD", loginsSecret(set), "sentinel"));
+    }
+    return env;
+}
+
+// As lines of redis.conf, sorted so that reordering the list restarts nothing.
+std::string parametersOf(const api::Cache& cache) {
+    std::map<std::string, std::string> sorted;
+    for (const auto& parameter : cache.parameters) {
+        sorted[parameter.name] = parameter.value;
+    }
+    std::string out;
+    for (const auto& [name, value] : sorted) {
+        out.append(name).append(" ").append(value).append("\n");
+    }
     return out;
 }
 
@@ -88,12 +120,13 @@ Json port(const char* name, int64_t number) {
     return {{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
 }
 
-Json resources(const char* cpu, int64_t requestMiB, int64_t limitMiB) {
+// Each CPU limit covers all threads that the container can keep busy, so none is throttled.
+Json resources(const char* cpu, const char* cpuLimit, int64_t requestMiB, int64_t limitMiB) {
     auto memory = [](int64_t mebibytes) {
         return base::Quantity::parse(std::to_string(mebibytes) + "Mi")->str();
     };
     return {{"requests", {{"cpu", cpu}, {"memory", memory(requestMiB)}}},
-            {"limits", {{"memory", memory(limitMiB)}}}};
+            {"limits", {{"cpu", cpuLimit}, {"memory", memory(limitMiB)}}}};
 }
 
 Json container(const char* name, const std::string& image, Json env) {
@@ -115,9 +148,12 @@ Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
     out["env"].push_back(variable("MEMORY_MIB", std::to_string(set.memoryMiB)));
     out["env"].push_back(variable("EVICTION", evictionOf(set)));
     out["env"].push_back(variable("APPEND_ONLY", set.persistent ? "yes" : "no"));
+    if (!app.cache->parameters.empty()) {
+        out["env"].push_back(variable("PARAMETERS", parametersOf(*app.cache)));
+    }
     out["command"] = runs("redis.sh");
     out["ports"] = Json::array({port("redis", kRedisPort)});
-    out["resources"] = resources("100m", set.memoryMiB, set.memoryMiB);
+    out["resources"] = resources("100m", "2", set.memoryMiB, set.memoryMiB);  // with a forked child
     Json ready{{"periodSeconds", 2}, {"timeoutSeconds", 2}, {"failureThreshold", 3}};
     if (set.members > 1) {
         ready["httpGet"] = {{"path", "/ready"}, {"port", kMembersPort}, {"scheme", "HTTP"}};
@@ -135,7 +171,7 @@ Json sentinel(const ScalableApp& app, const Json& env) {
     Json out = container("sentinel", app.cache->image, env);
     out["command"] = runs("sentinel.sh");
     out["ports"] = Json::array({port("sentinel", kSentinelPort)});
-    out["resources"] = resources("100m", 16, 64);
+    out["resources"] = resources("100m", "1", 16, 64);
     out["livenessProbe"] = {{"tcpSocket", {{"port", "sentinel"}}},
                             {"periodSeconds", 20},
                             {"timeoutSeconds", 5},
@@ -145,20 +181,23 @@ Json sentinel(const ScalableApp& app, const Json& env) {
 
 Json proxy(const ScalableApp& app, const Json& env) {
     Json out = container("proxy", proxyImage(app), env);
+    out["env"].push_back(variable(
+        "CHECK_TIMEOUT", std::to_string(app.cache->failoverAfterSeconds * 1000 / 3) + "ms"));
     out["command"] = {"haproxy", "-db", "-f", std::string(kScripts) + "/haproxy.cfg"};
     out["ports"] = Json::array({port("primary", kPrimaryPort), port("replica", kReplicaPort),
                                 port("members", kMembersPort)});
-    out["resources"] = resources("50m", 32, 128);
+    out["resources"] = resources("50m", "1", 32, 256);  // two buffers for each of `maxconn` clients
     out["lifecycle"] = {{"preStop", {{"sleep", {{"seconds", 3}}}}}};
     return out;
 }
 
 }  // namespace
 
-Json cachePod(const ScalableApp& app, const CacheSet& set,
-              const std::vector<std::string>& addresses) {
+base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
+                            const std::vector<std::string>& addresses, bool separateLogins) {
     auto files = filesOf(set);
     auto env = environment(app, set, addresses);
+    auto serverEnv = serverEnvironment(app, set, env, separateLogins);
     Json labels = labelsFor(app, kCacheTier);
     Json selector = selectorFor(app, kCacheTier);
     labels[kSetLabel] = set.type;
@@ -167,21 +206,49 @@ Json cachePod(const ScalableApp& app, const CacheSet& set,
                          .selector = selector,
                          .user = kUser,
                          .graceSeconds = kGraceSeconds,
-                         .container = redis(app, set, env),
+                         .container = redis(app, set, serverEnv),
                          .volumes = Json::array({scriptsVolume(files)})});
     out["spec"]["securityContext"].update(
         {{"fsGroup", kUser}, {"fsGroupChangePolicy", "OnRootMismatch"}});
     if (set.members > 1) {
-        out["spec"]["containers"].push_back(sentinel(app, env));
+        out["spec"]["containers"].push_back(sentinel(app, serverEnv));
         out["spec"]["containers"].push_back(proxy(app, env));
     }
     if (!set.persistent) {
         out["spec"]["volumes"].push_back({{"name", "data"}, {"emptyDir", Json::object()}});
     }
-    for (const auto& file : files) {
-        out["metadata"]["annotations"][annotationOf(file)] = file.text;
+    auto done = withOverrides(std::move(out), app.cache->overrides, labels);
+    if (done) {
+        for (const auto& file : files) {
+            (*done)["metadata"]["annotations"][annotationOf(file)] = file.text;
+        }
+    }
+    return done;
+}
+
+Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
+                    const std::vector<std::string>& addresses) {
+    const auto& cache = *app.cache;
+    Json out = templateInputs(cache.image, {}, cache.overrides);
+    out["members"] = addresses;
+    out["memoryMiB"] = set.memoryMiB;
+    out["eviction"] = set.eviction;
+    out["parameters"] = parametersOf(cache);
+    out["failoverAfterSeconds"] = cache.failoverAfterSeconds;
+    if (set.members > 1) {
+        out["proxyImage"] = proxyImage(app);
     }
     return out;
+}
+
+bool specChangedSince(const Json& running, const Json& wanted) {
+    auto changed = [&](const char* name) {
+        return variableOf(running, name).value_or("") != variableOf(wanted, name).value_or("");
+    };
+    return std::ranges::any_of(std::array{"MEMBERS", "MEMORY_MIB", "EVICTION", "PARAMETERS"},
+                               changed) ||
+           variableOf(wanted, "FAILOVER_SECONDS") !=
+               std::to_string(api::Cache().failoverAfterSeconds);
 }
 
 }  // namespace plan

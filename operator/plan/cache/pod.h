@@ -1,6 +1,6 @@
 // The pods of a set: Redis, and where there are several members a sentinel and a proxy each.
 //
-//   base::Json pod = plan::cachePod(app, set, {"10.96.0.10", "10.96.0.11", "10.96.0.12"});
+//   auto pod = plan::cachePod(app, set, {"10.96.0.10", "10.96.0.11", "10.96.0.12"}, true);
 //
 // The scripts beside this file reach them as annotations of the template. A set of one is told no
 // addresses. Thread safety: pure function.
@@ -9,11 +9,21 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "plan/cache/sets.h"
 
 namespace plan {
 
-base::Json cachePod(const api::ScalableApp& app, const CacheSet& set,
-                    const std::vector<std::string>& addresses);
+// Fails if `overrides.podTemplatePatch` does not apply.
+base::Result<base::Json> cachePod(const api::ScalableApp& app, const CacheSet& set,
+                                  const std::vector<std::string>& addresses, bool separateLogins);
+
+// The values of the spec and the cluster that shape the pod (kept_template.h).
+base::Json cachePodInputs(const api::ScalableApp& app, const CacheSet& set,
+                          const std::vector<std::string>& addresses);
+
+// Whether `wanted` differs in those values from `running`, a template of the first release, which
+// recorded no inputs.
+bool specChangedSince(const base::Json& running, const base::Json& wanted);
 
 }  // namespace plan

@@ -11,12 +11,6 @@ namespace {
 
 using base::Json;
 
-std::vector<const Json*> podsOf(const CacheSet& set, const Observed& observed) {
-    auto out = childrenOf(set, observed);
-    std::erase_if(out, [](const Json* child) { return base::textAt(*child, "/kind") != "Pod"; });
-    return out;
-}
-
 // All are there and have the same data: one of them can go.
 bool complete(const CacheSet& set, const Observed& observed) {
     auto pods = podsOf(set, observed);

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "plan/cache/limits.h"
 #include "plan/workload/children.h"
 
 namespace plan {
@@ -20,15 +21,9 @@ std::string questionId(const std::string& pod) {
 
 // As its pods were told.
 std::vector<std::string> membersIn(const Json& statefulSet) {
-    std::vector<std::string> out;
-    for (const auto& variable :
-         base::arrayAt(statefulSet, "/spec/template/spec/containers/0/env")) {
-        if (base::textAt(variable, "/name") == "MEMBERS") {
-            std::istringstream words(base::textAt(variable, "/value"));
-            out.assign(std::istream_iterator<std::string>(words), {});
-        }
-    }
-    return out;
+    const auto* pod = base::at(statefulSet, "/spec/template");
+    std::istringstream words(pod == nullptr ? "" : variableOf(*pod, "MEMBERS").value_or(""));
+    return {std::istream_iterator<std::string>(words), {}};
 }
 
 // That most sentinels name and that says itself that it is one.
@@ -53,7 +48,8 @@ std::vector<CacheSet> cacheSets(const ScalableApp& app) {
                     .members = cache.highlyAvailable ? 3 : 1,
                     .replicas = cache.highlyAvailable ? 3 : 1,
                     .memoryMiB = cache.memoryMiB,
-                    .eviction = ""};
+                    .eviction = "",
+                    .storageGiB = cache.storage.sizeGiB};
     std::vector<CacheSet> out;
     if (cache.purpose != CachePurpose::Session) {
         auto& set = out.emplace_back(common);
@@ -96,6 +92,41 @@ std::vector<const Json*> childrenOf(const CacheSet& set, const Observed& observe
     return out;
 }
 
+std::vector<const Json*> podsOf(const CacheSet& set, const Observed& observed) {
+    auto out = childrenOf(set, observed);
+    std::erase_if(out, [](const Json* child) { return base::textAt(*child, "/kind") != "Pod"; });
+    return out;
+}
+
+std::optional<std::string> variableOf(const Json& pod, const std::string& name) {
+    for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
+        for (const auto& variable : base::arrayAt(container, "/env")) {
+            if (base::textAt(container, "/name") == "redis" &&
+                base::textAt(variable, "/name") == name) {
+                return base::textAt(variable, "/value");
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+bool isOfFirstRelease(const Json& pod) {
+    return variableOf(pod, "MEMORY_MIB") && !variableOf(pod, "FAILOVER_SECONDS");
+}
+
+bool hasSeparateLogins(const CacheSet& set, const Observed& observed) {
+    auto separate = [](const Json* pod) { return variableOf(*pod, "ADMIN_PASSWORD").has_value(); };
+    if (const auto* there = statefulSetOf(set, observed)) {
+        const auto* pod = base::at(*there, "/spec/template");
+        return pod != nullptr && separate(pod);
+    }
+    // Pods outlive a StatefulSet that is deleted with --cascade=orphan.
+    auto pods = podsOf(set, observed);
+    return std::all_of(pods.begin(), pods.end(), [&](const Json* pod) {
+        return separate(pod) || base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
+    });
+}
+
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed) {
     if (set.members == 1) {
         return {};
@@ -130,6 +161,8 @@ std::vector<PodRequest> cacheQuestions(const ScalableApp& app, const Observed& o
                                .path = "/members"});
             }
         }
+        auto limits = limitQuestions(set, observed);
+        out.insert(out.end(), limits.begin(), limits.end());
     }
     return out;
 }

@@ -10,7 +10,9 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,6 +40,7 @@ struct CacheSet {
     int64_t memoryMiB = 0;
     std::string eviction;  // as in the spec: "AllKeysLRU"
     bool persistent = false;
+    int64_t storageGiB = 0;  // as in the spec; 0: not given
 };
 
 // What its pods say of it.
@@ -51,7 +54,7 @@ std::vector<CacheSet> cacheSets(const api::ScalableApp& app);
 
 // Room for what is there, what is written anew and a copy from the primary.
 inline int64_t volumeGiB(const CacheSet& set) {
-    return set.memoryMiB * 3 / 1024 + 1;
+    return std::max(set.storageGiB, set.memoryMiB * 3 / 1024 + 1);
 }
 
 // "shop-redis-0", of a pod and of the Service that gives it a fixed address.
@@ -62,6 +65,22 @@ std::string setName(const api::ScalableApp& app, const CacheSet& set);
 
 const base::Json* statefulSetOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> childrenOf(const CacheSet& set, const Observed& observed);
+std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& observed);
+
+// A variable of the Redis container of a pod or a pod template. Empty if it comes from a Secret.
+std::optional<std::string> variableOf(const base::Json& pod, const std::string& name);
+
+// Whether a pod or a pod template has the scripts of the first release.
+bool isOfFirstRelease(const base::Json& pod);
+
+// Whether administration, replication and Sentinel have their own logins. A set keeps what it was
+// created with, because old and new members have to log in to each other during a rolling restart.
+bool hasSeparateLogins(const CacheSet& set, const Observed& observed);
+
+// The Secret with those logins. The application's pods do not get it.
+inline std::string loginsSecret(const CacheSet& set) {
+    return set.secret + "-admin";
+}
 
 // In order. What a set began with it keeps. Empty: not all are known yet, or it is a set of one.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);

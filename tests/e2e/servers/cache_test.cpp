@@ -17,6 +17,11 @@ class Cache : public ClusterTest {
         return eventually(60s, "a write is taken",
                           [&] { return redis("set " + key + " 1").rfind("OK", 0) == 0; });
     }
+    std::string admin(const std::string& words) const {
+        return kubectl({"exec", "shop-redis-1", "-c", "redis", "--", "sh", "-c",
+                        "REDISCLI_AUTH=$ADMIN_PASSWORD timeout 5 redis-cli --user admin " + words})
+            .out;
+    }
     // What the sentinel of a member computes in two seconds, in hundredths of a second.
     int sentinelWork(const std::string& pod) const {
         auto out = kubectl({"exec", pod, "-c", "sentinel", "--", "sh", "-c",
@@ -26,10 +31,11 @@ class Cache : public ClusterTest {
         return out.empty() ? 200 : std::stoi(out);
     }
     std::string primary() const { return field("scalableapp", "shop", "/status/cache/primary"); }
+    void keepsItsDataWhileMembersGo(const std::string& fields);
 };
 
-TEST_F(Cache, KeepsItsDataWhileMembersGo) {
-    apply(appYaml("shop", "replicas: 1") + "  cache: {memoryMiB: 64}\n");
+void Cache::keepsItsDataWhileMembersGo(const std::string& fields) {
+    apply(appYaml("shop", "replicas: 1") + "  cache: {" + fields + "}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     EXPECT_EQ(field("scalableapp", "shop", "/status/cache/summary"), "3/3");
     EXPECT_TRUE(conditionIs("shop", "CacheReady", "True"));
@@ -53,16 +59,31 @@ TEST_F(Cache, KeepsItsDataWhileMembersGo) {
     }));
 
     // All members are replaced, one after the other.
-    becomes(R"({"spec":{"cache":{"memoryMiB":96,"evictionPolicy":"AllKeysLFU"}}})");
+    becomes(R"({"spec":{"cache":{"memoryMiB":96,"evictionPolicy":"AllKeysLFU",
+        "failoverAfterSeconds":6,"parameters":[{"name":"notify-keyspace-events","value":"Ex"}],
+        "overrides":{"annotations":[{"name":"team","value":"shop"}]}}}})");
     EXPECT_TRUE(takesWrites("afterRollout"));
     EXPECT_EQ(redis("dbsize"), "1002\n");
-    EXPECT_NE(redis("config get maxmemory-policy").find("allkeys-lfu"), std::string::npos);
+    EXPECT_NE(redis("info memory").find("allkeys-lfu"), std::string::npos);
+    EXPECT_NE(redis("config get masterauth").find("NOPERM"), std::string::npos);
+    EXPECT_EQ(admin("config get notify-keyspace-events"), "notify-keyspace-events\nxE\n");
+    EXPECT_NE(admin("-p 26379 sentinel masters").find("down-after-milliseconds\n6000\n"),
+              std::string::npos);
+    EXPECT_EQ(field("pod", "shop-redis-0", "/metadata/annotations/team"), "shop");
 
     change(R"({"spec":{"cache":null}})");
     EXPECT_TRUE(eventually(90s, "nothing of the tier is left", [&] {
         return list("statefulsets,services,pods,pdb,networkpolicies", "scalableapp.dev/tier=cache")
             .empty();
     }));
+}
+
+TEST_F(Cache, KeepsItsDataWhileMembersGo) {
+    keepsItsDataWhileMembersGo("memoryMiB: 64");
+}
+
+TEST_F(Cache, OldestRedisKeepsItsDataWhileMembersGo) {
+    keepsItsDataWhileMembersGo("memoryMiB: 64, image: 'redis:7.0', persistence: AppendOnly");
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <fstream>
 #include <set>
 #include <sstream>
 #include <thread>
@@ -17,7 +18,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr const char* kPassword = "REDISCLI_AUTH=0123456789abcdef";
+const std::string kLogin = std::string("REDISCLI_AUTH=") + kPassword;
+const std::string kAdminPassword = "secret0of0admin";
 
 // Tests run side by side.
 std::string networkOf(int number) {
@@ -38,12 +40,14 @@ bool Members::missing() {
     return !e2e::run({"redis-server", "--version"}).ok();
 }
 
-Members::Members(bool appendOnly) : network_(networkOf(getpid())), appendOnly_(appendOnly) {
+Members::Members(Settings settings)
+    : network_(networkOf(getpid())), settings_(std::move(settings)) {
     char name[] = "/tmp/cache-XXXXXX";
     root_ = mkdtemp(name);
 }
 
 Members::~Members() {
+    end(proxy_);
     for (size_t i = 0; i < redis_.size(); ++i) {
         kill(i);
     }
@@ -59,19 +63,26 @@ std::string Members::folder(size_t place) const {
 }
 
 std::vector<std::string> Members::command(size_t place, const std::string& script) const {
-    return {"/usr/bin/env",
-            "POD=shop-redis-" + std::to_string(place),
-            "MEMBERS=" + address(0) + " " + address(1) + " " + address(2),
-            "SET=ns.shop-redis",
-            kPassword,
-            "BIND=" + address(place),
-            "FOLDER=" + folder(place),
-            "MEMORY_MIB=64",
-            "EVICTION=noeviction",
-            std::string("APPEND_ONLY=") + (appendOnly_ ? "yes" : "no"),
-            "PATIENCE=5",
-            "/bin/sh",
-            std::string(CACHE_SCRIPTS) + "/" + script};
+    std::vector<std::string> out{
+        "/usr/bin/env",
+        "POD=shop-redis-" + std::to_string(place),
+        "MEMBERS=" + (settings_.single ? "" : address(0) + " " + address(1) + " " + address(2)),
+        "SET=ns.shop-redis",
+        kLogin,
+        "BIND=" + address(place),
+        "FOLDER=" + folder(place),
+        "MEMORY_MIB=64",
+        "EVICTION=noeviction",
+        std::string("APPEND_ONLY=") + (settings_.appendOnly ? "yes" : "no"),
+        "PATIENCE=5"};
+    if (settings_.separateLogins) {
+        out.insert(out.end(), {"ADMIN_PASSWORD=" + kAdminPassword,
+                               "REPLICATION_PASSWORD=secret0of0replication",
+                               "SENTINEL_PASSWORD=secret0of0sentinel"});
+    }
+    out.insert(out.end(), settings_.environment.begin(), settings_.environment.end());
+    out.insert(out.end(), {"/bin/sh", std::string(CACHE_SCRIPTS) + "/" + script});
+    return out;
 }
 
 void Members::start() {
@@ -95,6 +106,25 @@ void Members::startRedis(size_t place) {
     std::filesystem::create_directories(folder(place));
     redis_.at(place) =
         std::make_unique<e2e::Background>(command(place, "redis.sh"), folder(place) + "/redis.log");
+}
+
+void Members::startProxy(size_t place) {
+    auto config = support::contentOf(std::string(CACHE_SCRIPTS) + "/haproxy.cfg");
+    const std::string everywhere = "bind :";
+    for (size_t at = config.find(everywhere); at != std::string::npos;
+         at = config.find(everywhere)) {
+        config.replace(at, everywhere.size(), "bind " + address(place) + ":");
+    }
+    const std::string own = "127.0.0.1";
+    config.replace(config.find(own), own.size(), address(place));
+    std::ofstream(root_ + "/haproxy.cfg") << config;
+    auto argv = command(place, "");
+    argv.resize(argv.size() - 2);
+    for (size_t i = 0; i < redis_.size(); ++i) {
+        argv.push_back("MEMBER" + std::to_string(i) + "=" + address(i));
+    }
+    argv.insert(argv.end(), {"/usr/sbin/haproxy", "-db", "-f", root_ + "/haproxy.cfg"});
+    proxy_ = std::make_unique<e2e::Background>(argv, folder(place) + "/proxy.log");
 }
 
 void Members::killRedis(size_t place) {
@@ -125,10 +155,10 @@ void Members::stop(size_t place) {
 }
 
 bool Members::renewsLinks(size_t place, size_t other) {
-    auto name = " name=sentinel-" + ask(place, {"-p", "26379", "sentinel", "myid"}).substr(0, 8);
+    auto name = " name=sentinel-" + admin(place, {"-p", "26379", "sentinel", "myid"}).substr(0, 8);
     auto links = [&] {
         std::set<std::string> out;
-        std::istringstream lines(ask(other, {"-p", "26379", "client", "list"}));
+        std::istringstream lines(admin(other, {"-p", "26379", "client", "list"}));
         for (std::string line; std::getline(lines, line);) {
             if (line.find(name) != std::string::npos) {
                 out.insert(line.substr(0, line.find(' ')));
@@ -164,8 +194,21 @@ void Members::putStranger(size_t place) {
 }
 
 std::string Members::ask(size_t place, const std::vector<std::string>& words) {
-    std::vector<std::string> argv{"/usr/bin/env", kPassword, "timeout",     "2",
-                                  "redis-cli",    "-h",      address(place)};
+    std::vector<std::string> argv{"/usr/bin/env", kLogin, "timeout",     "2",
+                                  "redis-cli",    "-h",   address(place)};
+    argv.insert(argv.end(), words.begin(), words.end());
+    return e2e::run(argv).out;
+}
+
+std::string Members::admin(size_t place, const std::vector<std::string>& words) {
+    if (!settings_.separateLogins) {
+        return ask(place, words);
+    }
+    std::vector<std::string> argv{"/usr/bin/env", "REDISCLI_AUTH=" + kAdminPassword,
+                                  "timeout",      "2",
+                                  "redis-cli",    "--user",
+                                  "admin",        "-h",
+                                  address(place)};
     argv.insert(argv.end(), words.begin(), words.end());
     return e2e::run(argv).out;
 }
@@ -226,7 +269,8 @@ bool Members::settled(int inStep) {
 
 std::string Members::log(size_t place) const {
     return support::contentOf(folder(place) + "/redis.log") +
-           support::contentOf(folder(place) + "/sentinel.log");
+           support::contentOf(folder(place) + "/sentinel.log") +
+           support::contentOf(folder(place) + "/proxy.log");
 }
 
 }  // namespace cache_test

@@ -1,63 +1,9 @@
 // What a set of Redis keeps, whatever restarts first: real servers, started as pods start them.
-#include <gtest/gtest.h>
-
-#include <algorithm>
-#include <chrono>
-#include <iostream>
-#include <memory>
-#include <thread>
-
-#include "plan/cache/members.h"
+#include "plan/cache/fixture.h"
 
 namespace {
 
-using cache_test::Members;
-
-constexpr int kKeys = 1000;
-
-class CacheMembers : public testing::Test {
-  protected:
-    void SetUp() override {
-        if (Members::missing()) {
-            GTEST_SKIP() << "redis-server is not installed";
-        }
-    }
-    void TearDown() override {
-        if (HasFailure() && members_) {
-            for (size_t i = 0; i < 3; ++i) {
-                std::cout << "member " << i << ":\n" << members_->log(i) << "\n";
-            }
-        }
-    }
-
-    void begin(bool appendOnly = false) {
-        members_ = std::make_unique<Members>(appendOnly);
-        members_->start();
-        ASSERT_TRUE(members_->settled());
-        members_->fill(leader(), "key", kKeys);
-        // Redis replicates after it has answered: what is killed before that takes the keys along.
-        for (int i = 0; i < 100 && !allHave(kKeys); ++i) {
-            std::this_thread::sleep_for(std::chrono::milliseconds(100));
-        }
-        ASSERT_TRUE(allHave(kKeys));
-    }
-
-    bool allHave(int keys) const {
-        return members_->keys(0) == keys && members_->keys(1) == keys && members_->keys(2) == keys;
-    }
-
-    size_t leader() { return static_cast<size_t>(std::max(0, members_->primary())); }
-
-    // All three have all keys.
-    void expectAll(int keys = kKeys) {
-        ASSERT_TRUE(members_->settled());
-        for (size_t i = 0; i < 3; ++i) {
-            EXPECT_EQ(members_->keys(i), keys) << "member " << i;
-        }
-    }
-
-    std::unique_ptr<Members> members_;
-};
+using namespace cache_test;
 
 TEST_F(CacheMembers, PrimaryThatRestartsEmptyWipesNobody) {
     ASSERT_NO_FATAL_FAILURE(begin());
@@ -140,6 +86,18 @@ TEST_F(CacheMembers, RollingRestartKeepsAll) {
     expectAll();
 }
 
+// Sets of the first release keep their one password.
+TEST_F(CacheMembers, RollingRestartKeepsAllWithASharedLogin) {
+    ASSERT_NO_FATAL_FAILURE(begin({.separateLogins = false}));
+    for (size_t i = 0; i < 3; ++i) {
+        members_->stop(i);
+        members_->forget(i);
+        members_->start(i);
+        ASSERT_TRUE(members_->settled());
+    }
+    expectAll();
+}
+
 TEST_F(CacheMembers, PrimaryThatIsToldToGoHandsOver) {
     ASSERT_NO_FATAL_FAILURE(begin());
     size_t before = leader();
@@ -150,7 +108,7 @@ TEST_F(CacheMembers, PrimaryThatIsToldToGoHandsOver) {
 }
 
 TEST_F(CacheMembers, WithAppendOnlyAllCanDie) {
-    ASSERT_NO_FATAL_FAILURE(begin(true));
+    ASSERT_NO_FATAL_FAILURE(begin({.appendOnly = true}));
     for (size_t i = 0; i < 3; ++i) {
         members_->kill(i);
     }
@@ -160,7 +118,7 @@ TEST_F(CacheMembers, WithAppendOnlyAllCanDie) {
 
 // The addresses belong to Services, which go with the tier; the volumes stay.
 TEST_F(CacheMembers, WithAppendOnlyTheyComeBackAtOtherAddresses) {
-    ASSERT_NO_FATAL_FAILURE(begin(true));
+    ASSERT_NO_FATAL_FAILURE(begin({.appendOnly = true}));
     size_t before = leader();
     members_->killRedis(before);
     ASSERT_TRUE(members_->settled(1));
@@ -178,7 +136,7 @@ TEST_F(CacheMembers, WithAppendOnlyTheyComeBackAtOtherAddresses) {
 
 // What was away for long has an old data set, and a sentinel that thinks it leads.
 TEST_F(CacheMembers, OldDataNeverLeads) {
-    ASSERT_NO_FATAL_FAILURE(begin(true));
+    ASSERT_NO_FATAL_FAILURE(begin({.appendOnly = true}));
     size_t old = leader();
     members_->kill(old);
     ASSERT_TRUE(members_->settled(1));

@@ -105,12 +105,31 @@ class Cluster {
         return "";
     }
 
+    Json podTemplate() { return (*find("StatefulSet", "shop-redis"))["spec"]["template"]; }
+
+    // Turns the running set into one that the first release created.
+    void becomeFirstRelease() {
+        auto& set = *find("StatefulSet", "shop-redis");
+        set["metadata"].erase("annotations");
+        set["spec"]["template"]["metadata"]["annotations"]["scalableapp.dev/join.sh"] = "older";
+        for (auto& container : set["spec"]["template"]["spec"]["containers"]) {
+            container["resources"]["limits"].erase("cpu");
+            std::erase_if(container["env"].get_ref<Json::array_t&>(), [](const Json& one) {
+                auto name = one["name"].get<std::string>();
+                return name == "FAILOVER_SECONDS" || name.ends_with("_PASSWORD");
+            });
+        }
+        std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Pod"; });
+        runStatefulSets();
+    }
+
     api::ScalableApp app;
     plan::Observed seen;
     plan::Plan last;
     std::map<std::string, int> primaries{{"shop-redis", 0}, {"shop-sessions", 0}};
     int behind = 0;  // replicas that are not in step
     std::vector<std::string> gone;
+    std::string clientLimit = "0";  // what CONFIG GET maxmemory-clients answers
 
   private:
     void put(Json object) {
@@ -185,6 +204,12 @@ class Cluster {
                 continue;
             }
             for (const auto& question : tier.questions(app, seen)) {
+                if (question.method == "REDIS") {
+                    out[question.id] = {200, "*2\r\n$17\r\nmaxmemory-clients\r\n$" +
+                                                 std::to_string(clientLimit.size()) + "\r\n" +
+                                                 clientLimit + "\r\n"};
+                    continue;
+                }
                 auto pod = question.id.substr(6, question.id.rfind('/') - 6);
                 auto set = pod.substr(0, pod.rfind('-'));
                 auto members = (*find("StatefulSet", set))["spec"]["replicas"].get<int>();
@@ -266,8 +291,7 @@ TEST(CacheTier, UpgradeOfTheOperatorRestartsNobody) {
             *cluster.find("StatefulSet", "shop-redis"))["spec"]["template"]["metadata"]
                                                        ["annotations"]["scalableapp.dev/join.sh"];
     };
-    script() = "older";
-    std::erase_if(cluster.seen.children, [](const Json& child) { return child["kind"] == "Pod"; });
+    cluster.becomeFirstRelease();
     cluster.settle();
     EXPECT_EQ(script(), "older");
     EXPECT_THAT(cluster.gone, IsEmpty());
@@ -275,6 +299,156 @@ TEST(CacheTier, UpgradeOfTheOperatorRestartsNobody) {
     cluster.settle();
     EXPECT_NE(script(), "older");
     EXPECT_EQ(cluster.gone.size(), 3U);
+}
+
+constexpr const char* kPodChanges[] = {R"({"image":"redis:8"})",
+                                       R"({"memoryMiB":512})",
+                                       R"({"evictionPolicy":"NoEviction"})",
+                                       R"({"failoverAfterSeconds":20})",
+                                       R"({"highlyAvailable":false})",
+                                       R"({"parameters":[{"name":"timeout","value":"60"}]})",
+                                       R"({"overrides":{"nodeSelector":{"pool":"data"}}})"};
+
+TEST(CacheTier, EachFieldThatShapesThePodsReplacesAKeptTemplate) {
+    for (const char* change : kPodChanges) {
+        // The spec may also change while the operator is being upgraded.
+        for (bool operatorRanBefore : {true, false}) {
+            Cluster cluster("{}");
+            cluster.settle();
+            cluster.becomeFirstRelease();
+            if (operatorRanBefore) {
+                cluster.step();
+            }
+            cluster.app = appWith(change);
+            cluster.settle();
+            EXPECT_NE(cluster.variable("StatefulSet", "shop-redis", "FAILOVER_SECONDS"), "")
+                << change;
+            EXPECT_EQ(cluster.variable("StatefulSet", "shop-redis", "ADMIN_PASSWORD"), "")
+                << "old members could not log in to new ones";
+            EXPECT_THAT(cluster.last.secrets, IsEmpty());
+        }
+    }
+}
+
+TEST(CacheTier, OtherFieldsKeepTheTemplate) {
+    Cluster cluster("{}");
+    cluster.settle();
+    cluster.becomeFirstRelease();
+    const auto before = cluster.podTemplate();
+    cluster.step();
+    cluster.app =
+        appWith(R"({"ttlSeconds":7,"storage":{"sizeGiB":9},"purpose":"CacheAndSession"})");
+    cluster.settle();
+    EXPECT_EQ(cluster.podTemplate(), before);
+    EXPECT_THAT(cluster.gone, IsEmpty());
+    EXPECT_THAT(cluster.variable("StatefulSet", "shop-sessions", "ADMIN_PASSWORD"),
+                HasSubstr("shop-sessions-admin"));
+}
+
+TEST(CacheTier, MembersOfTheFirstReleaseGetClientLimitsWhileTheyRun) {
+    Cluster cluster("{}");
+    cluster.settle();
+    EXPECT_THAT(cluster.last.orders, IsEmpty());
+    const auto closed = (*cluster.find("NetworkPolicy", "shop-cache"))["spec"];
+    cluster.becomeFirstRelease();
+    cluster.step();
+    ASSERT_EQ(cluster.last.orders.size(), 3U);
+    EXPECT_THAT(cluster.last.orders[0].body, HasSubstr("CONFIG SET maxmemory-clients 38mb"));
+    EXPECT_EQ(cluster.last.orders[0].login->purpose, "cache");
+    EXPECT_NE((*cluster.find("NetworkPolicy", "shop-cache"))["spec"], closed);
+    cluster.clientLimit = "39845880";
+    cluster.step();
+    EXPECT_THAT(cluster.last.orders, IsEmpty());
+}
+
+TEST(CacheTier, EveryContainerHasRequestsAndLimits) {
+    Cluster cluster("{}");
+    cluster.settle();
+    const auto containers = cluster.podTemplate()["spec"]["containers"];
+    ASSERT_EQ(containers.size(), 3U);
+    for (const auto& container : containers) {
+        for (const char* path : {"/resources/requests/cpu", "/resources/requests/memory",
+                                 "/resources/limits/cpu", "/resources/limits/memory"}) {
+            EXPECT_NE(base::textAt(container, path), "") << container["name"] << path;
+        }
+    }
+}
+
+// A hard rule could forbid the only node that a member's volume can reach.
+TEST(CacheTier, PlacementIsOnlyAPreference) {
+    Cluster cluster(R"({"persistence":"AppendOnly"})");
+    cluster.settle();
+    const auto spec = cluster.podTemplate()["spec"];
+    EXPECT_FALSE(spec.contains("affinity"));
+    ASSERT_EQ(spec["topologySpreadConstraints"].size(), 2U);
+    for (const auto& spread : spec["topologySpreadConstraints"]) {
+        EXPECT_EQ(spread["whenUnsatisfiable"], "ScheduleAnyway");
+    }
+}
+
+TEST(CacheTier, OverridesAndPatienceReachThePods) {
+    Cluster cluster(R"({"failoverAfterSeconds":15,"overrides":{"imagePullSecrets":[{"name":"pull"}],
+        "podTemplatePatch":{"spec":{"containers":[{"name":"proxy","resources":{"limits":{"cpu":"3"}}}]}}}})");
+    cluster.settle();
+    const auto pod = cluster.podTemplate();
+    EXPECT_EQ(base::textAt(pod, "/spec/imagePullSecrets/0/name"), "pull");
+    EXPECT_EQ(base::textAt(pod, "/spec/containers/2/resources/limits/cpu"), "3");
+    EXPECT_EQ(pod["spec"]["containers"][2]["env"].back()["value"], "5000ms");
+    EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][2]), Not(HasSubstr("shop-cache-admin")));
+    EXPECT_THAT(base::dumpJson(*cluster.find("Deployment", "shop-web")),
+                Not(HasSubstr("shop-cache-admin")));
+
+    cluster.app = appWith(R"({"overrides":{"podTemplatePatch":{"status":{}}}})");
+    cluster.settle();
+    EXPECT_EQ(cluster.condition("Stalled")->reason, "InvalidPatch");
+    EXPECT_EQ(cluster.podTemplate(), pod);
+}
+
+TEST(CacheTier, StorageHasItsClassAndRoomForTheData) {
+    for (const auto& [asked, size] : {std::pair{"20", "20Gi"}, std::pair{"1", "7Gi"}}) {
+        Cluster cluster(
+            std::string(
+                R"({"persistence":"AppendOnly","memoryMiB":2048,"storage":{"storageClassName":"fast","sizeGiB":)") +
+            asked + "}}");
+        cluster.settle();
+        const auto claim =
+            (*cluster.find("StatefulSet", "shop-redis"))["spec"]["volumeClaimTemplates"][0];
+        EXPECT_EQ(claim["spec"]["storageClassName"], "fast");
+        EXPECT_EQ(claim["spec"]["resources"]["requests"]["storage"], size);
+    }
+}
+
+TEST(CacheTier, AnotherStorageClassIsReported) {
+    Cluster cluster(R"({"persistence":"AppendOnly","storage":{"storageClassName":"fast"}})");
+    cluster.settle();
+    auto set = *cluster.find("StatefulSet", "shop-redis");
+    auto claim = set["spec"]["volumeClaimTemplates"][0];
+    claim["metadata"] = {{"name", "data-shop-redis-0"},
+                         {"labels", set["spec"]["selector"]["matchLabels"]}};
+    cluster.seen.children.push_back(claim);
+    cluster.settle();
+    EXPECT_EQ(cluster.condition("CacheReady")->status, "True");
+    cluster.app = appWith(R"({"persistence":"AppendOnly","storage":{"storageClassName":"slow"}})");
+    cluster.settle();
+    EXPECT_EQ(cluster.condition("Stalled")->reason, "StorageClassFixed");
+    EXPECT_THAT(cluster.condition("Ready")->message, HasSubstr("has the class \"fast\""));
+}
+
+TEST(CacheTier, ParametersThatRedisOrTheOperatorWouldNotSurviveAreRefused) {
+    auto problem = [](const std::string& name, const std::string& value) {
+        Json cache{{"parameters", Json::array({{{"name", name}, {"value", value}}})}};
+        auto parsed =
+            api::parseScalableApp({{"apiVersion", api::kApiVersion},
+                                   {"kind", api::kKind},
+                                   {"metadata", {{"name", "shop"}}},
+                                   {"spec", {{"web", {{"image", "shop:1"}}}, {"cache", cache}}}});
+        return parsed ? "" : parsed.error().message;
+    };
+    EXPECT_EQ(problem("notify-keyspace-events", "Eg$x"), "");
+    EXPECT_THAT(problem("maxmemory", "1"), HasSubstr("maxmemory"));
+    EXPECT_THAT(problem("notify-keyspace-events", "Q"), HasSubstr("letters"));
+    EXPECT_THAT(problem("timeout", "5\nport 1"), HasSubstr("whole number"));
+    EXPECT_THAT(problem("maxmemory-samples", "0"), HasSubstr("1 to 10"));
 }
 
 TEST(CacheTier, NobodyIsReplacedWhileAReplicaIsBehind) {
@@ -409,9 +583,10 @@ TEST(CacheTier, GoesWithItsClauseAndLeavesItsVolumes) {
 TEST(CacheTier, NoPasswordIsInAnObject) {
     auto cache = appWith(R"({"purpose":"CacheAndSession"})");
     auto first = plan::planApp(cache, {});
-    ASSERT_EQ(first.secrets.size(), 2U);
+    ASSERT_EQ(first.secrets.size(), 4U);
     EXPECT_EQ(first.secrets[0].object["stringData"]["password"], "${password:cache}");
-    EXPECT_EQ(first.secrets[1].object["stringData"]["password"], "${password:sessions}");
+    EXPECT_EQ(first.secrets[1].object["stringData"]["admin"], "${password:cache-admin}");
+    EXPECT_EQ(first.secrets[2].object["stringData"]["password"], "${password:sessions}");
     for (const auto& intent : plan::objectsOf(cache).intents) {
         EXPECT_THAT(base::dumpJson(intent.object), Not(HasSubstr("${password")));
     }

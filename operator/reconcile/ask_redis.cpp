@@ -1,0 +1,93 @@
+#include "reconcile/ask_redis.h"
+
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read.hpp>
+#include <boost/asio/write.hpp>
+#include <boost/beast/core/tcp_stream.hpp>
+#include <string>
+#include <string_view>
+
+namespace reconcile {
+namespace {
+
+namespace asio = boost::asio;
+using Error = boost::system::error_code;
+
+constexpr int kOk = 200;
+constexpr int kUnauthorized = 401;
+constexpr std::string_view kOkReply = "+OK\r\n";
+
+// QUIT makes the server close the connection after the last reply, so replies need no parser.
+std::string requestOf(const Question& question) {
+    return "*2\r\n$4\r\nAUTH\r\n$" + std::to_string(question.password.size()) + "\r\n" +
+           question.password + "\r\n" + question.body + "QUIT\r\n";
+}
+
+std::optional<Answer> answerOf(const std::string& replies) {
+    if (replies.starts_with("-WRONGPASS")) {
+        return Answer{.status = kUnauthorized, .body = ""};
+    }
+    const size_t frame = 2 * kOkReply.size();  // the replies to AUTH and QUIT
+    if (replies.size() < frame || !replies.starts_with(kOkReply) || !replies.ends_with(kOkReply)) {
+        return std::nullopt;
+    }
+    return Answer{.status = kOk, .body = replies.substr(kOkReply.size(), replies.size() - frame)};
+}
+
+class RedisExchange : public std::enable_shared_from_this<RedisExchange> {
+  public:
+    RedisExchange(asio::io_context& io, const Question& question)
+        : stream_(io), request_(requestOf(question)), mostBytes_(question.mostBytes) {
+        stream_.expires_after(question.within);
+    }
+
+    void ask(const asio::ip::tcp::endpoint& server) {
+        stream_.async_connect(server, [self = shared_from_this()](Error failed) {
+            if (!failed) {
+                self->write();
+            }
+        });
+    }
+
+    const std::optional<Answer>& answer() const { return answer_; }
+
+  private:
+    void write() {
+        asio::async_write(stream_, asio::buffer(request_),
+                          [self = shared_from_this()](Error failed, size_t) {
+                              if (!failed) {
+                                  self->read();
+                              }
+                          });
+    }
+
+    void read() {
+        asio::async_read(stream_, asio::dynamic_buffer(replies_, mostBytes_),
+                         [self = shared_from_this()](Error failed, size_t) {
+                             if (failed == asio::error::eof) {
+                                 self->answer_ = answerOf(self->replies_);
+                             }
+                         });
+    }
+
+    boost::beast::tcp_stream stream_;
+    std::string request_;
+    size_t mostBytes_;
+    std::string replies_;
+    std::optional<Answer> answer_;
+};
+
+}  // namespace
+
+std::shared_ptr<const std::optional<Answer>> askRedis(asio::io_context& io,
+                                                      const Question& question) {
+    auto exchange = std::make_shared<RedisExchange>(io, question);
+    Error invalid;
+    auto address = asio::ip::make_address(question.address, invalid);
+    if (!invalid) {
+        exchange->ask({address, question.port});
+    }
+    return {exchange, &exchange->answer()};
+}
+
+}  // namespace reconcile

@@ -1,0 +1,187 @@
+// What the application's clients may do to real members: their commands, their memory, their time.
+#include <arpa/inet.h>
+#include <gmock/gmock.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "plan/cache/fixture.h"
+#include "plan/cache/limits.h"
+#include "reconcile/ask.h"
+
+namespace {
+
+using namespace cache_test;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+using Words = std::vector<std::string>;
+
+constexpr int64_t kMiB = 1 << 20;
+constexpr int64_t kMemoryMiB = 64;
+
+std::string times(int count, const std::string& text) {
+    std::string out;
+    for (int i = 0; i < count; ++i) {
+        out += text;
+    }
+    return out;
+}
+
+class CacheClients : public CacheMembers {
+  protected:
+    // Sends the commands and reads nothing, until Redis has run them all or has dropped the client.
+    void sendWithoutReading(const std::string& commands) {
+        members_->ask(0, {"del", "begun", "done"});
+        const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        sockaddr_in to{};
+        to.sin_family = AF_INET;
+        to.sin_port = htons(6379);
+        inet_pton(AF_INET, members_->address(0).c_str(), &to.sin_addr);
+        ASSERT_EQ(connect(socket, reinterpret_cast<sockaddr*>(&to), sizeof to), 0);
+        const auto text = std::string("AUTH ") + kPassword +
+                          "\r\nCLIENT SETNAME slow\r\nSET begun 1\r\n" + commands +
+                          "SET done 1\r\n";
+        send(socket, text.data(), text.size(), MSG_NOSIGNAL);
+        EXPECT_TRUE(eventually([&] {
+            return members_->ask(0, {"exists", "begun"}) == "1\n" &&
+                   (members_->ask(0, {"exists", "done"}) == "1\n" ||
+                    members_->ask(0, {"client", "list"}).find("name=slow") == std::string::npos);
+        }));
+        close(socket);
+    }
+
+    void expectNoClientExhaustsMemory() {
+        members_->ask(0, {"setrange", "page", std::to_string(kMiB), "x"});
+        sendWithoutReading(times(100, "GET page\r\n"));
+        sendWithoutReading("MGET" + times(100, " page") + "\r\n");
+        sendWithoutReading("SETBIT bits 800000000 1\r\n");
+        const auto value = "$" + std::to_string(kMiB) + "\r\n" + std::string(kMiB, 'x') + "\r\n";
+        sendWithoutReading("MULTI\r\n" + times(80, "*2\r\n$4\r\nECHO\r\n" + value) + "DISCARD\r\n");
+        const auto memory = members_->ask(0, {"info", "memory"});
+        const std::string peak = "used_memory_peak:";
+        ASSERT_THAT(memory, HasSubstr(peak));
+        EXPECT_LT(std::stoll(memory.substr(memory.find(peak) + peak.size())),
+                  kMemoryMiB * kMiB / 2);
+        EXPECT_EQ(members_->ask(0, {"get", "key7"}), "7\n");
+    }
+
+    std::optional<reconcile::Answer> operatorSends(const std::string& command,
+                                                   const std::string& password = kPassword) {
+        return reconcile::askAll({{.address = members_->address(0),
+                                   .port = 6379,
+                                   .path = "",
+                                   .method = "REDIS",
+                                   .body = command + "\r\n",
+                                   .password = password,
+                                   .within = std::chrono::seconds(30)}},
+                                 {})[0];
+    }
+};
+
+TEST_F(CacheClients, NoClientExhaustsMemory) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle());
+    expectNoClientExhaustsMemory();
+}
+
+TEST_F(CacheClients, OperatorGivesARunningMemberTheSameLimits) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle({.separateLogins = false}));
+    const Words limits{"maxmemory-clients", "client-query-buffer-limit", "proto-max-bulk-len",
+                       "client-output-buffer-limit"};
+    auto inForce = [&] {
+        std::string out;
+        for (const auto& name : limits) {
+            out += members_->admin(0, {"config", "get", name});
+        }
+        return out;
+    };
+    const auto ofTheScript = inForce();
+    ASSERT_EQ(members_->admin(0, {"config", "set", limits[0], "0", limits[1], "1gb", limits[2],
+                                  "512mb", limits[3], "normal 0 0 0 pubsub 32mb 8mb 60"}),
+              "OK\n");
+    const reconcile::Answer none;
+    EXPECT_THAT(operatorSends("CONFIG GET maxmemory-clients").value_or(none).body,
+                testing::EndsWith("\r\n0\r\n"));
+    EXPECT_EQ(operatorSends(plan::limitCommand(kMemoryMiB), "wrong").value_or(none).status, 401);
+    EXPECT_EQ(operatorSends(plan::limitCommand(kMemoryMiB)).value_or(none).body, "+OK\r\n");
+    EXPECT_EQ(inForce(), ofTheScript);
+    expectNoClientExhaustsMemory();
+}
+
+TEST_F(CacheClients, ApplicationKeepsItsCommandsAndCannotAdminister) {
+    ASSERT_NO_FATAL_FAILURE(begin());
+    const size_t primary = leader();
+    for (const auto& words :
+         std::vector<Words>{{"info"},
+                            {"hello", "3"},
+                            {"role"},
+                            {"client", "setname", "worker"},
+                            {"client", "list"},
+                            {"client", "id"},
+                            {"select", "1"},
+                            {"keys", "none*"},
+                            {"script", "load", "return 1"},
+                            {"eval", "return redis.call('publish','jobs','1')", "0"},
+                            {"publish", "_kombu", "1"},
+                            {"publish", "__socket", "1"},
+                            {"publish", "", "1"},
+                            {"slowlog", "len"},
+                            {"flushdb"},
+                            {"-p", "26379", "sentinel", "masters"},
+                            {"-p", "26379", "sentinel", "sentinels", "ns.shop-redis"},
+                            {"-p", "26379", "sentinel", "slaves", "ns.shop-redis"},
+                            {"-p", "26379", "client", "setname", "worker"}}) {
+        EXPECT_THAT(members_->ask(primary, words),
+                    testing::AllOf(Not(""), Not(StartsWith("NOPERM")), Not(StartsWith("ERR"))))
+            << testing::PrintToString(words);
+    }
+    for (const auto& words :
+         std::vector<Words>{{"config", "get", "masterauth"},
+                            {"config", "set", "maxmemory", "0"},
+                            {"replicaof", "no", "one"},
+                            {"shutdown"},
+                            {"acl", "list"},
+                            {"replconf", "listening-port", "1"},
+                            {"client", "kill", "type", "replica"},
+                            {"client", "pause", "1"},
+                            {"publish", "__sentinel__:hello", "1"},
+                            {"-p", "26379", "publish", "__sentinel__:hello", "1"},
+                            {"-p", "26379", "sentinel", "failover", "ns.shop-redis"},
+                            {"-p", "26379", "sentinel", "remove", "ns.shop-redis"},
+                            {"-p", "26379", "shutdown"}}) {
+        EXPECT_THAT(members_->ask(primary, words), StartsWith("NOPERM"))
+            << testing::PrintToString(words);
+    }
+    EXPECT_THAT(members_->admin(primary, {"acl", "log"}),
+                Not(testing::ContainsRegex("username\n(sentinel|replication)")));
+}
+
+TEST_F(CacheClients, ParametersAreInForce) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle(
+        {.environment = {"PARAMETERS=appendfsync always\nnotify-keyspace-events E$\n"}}));
+    EXPECT_EQ(members_->admin(0, {"config", "get", "appendfsync"}), "appendfsync\nalways\n");
+    EXPECT_EQ(members_->admin(0, {"config", "get", "notify-keyspace-events"}),
+              "notify-keyspace-events\n$E\n");
+}
+
+// The script runs longer than the default patience of the sentinels and of the proxy.
+TEST_F(CacheClients, SlowScriptIsAnsweredWithEnoughPatience) {
+    ASSERT_NO_FATAL_FAILURE(
+        begin({.environment = {"FAILOVER_SECONDS=30", "CHECK_TIMEOUT=10000ms"}}));
+    const size_t primary = leader();
+    members_->startProxy(0);
+    ASSERT_TRUE(eventually([&] {
+        return members_->log(0).find("Server named2/sentinel2 is DOWN") != std::string::npos &&
+               members_->ask(0, {"-p", "6380", "set", "before", "1"}) == "OK\n";
+    }));
+    const std::string script =
+        "local stop = redis.call('time')[1] + 8 "
+        "repeat until redis.call('time')[1] + 0 >= stop "
+        "return redis.call('set', 'slow', 1)";
+    auto result = e2e::run({"/usr/bin/env", std::string("REDISCLI_AUTH=") + kPassword, "redis-cli",
+                            "-h", members_->address(0), "-p", "6380", "eval", script, "0"});
+    EXPECT_EQ(result.out, "OK\n") << result.err;
+    EXPECT_TRUE(eventually([&] { return allHave(kKeys + 2); }));
+    EXPECT_EQ(leader(), primary);
+}
+
+}  // namespace
