@@ -28,7 +28,9 @@ constexpr int kFrame = 131072;
 constexpr uint16_t kPrefetch = 200;
 // Between two signs of life of a consumer; who misses two of them hangs up.
 constexpr int kHeartbeatSeconds = 2;
-constexpr auto kNoticed = 10s;
+// Brokers notice a lost one within 10 s. RabbitMQ 4.3 then holds its consumers' messages for the 5 s
+// that the operator configures.
+constexpr auto kNoticed = 15s;
 constexpr auto kResubscribe = 250ms;
 constexpr int kExpiresMilliseconds = 600'000;
 constexpr const char* kMarker = "marker ";

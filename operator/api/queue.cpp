@@ -1,49 +1,115 @@
 #include "api/queue.h"
 
 #include <algorithm>
+#include <array>
+#include <set>
 
 namespace api {
 namespace {
 
-// Part of the names of objects.
-void readName(Fields& item, std::string& out, size_t most, const char* remedy,
-              std::string_view about) {
-    item.requiredText("name", out, {1, most}, remedy, about);
+void readName(Fields& item, std::string& out) {
+    item.requiredText("name", out, {1, 40}, "name the queue, for example `orders`",
+                      "Name of the queue. Workers refer to it by this name.");
     bool good = !out.empty() && out.front() != '-' && out.back() != '-' &&
                 std::all_of(out.begin(), out.end(), [](char c) {
                     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
                 });
     item.rule(good,
               "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
-              "letter or digit",
+              "letter or digit: put any other name into `brokerName`",
               {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", "name"});
 }
 
-void readScaling(Fields& worker, WorkerScaling& out) {
-    worker.object("scaling", "How many there are.", [&](Fields& from) {
-        from.oneOf("mode", out.external, {{"Backlog", false}, {"External", true}},
-                   "`Backlog` follows the messages that wait and are worked on. `External` leaves "
-                   "the count to an autoscaler of yours, such as KEDA.");
-        from.integer("minReplicas", out.minReplicas, 0, 1000,
-                     "The fewest; with 0 none runs while nothing is to be done.");
-        from.integer("maxReplicas", out.maxReplicas, 1, 1000, "The most.");
-        from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
-                     "Messages that one worker gets done in a minute.");
-        from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
-                     "A backlog is to be gone after so many seconds.");
-        from.integer("cooldownSeconds", out.cooldownSeconds, 0, 3600,
-                     "Fewer workers only once fewer were enough for so many seconds.");
-        from.rule(out.minReplicas <= out.maxReplicas,
-                  "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or "
-                  "lower `minReplicas`",
-                  {"(has(self.minReplicas) ? self.minReplicas : 0) <= (has(self.maxReplicas) ? "
-                   "self.maxReplicas : 10)"});
-    });
+// Quotes and backslashes would be escaped in the brokers' metrics, and `.` and `..` vanish from a
+// URL's path.
+void readBrokerName(Fields& item, std::string& out) {
+    item.text("brokerName", out, {1, 200},
+              "The queue's name in RabbitMQ, such as `task_queue` or `Orders.created`; `name` when "
+              "not given.");
+    item.rule(std::all_of(out.begin(), out.end(),
+                          [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; }),
+              "`brokerName` must consist of printable ASCII characters other than space, double "
+              "quote and backslash",
+              {R"(self.matches('^[!#-\\x5b\\x5d-~]+$'))", "brokerName"});
+    item.rule(!out.starts_with("amq.") && !out.starts_with('.') && !out.ends_with(".dead"),
+              "`brokerName` must not begin with `.` or `amq.`, or end in `.dead`: such names are "
+              "reserved",
+              {"!self.startsWith('amq.') && !self.startsWith('.') && !self.endsWith('.dead')",
+               "brokerName"});
 }
 
-bool has(const std::optional<Queue>& queue, const std::string& name) {
-    return queue && std::any_of(queue->queues.begin(), queue->queues.end(),
-                                [&](const MessageQueue& one) { return one.name == name; });
+bool namesDiffer(const std::vector<MessageQueue>& queues) {
+    std::set<std::string> names;
+    std::set<std::string> inBroker;
+    for (const auto& queue : queues) {
+        // The same `name` twice is reported by the list.
+        if (names.insert(queue.name).second &&
+            !inBroker.insert(queue.brokerName.empty() ? queue.name : queue.brokerName).second) {
+            return false;
+        }
+    }
+    return true;
+}
+
+struct NumberParameter {
+    const char* name;
+    int64_t least;
+    int64_t most;
+    const char* unit;
+};
+
+// An allow-list: a key or value that RabbitMQ does not know stops it from starting.
+constexpr std::array<NumberParameter, 6> kNumberParameters{
+    {{"channel_max", 1, 65535, "channels"},
+     {"connection_max", 1, 60000, "connections"},
+     {"consumer_timeout", 60000, 604800000, "milliseconds"},
+     {"frame_max", 8192, 16777216, "bytes"},
+     {"heartbeat", 0, 65535, "seconds"},
+     {"max_message_size", 1024, 536870912, "bytes"}}};
+constexpr const char* kLogLevel = "log.console.level";
+
+void checkNumber(Fields& item, const NameValue& given, const NumberParameter& known) {
+    const auto& text = given.value;
+    bool digits = !text.empty() && text.size() <= 9 &&
+                  text.find_first_not_of("0123456789") == std::string::npos;
+    int64_t number = digits ? std::stoll(text) : -1;
+    auto least = std::to_string(known.least);
+    auto most = std::to_string(known.most);
+    const std::string rule =
+        std::string("self.name != '") + known.name +
+        "' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= " + least +
+        " && int(self.value) <= " + most + ")";
+    item.rule(given.name != known.name || (number >= known.least && number <= known.most),
+              std::string("`value` of `") + known.name + "` must be a number of " + known.unit +
+                  " from " + least + " to " + most,
+              {rule.c_str()});
+}
+
+void readParameters(Fields& queue, std::vector<NameValue>& out) {
+    std::vector<std::string> names{kLogLevel};
+    for (const auto& known : kNumberParameters) {
+        names.emplace_back(known.name);
+    }
+    std::sort(names.begin(), names.end());
+    queue.list("parameters", {.most = 16, .key = "name"},
+               "Settings of rabbitmq.conf. A change restarts the brokers, one at a time.",
+               [&](Fields& item) {
+                   NameValue parameter;
+                   item.require("name",
+                                "name a setting of RabbitMQ, for example `max_message_size`");
+                   item.oneOf("name", parameter.name, names, "Name of the setting.");
+                   item.requiredText("value", parameter.value, {1, 16}, "give its value",
+                                     "Its value, as in rabbitmq.conf.");
+                   for (const auto& known : kNumberParameters) {
+                       checkNumber(item, parameter, known);
+                   }
+                   const std::set<std::string> levels{"debug", "info", "warning", "error"};
+                   item.rule(parameter.name != kLogLevel || levels.contains(parameter.value),
+                             "`value` of `log.console.level` must be debug, info, warning or error",
+                             {"self.name != 'log.console.level' || self.value in ['debug', 'info', "
+                              "'warning', 'error']"});
+                   out.push_back(std::move(parameter));
+               });
 }
 
 }  // namespace
@@ -76,11 +142,13 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                 "The queues. What arrives in one of them is kept by a majority of the brokers.",
                 [&](Fields& item) {
                     MessageQueue one;
-                    readName(item, one.name, 40, "name the queue, for example `orders`",
-                             "Name of the queue.");
+                    readName(item, one.name);
+                    readBrokerName(item, one.brokerName);
                     item.integer(
                         "deliveryLimit", one.deliveryLimit, 1, 1000,
-                        "How often a message is handed out before it goes to the dead letters.");
+                        "How often a message is redelivered after `basic.reject` or a lost "
+                        "connection before it goes to the dead letters. RabbitMQ 4.3 does not "
+                        "count `basic.nack`.");
                     item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
                                  "How long a message may wait before it goes to the dead letters, "
                                  "in seconds; for ever with 0.");
@@ -90,47 +158,16 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                 });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",
                       kSaidElsewhere);
+            from.rule(namesDiffer(queue.queues),
+                      "two of `queues` have the same name in RabbitMQ: change one `brokerName`",
+                      {"self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || "
+                       "a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))",
+                       "queues"});
+            readParameters(from, queue.parameters);
+            readOverrides(from, queue.overrides,
+                          "Labels, annotations, placement, pull secrets and a patch for the "
+                          "brokers' pods.");
         });
-}
-
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out) {
-    spec.list(
-        "workers", {.most = 16, .key = "name"},
-        "Pods that take messages from a queue, as many as its backlog needs.", [&](Fields& item) {
-            Worker worker;
-            readName(item, worker.name, 20, "name the worker, for example `mailer`",
-                     "Name of the worker; part of the names of its objects.");
-            item.text("image", worker.image, {0, 512},
-                      "The container image; the web tier's when not given.");
-            item.texts("command", worker.command, 64, 4096, "Replaces the image's entry point.");
-            item.texts("args", worker.args, 64, 4096,
-                       "Arguments of the command, or of the image's entry point.");
-            readEnv(item, worker.env);
-            readEnvFrom(item, worker.parts.envFrom);
-            readVolumes(item, worker.parts.volumes);
-            item.requiredText("queue", worker.queue, {1, 40}, "name the queue that it empties",
-                              "The queue that it empties, one of `queue.queues`.");
-            readResources(item, worker.resources, "What each worker pod asks for and may use.");
-            item.integer("maxProcessingSeconds", worker.maxProcessingSeconds, 1, 86400,
-                         "The longest that one message takes, in seconds. A worker that is to go "
-                         "has so long to finish.");
-            readScaling(item, worker.scaling);
-            out.push_back(std::move(worker));
-        });
-    for (const auto& worker : out) {
-        spec.rule(has(queue, worker.queue),
-                  "worker `" + worker.name + "` has `queue: " + worker.queue +
-                      "`, which must be the name of one of `queue.queues`",
-                  kSaidElsewhere);
-    }
-    spec.serverRule(
-        "`queue` of each of `workers` must be the name of one of `queue.queues`",
-        {.rule = "!has(self.workers) || self.workers.all(worker, has(self.queue) && "
-                 "self.queue.queues.exists(queue, queue.name == worker.queue))",
-         .messageExpression =
-             "self.workers.map(worker, !has(self.queue) || !self.queue.queues.exists(queue, "
-             "queue.name == worker.queue), 'worker `%s` has `queue: %s`, which must be the name of "
-             "one of `queue.queues`'.format([worker.name, worker.queue]))[0]"});
 }
 
 }  // namespace api

@@ -1,7 +1,6 @@
-// What a spec says about the application's message queue and the workers that empty it.
+// What a spec says about the application's message queue.
 //
 //   api::readQueue(spec, queue);         // spec.queue, with every default filled in
-//   api::readWorkers(spec, queue, workers);
 //
 // Thread safety: plain values, pure functions.
 #pragma once
@@ -24,6 +23,7 @@ struct MessageQueue {
     int64_t deliveryLimit = 20;     // then a message goes to the dead letters
     int64_t messageTTLSeconds = 0;  // 0: for ever
     int64_t maxLength = 100000;     // a publisher is refused beyond it
+    std::string brokerName = {};    // its name in RabbitMQ; empty: `name`
     bool operator==(const MessageQueue&) const = default;
 };
 
@@ -33,35 +33,11 @@ struct Queue {
     Storage storage{.sizeGiB = 5};
     Resources resources;  // of each broker; what is not given is the operator's choice
     std::vector<MessageQueue> queues;
+    std::vector<NameValue> parameters;  // keys of rabbitmq.conf
+    Overrides overrides;
     bool operator==(const Queue&) const = default;
 };
 
-struct WorkerScaling {
-    bool external = false;  // KEDA or an autoscaler of the user's own sets the count
-    int64_t minReplicas = 0;
-    int64_t maxReplicas = 10;
-    int64_t messagesPerWorker = 50;   // that one works off within drainTargetSeconds
-    int64_t drainTargetSeconds = 60;  // a backlog is to be gone by then
-    int64_t cooldownSeconds = 60;     // fewer workers only after so long without need for them
-    bool operator==(const WorkerScaling&) const = default;
-};
-
-struct Worker {
-    std::string name;
-    std::string image;  // empty: the web tier's
-    std::vector<std::string> command;
-    std::vector<std::string> args;
-    std::vector<EnvVar> env;
-    PodParts parts;
-    std::string queue;
-    Resources resources;
-    int64_t maxProcessingSeconds = 60;  // for one message, and so for a worker that is to go
-    WorkerScaling scaling;
-    bool operator==(const Worker&) const = default;
-};
-
 void readQueue(Fields& spec, std::optional<Queue>& out);
-// After the queue, whose names they refer to.
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out);
 
 }  // namespace api

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
-#include "plan/diff.h"
 #include "plan/queue/alarms.h"
 #include "plan/queue/embedded.h"
+#include "plan/queue/placement.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/state.h"
 #include "plan/queue/topology.h"
+#include "plan/queue/versions.h"
 #include "plan/workload/brokers.h"
 #include "plan/workload/children.h"
 #include "plan/workload/names.h"
@@ -38,8 +39,6 @@ constexpr int64_t kBetweenRestarts = 10;
 
 // On the first broker's pod: it may found a cluster.
 constexpr const char* kMayFoundAnnotation = "scalableapp.dev/may-found";
-// On a claim: a member of a cluster has its data there.
-constexpr const char* kMemberAnnotation = "scalableapp.dev/queue-member";
 
 // On the template: the scripts of this folder.
 constexpr const char* kStartAnnotation = "scalableapp.dev/start.sh";
@@ -56,15 +55,12 @@ std::vector<File> filesOf(const ScalableApp& app) {
     return {{"settings.conf", "scalableapp.dev/settings.conf", brokerSettings(app)},
             {"start.sh", kStartAnnotation, std::string(kQueueStartSh)},
             {"stop.sh", kStopAnnotation, std::string(kQueueStopSh)},
-            {"ask.sh", kAskAnnotation, std::string(kQueueAskSh)}};
+            {"ask.sh", kAskAnnotation, std::string(kQueueAskSh)},
+            {"ready.sh", "scalableapp.dev/ready.sh", std::string(kQueueReadySh)}};
 }
 
 std::string brokerAt(const ScalableApp& app, int64_t number) {
     return brokerName(app) + "-" + std::to_string(number);
-}
-
-std::string bindingName(const ScalableApp& app) {
-    return app.name + "-queue";
 }
 
 Json portOf(const char* name, int64_t number) {
@@ -74,7 +70,7 @@ Json portOf(const char* name, int64_t number) {
 // --- services
 
 Json clientService(const ScalableApp& app) {
-    Json out = childOf(app, "v1", "Service", bindingName(app), kQueueTier);
+    Json out = childOf(app, "v1", "Service", queueServiceName(app), kQueueTier);
     out["spec"] = {{"selector", selectorFor(app, kQueueTier)},
                    {"ports", Json::array({portOf("amqp", kPort),
                                           portOf("management", kBrokerManagementPort)})}};
@@ -104,20 +100,27 @@ std::string peersOf(const ScalableApp& app) {
     return out;
 }
 
-// A machine that is gone is missed after 5 s (TCP_USER_TIMEOUT, 18 of level 6) and a process that
-// hangs after 15 s, instead of a minute; queues tell their length every second instead of every 5 s.
-constexpr const char* kErlangArguments =
-    "-kernel net_ticktime 15 "
-    "-kernel inet_dist_listen_options [{raw,6,18,<<136,19,0,0>>}] "
-    "-kernel inet_dist_connect_options [{raw,6,18,<<136,19,0,0>>}] "
-    "-rabbit quorum_tick_interval 1000";
+Json script(const char* name) {
+    return Json::array({"bash", std::string("/etc/rabbitmq/") + name});
+}
+
+// There is no liveness probe: a slow start that is ended begins anew.
+Json readinessOf(const ScalableApp& app) {
+    if (app.queue->replicas == 1) {
+        return {{"tcpSocket", {{"port", "amqp"}}},
+                {"periodSeconds", 2},
+                {"timeoutSeconds", 2},
+                {"failureThreshold", 3}};
+    }
+    return {{"exec", {{"command", script("ready.sh")}}},
+            {"periodSeconds", 3},
+            {"timeoutSeconds", 10},
+            {"failureThreshold", 2}};
+}
 
 Json containerOf(const ScalableApp& app) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
-    };
-    auto script = [](const char* name) {
-        return Json::array({"bash", std::string("/etc/rabbitmq/") + name});
     };
     return {
         {"name", kContainer},
@@ -127,17 +130,11 @@ Json containerOf(const ScalableApp& app) {
                              {{"name", "LANG"}, {"value", "C.UTF-8"}},
                              {{"name", "RABBITMQ_LOG_BASE"}, {"value", "/tmp"}},
                              {{"name", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"},
-                              {"value", kErlangArguments}}})},
+                              {"value", erlangArguments(*app.queue)}}})},
         {"ports", Json::array({port("amqp", kPort), port("management", kBrokerManagementPort),
                                port("metrics", kBrokerMetricsPort)})},
         {"resources", brokerResources(app.queue->resources)},
-        // It listens once it is a member and takes messages, and no longer when it is cut off from
-        // the majority. There is no liveness probe: a slow start that is ended begins anew.
-        {"readinessProbe",
-         {{"tcpSocket", {{"port", "amqp"}}},
-          {"periodSeconds", 2},
-          {"timeoutSeconds", 2},
-          {"failureThreshold", 3}}},
+        {"readinessProbe", readinessOf(app)},
         {"lifecycle", {{"preStop", {{"exec", {{"command", script("stop.sh")}}}}}}},
         {"volumeMounts",
          Json::array({{{"name", "data"}, {"mountPath", "/var/lib/rabbitmq"}},
@@ -166,37 +163,7 @@ Json settingsVolume(const ScalableApp& app) {
                             {{"secret", {{"name", brokerName(app)}, {"items", secrets}}}}})}}}};
 }
 
-// Apart, or not at all: brokers that share a node or a zone share its end, and their disks keep them
-// there. Nodes that take no pods do not count.
-Json apart(const ScalableApp& app) {
-    auto out = Json::array();
-    for (const char* domain : {kZoneDomain, kNodeDomain}) {
-        // A hard constraint rules out nodes without its label, and many clusters have no zones.
-        bool hard = domain == std::string(kNodeDomain) || !app.zones.empty();
-        out.push_back({{"maxSkew", 1},
-                       {"topologyKey", domain},
-                       {"whenUnsatisfiable", hard ? "DoNotSchedule" : "ScheduleAnyway"},
-                       {"nodeTaintsPolicy", "Honor"},
-                       {"labelSelector", {{"matchLabels", selectorFor(app, kQueueTier)}}}});
-    }
-    return out;
-}
-
-// Rather than elsewhere. Not only there: a disk stays where it is when a zone leaves the spec.
-Json inNamedZones(const ScalableApp& app) {
-    auto names = Json::array();
-    for (const auto& zone : app.zones) {
-        names.push_back(zone.name);
-    }
-    Json inZones{{"key", kZoneDomain}, {"operator", "In"}, {"values", std::move(names)}};
-    Json preference{{"weight", 100},
-                    {"preference", {{"matchExpressions", Json::array({std::move(inZones)})}}}};
-    return {{"nodeAffinity",
-             {{"preferredDuringSchedulingIgnoredDuringExecution",
-               Json::array({std::move(preference)})}}}};
-}
-
-Json podOf(const ScalableApp& app) {
+base::Result<Json> podOf(const ScalableApp& app) {
     Json out{{"metadata", {{"labels", labelsFor(app, kQueueTier)}}},
              {"spec",
               {{"automountServiceAccountToken", false},
@@ -209,46 +176,43 @@ Json podOf(const ScalableApp& app) {
                  {"fsGroup", kUser},
                  {"fsGroupChangePolicy", "OnRootMismatch"},
                  {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
-               {"topologySpreadConstraints", apart(app)},
                {"containers", Json::array({containerOf(app)})},
                {"volumes", Json::array({settingsVolume(app),
                                         {{"name", "tmp"}, {"emptyDir", Json::object()}}})}}}};
-    if (!app.zones.empty()) {
-        out["spec"]["affinity"] = inNamedZones(app);
-    }
+    placeBroker(app, out["spec"]);
     for (const auto& file : filesOf(app)) {
         out["metadata"]["annotations"][file.annotation] = file.text;
+    }
+    return withOverrides(std::move(out), app.queue->overrides, labelsFor(app, kQueueTier));
+}
+
+Json inputsOf(const ScalableApp& app) {
+    const auto& queue = *app.queue;
+    Json out = templateInputs(queue.image, queue.resources, queue.overrides);
+    out["replicas"] = queue.replicas;
+    for (const auto& zone : app.zones) {
+        out["zones"].push_back(zone.name);
+    }
+    for (const auto& parameter : queue.parameters) {
+        out["parameters"][parameter.name] = parameter.value;
     }
     return out;
 }
 
-// An upgrade of the operator is no reason to restart brokers: they get its scripts when there is
-// another one.
-Json withScriptsOf(const Json& present, Json set) {
-    Json same = set;
-    auto& notes = same["spec"]["template"]["metadata"]["annotations"];
-    for (const char* annotation : {kStartAnnotation, kStopAnnotation, kAskAnnotation}) {
-        const auto* known = base::at(present, "/spec/template/metadata/annotations");
-        if (known != nullptr && known->contains(annotation)) {
-            notes[annotation] = known->at(annotation);
-        }
-    }
-    return differs(same["spec"], present.at("spec")) ? set : same;
-}
-
-Json brokersOf(const ScalableApp& app, const Observed& observed) {
+Json brokersOf(const ScalableApp& app, const Observed& observed, Json pod) {
     const auto& storage = app.queue->storage;
     const auto* present = findChild(observed, "StatefulSet", brokerName(app));
     Json out = statefulSet(
-        app,
-        {.name = brokerName(app),
-         .tier = kQueueTier,
-         .members = app.queue->replicas,
-         .pod = podOf(app),
-         .claims = claimsOf(present, claim("data", storage.sizeGiB, storage.storageClassName))});
+        app, {.name = brokerName(app),
+              .tier = kQueueTier,
+              .members = app.queue->replicas,
+              .pod = std::move(pod),
+              .claims = claimsOf(present, claim("data", storage.sizeGiB, storage.storageClassName)),
+              .running = present,
+              .inputs = inputsOf(app)});
     out["spec"]["updateStrategy"] = {{"type", "RollingUpdate"}};
     out["spec"]["minReadySeconds"] = kBetweenRestarts;
-    return present == nullptr ? out : withScriptsOf(*present, std::move(out));
+    return out;
 }
 
 // A rolling update waits until the last broker is ready, and that one waits for the first. So the
@@ -281,7 +245,7 @@ void putSecrets(const ScalableApp& app, const Observed& observed, TierIntents& o
                           {"user.conf", std::string("default_user = ") + kOperatorUser +
                                             "\ndefault_pass = " + own + "\n"}});
     const std::string host = queueHost(app);
-    put(bindingName(app),
+    put(queueServiceName(app),
         {{"type", "rabbitmq"},
          {"provider", "scalableapp"},
          {"host", host},
@@ -331,7 +295,7 @@ std::optional<Cause> problem(const ScalableApp& app, const Observed& observed) {
     if (memory < kLeastBrokerMiB) {
         return problemOf("MemoryTooSmall", "`queue.resources` gives a broker " +
                                                std::to_string(memory) + " MiB of memory: give it " +
-                                               std::to_string(kLeastBrokerMiB) + "Mi or more");
+                                               std::to_string(kAdvisedBrokerMiB) + "Mi or more");
     }
     // Alone it would wait for the others for ever.
     for (const auto* claim : volumesOf(observed, kQueueTier)) {
@@ -342,17 +306,30 @@ std::optional<Cause> problem(const ScalableApp& app, const Observed& observed) {
                              "which make the majority: set it to 3");
         }
     }
-    return std::nullopt;
+    return upgradeProblem(app, observed);
+}
+
+template <class Item>
+void append(std::vector<Item>& to, const std::vector<Item>& more) {
+    to.insert(to.end(), more.begin(), more.end());
 }
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     putSecrets(app, observed, out);
     out.problem = problem(app, observed);
+    auto pod = podOf(app);
+    if (!pod && !out.problem) {
+        out.problem = invalidPatch(pod.error().message);
+    }
     if (out.problem) {
         return out;
     }
+    auto topology = topologyOf(app, observed);
     out.objects.push_back(clientService(app));
+    if (!topology.verified.empty()) {
+        out.objects.back()["metadata"]["annotations"][kVerifiedAnnotation] = topology.verified;
+    }
     for (int64_t i = 0; i < app.queue->replicas; ++i) {
         out.objects.push_back(brokerService(app, i));
     }
@@ -361,14 +338,17 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         closedTo(app, brokerName(app), kQueueTier,
                  {.application = {kPort}, .operator_ = {kBrokerManagementPort, kBrokerMetricsPort}},
                  observed.around.operatorNamespace));
-    out.objects.push_back(brokersOf(app, observed));
+    out.objects.push_back(brokersOf(app, observed, std::move(pod).value()));
     out.replaced = stuckBrokers(app, observed);
     out.patches = growVolumes(observed, kQueueTier, app.queue->storage.sizeGiB);
+    append(out.patches, relaxSpread(observed));
     keepOneCluster(app, observed, out);
-    auto topology = topologyOf(app, observed);
+    append(out.notes, versionNotes(observed));
     out.orders = topology.settings;
     if (std::ssize(readyBrokers(observed)) == app.queue->replicas) {
-        out.orders.insert(out.orders.end(), topology.queues.begin(), topology.queues.end());
+        append(out.orders, topology.queues);
+        append(out.orders, topology.copies);
+        append(out.orders, featureFlagOrders(observed));
     }
     return out;
 }
@@ -376,9 +356,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 // The backlog goes into the status, and the workers read the same answers.
 std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observed) {
     auto out = topologyQuestions(app, observed);
-    for (const auto& more : {alarmQuestions(app, observed), backlogQuestions(observed)}) {
-        out.insert(out.end(), more.begin(), more.end());
-    }
+    append(out, alarmQuestions(app, observed));
+    append(out, versionQuestions(app, observed));
+    append(out, backlogQuestions(observed));
     return out;
 }
 
@@ -391,8 +371,9 @@ bool wanted(const ScalableApp& app) {
 }
 
 std::vector<Binding> bindings(const ScalableApp& app) {
-    return {
-        {.type = kQueueTier, .secret = bindingName(app), .environment = {{"QUEUE_URL", "uri"}}}};
+    return {{.type = kQueueTier,
+             .secret = queueServiceName(app),
+             .environment = {{"QUEUE_URL", "uri"}}}};
 }
 
 }  // namespace
@@ -401,8 +382,12 @@ std::string brokerName(const ScalableApp& app) {
     return app.name + "-rabbitmq";
 }
 
+std::string queueServiceName(const ScalableApp& app) {
+    return app.name + "-queue";
+}
+
 std::string queueHost(const ScalableApp& app) {
-    return bindingName(app) + "." + app.namespace_ + ".svc";
+    return queueServiceName(app) + "." + app.namespace_ + ".svc";
 }
 
 Tier queueTier() {
@@ -418,6 +403,13 @@ Tier queueTier() {
         .remedies = {{"QueueNotReplicated",
                       "move its messages, delete it, and let the operator declare it: kubectl -n "
                       "$NS exec $APP-rabbitmq-0 -- rabbitmqctl delete_queue NAME"},
+                     {"PolicyOverridden",
+                      "remove that policy: kubectl -n $NS exec $APP-rabbitmq-0 -- rabbitmqctl "
+                      "clear_policy NAME"},
+                     {"TooManyPolicies",
+                      "remove those that are not needed: kubectl -n $NS exec $APP-rabbitmq-0 -- "
+                      "rabbitmqctl clear_policy NAME"},
+                     {"UnsupportedUpgrade", "set `queue.image` to the release that is named"},
                      {"LoginRefused",
                       "restore the Secret `scalableapp-key` in the operator's namespace, as it was "
                       "when the brokers were made"},

@@ -23,15 +23,22 @@ if ! command -v rabbitmq-server >/dev/null; then
     exit 127
 fi
 
+# Each connection is an open file. Runtimes give a limit of 1024, or of a billion, for which Erlang
+# would allocate tables.
+ulimit -Sn 65536 2>/dev/null || ulimit -Sn hard
+
 # Erlang refuses a cookie that others may read, and a group may read what is mounted.
 install -m 600 "$settings/cookie" "$home/.erlang.cookie"
 
 takes_connections() { timeout 2 bash -c "exec 3<>/dev/tcp/$1/5672" 2>/dev/null; }
 
+# 200 from a member. Only the founder creates the operator's user, so any other cluster answers 401.
+login_at() { timeout 10 bash "$settings/ask.sh" "$1" whoami 2>/dev/null; }
+
 find_member() {
     local peer
     for peer in $PEERS; do
-        if [ "$peer" != "$HOSTNAME" ] && takes_connections "$peer"; then
+        if [ "$peer" != "$HOSTNAME" ] && takes_connections "$peer" && [ "$(login_at "$peer")" = 200 ]; then
             member=$peer
             return
         fi
@@ -57,11 +64,32 @@ forget_old_self() {
     fi
 }
 
+# RabbitMQ 4 founds a cluster of its own when the only member restarts while it joins. Such a broker
+# has never been ready, so it ends, and the next start clears its disk.
+confirm_joined() {
+    local refusals=0 status
+    until status=$(login_at 127.0.0.1) && [ "$status" = 200 ]; do
+        if [ "$status" = 401 ] && [ $((++refusals)) -ge 10 ]; then
+            echo "start.sh: $me did not join the cluster, and starts again"
+            kill -TERM $$
+            exit 1
+        fi
+        sleep 1
+    done
+    rm "$joining"
+}
+
+# The command succeeds even when a queue refuses, as it does while another new member catches up.
+grow_queues() {
+    local refused
+    refused=$(rabbitmq-queues grow "$me" all --errors-only --silent) && [ -z "${refused//[[:space:]]/}" ]
+}
+
 # Queues that were there before get a copy here. Until they have it, each start tries again.
 finish_joining() {
     until takes_connections "$HOSTNAME"; do sleep 1; done
-    rm -f "$joining"
-    until rabbitmq-queues grow "$me" all; do sleep 10; done
+    if [ -e "$joining" ]; then confirm_joined; fi
+    until grow_queues; do sleep 10; done
     rm "$copying"
 }
 
@@ -79,7 +107,7 @@ join() {
 may_found() { [ "$HOSTNAME" = "${PEERS%% *}" ] && [ -s "$settings/may-found" ]; }
 
 export RABBITMQ_CONFIG_FILE=/tmp/rabbitmq.conf
-cat "$settings/settings.conf" "$settings/user.conf" >"$RABBITMQ_CONFIG_FILE"
+cat "$settings/settings.conf" >"$RABBITMQ_CONFIG_FILE"
 echo '[rabbitmq_management,rabbitmq_prometheus].' >/tmp/enabled_plugins
 export RABBITMQ_ENABLED_PLUGINS_FILE=/tmp/enabled_plugins
 
@@ -94,7 +122,7 @@ if [ ! -d "$data" ]; then
         join
     else
         echo "start.sh: founds the cluster"
-        rm "$joining"
+        rm -f "$joining" "$copying"
     fi
 elif [ "$PEERS" != "$HOSTNAME" ]; then
     # The peers keep dialling the previous pod's address until the Service leads here, and each attempt
@@ -103,6 +131,8 @@ elif [ "$PEERS" != "$HOSTNAME" ]; then
     sleep 8
 fi
 
+# Also on a disk with data: the founder's first start may have ended before it had created the user.
+if [ ! -e "$joining" ]; then cat "$settings/user.conf" >>"$RABBITMQ_CONFIG_FILE"; fi
 if [ -e "$copying" ]; then finish_joining & fi
 export RUNNING_UNDER_SYSTEMD=true # Erlang becomes process 1, which the signal to end reaches
 exec rabbitmq-server

@@ -1,7 +1,9 @@
 #include "plan/queue/state.h"
 
 #include "plan/queue/alarms.h"
+#include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
+#include "plan/queue/settings.h"
 #include "plan/queue/topology.h"
 #include "plan/workload/brokers.h"
 #include "plan/workload/children.h"
@@ -49,8 +51,27 @@ std::string backlogs(const ScalableApp& app, const Observed& observed) {
     constexpr int64_t kNotableBacklog = 100;
     std::string out;
     for (const auto& queue : app.queue->queues) {
-        out += messagesIn(queue.name, kNotableBacklog, observed) +
+        out += messagesIn(nameInBroker(queue), kNotableBacklog, observed) +
                messagesIn(deadLettersOf(queue), 1, observed);
+    }
+    return out;
+}
+
+// What works, but worse than the spec suggests.
+std::string warnings(const ScalableApp& app, const Observed& observed) {
+    std::string out;
+    if (int64_t memory = brokerMemoryMiB(app.queue->resources); memory < kAdvisedBrokerMiB) {
+        out += "; " + std::to_string(memory) +
+               " MiB of memory leave a broker little room: raise `queue.resources.limits.memory` "
+               "to " +
+               std::to_string(kAdvisedBrokerMiB) + "Mi";
+    }
+    auto series = oldestSeries(app, observed);
+    if (auto timeout = series ? consumerTimeoutWarning(app, *series) : ""; !timeout.empty()) {
+        out += "; " + timeout;
+    }
+    if (backlogIsCutOff(observed)) {
+        out += "; the brokers have too many queues to report every backlog: delete unused queues";
     }
     return out;
 }
@@ -70,7 +91,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     bool delivers = 2 * ready > wanted && declared;
     out.serving = delivers && !alarm;
     out.backpressure = delivers && alarm;
-    out.progress = countOf(ready, wanted) + backlogs(app, observed);
+    out.progress = countOf(ready, wanted) + backlogs(app, observed) + warnings(app, observed);
     out.doing = unfinished(workload, wanted, ready, wanted);
     if (out.doing.empty() && !declared) {
         out.doing = "DeclaringQueues";
@@ -86,7 +107,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
                    {"ready", ready},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
-    auto primary = leaderOf(observed, app.queue->queues.front().name);
+    auto primary = leaderOf(observed, nameInBroker(app.queue->queues.front()));
     if (!primary.empty()) {
         out.summary["primary"] = primary;
     }

@@ -3,8 +3,12 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/diff.h"
+#include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
 #include "plan/workload/brokers.h"
+#include "plan/workload/children.h"
+#include "plan/workload/notes.h"
 
 namespace plan {
 namespace {
@@ -13,43 +17,36 @@ using api::ScalableApp;
 using base::Json;
 using base::textAt;
 
-// From the brokers' own memory of the cluster: one that is gone keeps nobody waiting, as it does
-// when queues are asked for their state.
-constexpr const char* kQuestion = "queue/definitions";
-constexpr const char* kDefinitions = "/api/definitions";
+// A broker answers these two from its own memory, so a lost one delays neither.
+constexpr const char* kPolicyQuestion = "queue/policies";
+constexpr const char* kUserQuestion = "queue/user";
+// Queues are polled by name: programs may have declared thousands of others.
+constexpr const char* kQueueQuestion = "queue/queues/";
+constexpr const char* kColumns =
+    "?columns=type,arguments,members,policy,operator_policy,effective_policy_definition,"
+    "delivery_limit";
+constexpr size_t kMostPolicyBytes = size_t{1} << 20;
+
+constexpr int kOk = 200;
+constexpr int kUnauthorized = 401;
+constexpr int kNotFound = 404;
+constexpr Series kAddsMembersByHttp{3, 12};
 
 constexpr std::chrono::seconds kRound{30};
 constexpr std::chrono::seconds kAsked{3};
 
-Json policyOf(const api::MessageQueue& queue) {
-    Json limits{{"dead-letter-exchange", ""},  // the default one leads to the queue of that name
-                {"dead-letter-routing-key", deadLettersOf(queue)},
-                {"dead-letter-strategy", "at-least-once"},
-                {"overflow", "reject-publish"},
-                {"max-length", queue.maxLength},
-                {"delivery-limit", queue.deliveryLimit}};
-    if (queue.messageTTLSeconds > 0) {
-        limits["message-ttl"] = queue.messageTTLSeconds * 1000;
-    }
-    return {{"pattern", "^" + queue.name + "$"},
-            {"apply-to", "queues"},
-            {"priority", 0},
-            {"definition", limits}};
+std::string pathOf(const char* kind, const std::string& name) {
+    return std::string("/api/") + kind + "/%2F/" + pathSegment(name);
 }
 
 Json permission() {
     return {{"configure", ".*"}, {"write", ".*"}, {"read", ".*"}};
 }
 
-// The item of that name, of the virtual host that everything is in.
-const Json* find(const Json& definitions, const char* list, const char* key,
-                 const std::string& name) {
-    for (const auto& item : base::arrayAt(definitions, list)) {
-        if (textAt(item, key) == name && textAt(item, "/vhost", "/") == "/") {
-            return &item;
-        }
-    }
-    return nullptr;
+const Json* find(const Json& list, const char* key, const std::string& value) {
+    auto found = std::find_if(list.begin(), list.end(),
+                              [&](const Json& item) { return textAt(item, key) == value; });
+    return found == list.end() ? nullptr : &*found;
 }
 
 bool hasAll(const Json* seen, const Json& wanted) {
@@ -60,81 +57,199 @@ bool hasAll(const Json* seen, const Json& wanted) {
            });
 }
 
-bool isQuorumQueue(const Json& queue) {
-    return textAt(queue, "/arguments/x-queue-type") == "quorum" ||
-           textAt(queue, "/type") == "quorum";
+struct Reply {
+    int status = 0;  // 0: none, or none that can be read
+    Json body;
+};
+
+Reply replyTo(const Observed& observed, const std::string& question) {
+    auto answer = observed.answers.find(question);
+    if (answer == observed.answers.end()) {
+        return {};
+    }
+    if (answer->second.status != kOk) {
+        return {answer->second.status, nullptr};
+    }
+    auto body = base::parseJson(answer->second.body);
+    return body ? Reply{kOk, std::move(body).value()} : Reply{};
+}
+
+Cause problemOf(const char* reason, const std::string& subject, const std::string& detail) {
+    return {.reason = reason, .subject = subject, .detail = detail, .since = "", .needsHelp = true};
+}
+
+// From 4.0 a queue reports the limit that its state machine applies. That is not its policy's when
+// it has missed the policy, and RabbitMQ does not repair this one setting by itself.
+bool appliesItsDeliveryLimit(const Json& report) {
+    auto limit = base::intAt(report, "/effective_policy_definition/delivery-limit");
+    if (base::at(report, "/delivery_limit") == nullptr || !limit) {
+        return true;
+    }
+    // Of a policy and an argument the stricter one counts. Negative means unlimited.
+    int64_t own = base::intAt(report, "/arguments/x-delivery-limit").value_or(-1);
+    int64_t wanted = *limit < 0 || own < 0 ? std::max(*limit, own) : std::min(*limit, own);
+    return std::max<int64_t>(wanted, -1) ==
+           std::max<int64_t>(base::intAt(report, "/delivery_limit").value_or(-1), -1);
 }
 
 class Comparison {
   public:
-    Comparison(const Json& definitions, std::vector<const Json*> brokers)
-        : definitions_(definitions), brokers_(std::move(brokers)) {}
+    Comparison(const ScalableApp& app, const Observed& observed, Json policies, Series series)
+        : app_(app),
+          observed_(observed),
+          policies_(std::move(policies)),
+          series_(series),
+          brokers_(readyBrokers(observed)) {}
 
-    Topology compare(const api::Queue& queue) {
+    Topology compare(const Reply& user, const std::string& verifiedBefore) {
         out_.known = true;
-        putUser();
-        for (const auto& one : queue.queues) {
-            auto policy = policyOf(one);
-            if (!hasAll(find(definitions_, "/policies", "/name", one.name), policy)) {
-                out_.settings.push_back(put("/api/policies/%2F/" + one.name, policy));
-            }
-            declare(deadLettersOf(one));
-            declare(one.name);
+        bool fallback = putPolicy({kFallbackPolicy, fallbackPolicy(series_)});
+        bool allExist = true;
+        Json limits = Json::array();
+        for (const auto& [queue, deadLetters] : wantedQueues(app_, series_)) {
+            bool deadLettersExist = declare(deadLetters, true);
+            allExist = declare(queue, deadLettersExist) && deadLettersExist && allExist;
+            limits.push_back(queue.policy);
             ++next_;
         }
+        const std::string hash = intentHash(limits);
+        bool contradicted = !out_.settings.empty() || !out_.queues.empty() || out_.problem;
+        if (contradicted) {
+            out_.verified = verifiedBefore.empty() ? "" : "none";
+        } else {
+            out_.verified = silent_ ? verifiedBefore : hash;
+            out_.inForce = out_.verified == hash || wasDeclared(app_);
+        }
+        putUser(user, fallback && allExist);
         return std::move(out_);
     }
 
   private:
-    // Rights are refused to a user that is not there yet: they come with the next look.
-    void putUser() {
+    void putUser(const Reply& user, bool mayConnect) {
         const std::string name = kClientUser;
-        if (find(definitions_, "/users", "/name", name) == nullptr) {
+        if (user.status == kNotFound) {
             std::string password = std::string("${password:") + kClientPurpose + "}";
             out_.settings.push_back(
                 put("/api/users/" + name, {{"password", password}, {"tags", ""}}));
-        } else if (!hasAll(find(definitions_, "/permissions", "/user", name), permission())) {
-            out_.settings.push_back(put("/api/permissions/%2F/" + name, permission()));
+            out_.settings.back().passwordAt = "/password";
+        } else if (!hasAll(find(user.body, "/vhost", "/"), permission())) {
+            out_.inForce = false;
+            if (mayConnect) {
+                out_.settings.push_back(put(pathOf("permissions", name), permission()));
+            }
         }
     }
 
-    void declare(const std::string& name) {
-        const auto* there = find(definitions_, "/queues", "/name", name);
-        if (there == nullptr) {
+    // True when the brokers have it already.
+    bool putPolicy(const WantedQueue& wanted) {
+        if (wanted.policy.is_null()) {
+            return true;
+        }
+        const auto* there = find(policies_, "/name", wanted.name);
+        if (hasAll(there, wanted.policy) || hasAll(there, withOtherSpelling(wanted.policy))) {
+            return true;
+        }
+        out_.settings.push_back(put(pathOf("policies", wanted.name), wanted.policy));
+        return false;
+    }
+
+    static Json withOtherSpelling(Json policy) {
+        policy["pattern"] = respelled(textAt(policy, "/pattern"));
+        return policy;
+    }
+
+    // True when the queue exists.
+    bool declare(const WantedQueue& wanted, bool mayDeclare) {
+        bool hasPolicy = putPolicy(wanted);
+        auto [status, report] = replyTo(observed_, kQueueQuestion + wanted.name);
+        if (status == kNotFound && hasPolicy && mayDeclare) {
             out_.queues.push_back(
-                put("/api/queues/%2F/" + name,
+                put(pathOf("queues", wanted.name),
                     {{"durable", true}, {"arguments", {{"x-queue-type", "quorum"}}}}));
-        } else if (!isQuorumQueue(*there) && !out_.problem) {
-            out_.problem = Cause{.reason = "QueueNotReplicated",
-                                 .subject = name,
-                                 .detail =
-                                     "a program has declared it as a classic queue, which one "
-                                     "broker alone keeps: delete it, and let programs declare "
-                                     "it with `x-queue-type: quorum` or not at all",
-                                 .since = "",
-                                 .needsHelp = true};
+        }
+        if (status != kOk || textAt(report, "/type").empty()) {
+            silent_ = true;
+            return false;
+        }
+        if (textAt(report, "/type") != "quorum") {
+            fail(problemOf("QueueNotReplicated", wanted.name,
+                           "a program declared it as a classic queue, which only one broker "
+                           "keeps: move its messages, stop that program and delete the queue"));
+            return true;
+        }
+        addCopy(wanted.name, report);
+        if (hasPolicy && !wanted.policy.is_null()) {
+            checkLimits(wanted, report);
+        }
+        return true;
+    }
+
+    void checkLimits(const WantedQueue& wanted, const Json& report) {
+        const auto* effective = base::at(report, "/effective_policy_definition");
+        if (effective == nullptr) {  // no statistics yet, or no leader
+            silent_ = true;
+            return;
+        }
+        const Json& limits = wanted.policy.at("definition");
+        auto policy = textAt(report, "/policy");
+        if (!policy.empty() && policy != wanted.name && policy != kFallbackPolicy) {
+            // An administrator's own policy is respected unless it makes the queue drop messages.
+            for (const char* key : {"dead-letter-exchange", "delivery-limit"}) {
+                if (limits.contains(key) && !effective->contains(key)) {
+                    fail(problemOf("PolicyOverridden", wanted.name,
+                                   "the policy `" + policy + "` replaces its limits and has no `" +
+                                       key + "`: add that key, or remove the policy"));
+                }
+            }
+            return;
+        }
+        bool current = hasAll(effective, limits) || !textAt(report, "/operator_policy").empty();
+        if (policy != wanted.name || !current || !appliesItsDeliveryLimit(report)) {
+            bool plain = hasAll(find(policies_, "/name", wanted.name), wanted.policy);
+            out_.settings.push_back(put(pathOf("policies", wanted.name),
+                                        plain ? withOtherSpelling(wanted.policy) : wanted.policy));
+        }
+    }
+
+    // One at a time: a queue takes no further member while one catches up.
+    void addCopy(const std::string& queue, const Json& report) {
+        const auto& members = base::arrayAt(report, "/members");
+        if (members.empty() || series_ < kAddsMembersByHttp) {
+            return;
+        }
+        for (const auto* broker : brokers_) {
+            const Json node = "rabbit@" + textAt(*broker, "/metadata/name");
+            if (std::find(members.begin(), members.end(), node) == members.end()) {
+                out_.copies.push_back(managementOrder(
+                    *broker, "POST", pathOf("queues/quorum", queue) + "/replicas/add",
+                    {{"node", node}}));
+                return;
+            }
+        }
+    }
+
+    void fail(Cause problem) {
+        if (!out_.problem) {
+            out_.problem = std::move(problem);
         }
     }
 
     // Each queue by another broker: who declares it leads it.
     PodRequest put(const std::string& path, const Json& body) {
-        auto order = managementRequest(*brokers_[next_ % brokers_.size()], "queue" + path, path);
-        order.method = "PUT";
-        order.body = base::dumpJson(body);
-        return order;
+        return managementOrder(*brokers_[next_ % brokers_.size()], "PUT", path, body);
     }
 
-    const Json& definitions_;
+    const ScalableApp& app_;
+    const Observed& observed_;
+    Json policies_;
+    Series series_;
     std::vector<const Json*> brokers_;
     size_t next_ = 0;
+    bool silent_ = false;  // some queue has not reported its limits
     Topology out_;
 };
 
 }  // namespace
-
-std::string deadLettersOf(const api::MessageQueue& queue) {
-    return queue.name + ".dead";
-}
 
 bool wasDeclared(const ScalableApp& app) {
     const auto* before = api::findCondition(app.conditions, kQueueCondition);
@@ -152,33 +267,52 @@ bool roundIsDue(const ScalableApp& app, base::WallTime now) {
 
 std::vector<PodRequest> topologyQuestions(const ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    return broker == nullptr || !roundIsDue(app, observed.now)
-               ? std::vector<PodRequest>()
-               : std::vector{managementRequest(*broker, kQuestion, kDefinitions)};
+    if (broker == nullptr || !roundIsDue(app, observed.now)) {
+        return {};
+    }
+    std::vector out{managementRequest(*broker, kPolicyQuestion, "/api/policies/%2F"),
+                    managementRequest(*broker, kUserQuestion,
+                                      std::string("/api/users/") + kClientUser + "/permissions")};
+    out.front().mostBytes = kMostPolicyBytes;
+    for (const auto& queue : app.queue->queues) {
+        for (const auto& name : {nameInBroker(queue), deadLettersOf(queue)}) {
+            out.push_back(managementRequest(*broker, kQueueQuestion + name,
+                                            pathOf("queues", name) + kColumns));
+        }
+    }
+    return out;
 }
 
 Topology topologyOf(const ScalableApp& app, const Observed& observed) {
-    auto brokers = readyBrokers(observed);
-    auto answer = observed.answers.find(kQuestion);
-    if (answer == observed.answers.end() || brokers.empty()) {
-        return {};
-    }
     Topology out;
-    if (answer->second.status == 401) {
-        out.problem = Cause{.reason = "LoginRefused",
-                            .subject = "",
-                            .detail =
-                                "the brokers have another password for the operator than its "
-                                "key gives: restore the Secret `scalableapp-key` that they "
-                                "were made with",
-                            .since = "",
-                            .needsHelp = true};
+    if (const auto* service = findChild(observed, "Service", queueServiceName(app))) {
+        out.verified = noteOn(*service, kVerifiedAnnotation);
+    }
+    auto answer = observed.answers.find(kPolicyQuestion);
+    if (answer == observed.answers.end() || readyBrokers(observed).empty()) {
         return out;
     }
-    auto definitions = base::parseJson(answer->second.body);
-    return answer->second.status == 200 && definitions
-               ? Comparison(*definitions, std::move(brokers)).compare(*app.queue)
-               : out;
+    if (answer->second.status == kUnauthorized) {
+        out.problem = problemOf("LoginRefused", "",
+                                "the brokers have another password for the operator than its key "
+                                "gives: restore the Secret `scalableapp-key` that they were made "
+                                "with");
+        return out;
+    }
+    if (answer->second.tooLong) {
+        out.problem = problemOf("TooManyPolicies", "",
+                                "the brokers' list of policies is longer than 1 MiB: remove those "
+                                "that are not needed");
+        return out;
+    }
+    auto policies = replyTo(observed, kPolicyQuestion);
+    auto user = replyTo(observed, kUserQuestion);
+    auto series = oldestSeries(app, observed);
+    if (!policies.body.is_array() || !series ||
+        (!user.body.is_array() && user.status != kNotFound)) {
+        return out;
+    }
+    return Comparison(app, observed, std::move(policies.body), *series).compare(user, out.verified);
 }
 
 }  // namespace plan

@@ -6,8 +6,11 @@
 //
 // A message that was rejected, handed out too often or too old goes from `orders` to `orders.dead`,
 // and is removed only when it has arrived there. Limits are policies, which change without a new
-// queue. What else there is in the brokers is the application's own and stays. Thread safety: pure
-// functions.
+// queue. What else there is in the brokers is the application's own and stays.
+//
+// Each step waits until the brokers show the one before: policies, the dead-letter queue, the queue,
+// and last the application's permissions, so that no program declares a queue first. A queue counts
+// only when it reports its limits itself. Thread safety: pure functions.
 #pragma once
 
 #include <chrono>
@@ -21,21 +24,28 @@ namespace plan {
 inline constexpr const char* kClientUser = "app";
 inline constexpr const char* kClientPurpose = "queue";
 
+// On the clients' Service: Topology::verified.
+inline constexpr const char* kVerifiedAnnotation = "scalableapp.dev/queues-verified";
+
 struct Topology {
     bool known = false;  // a broker has answered
     // What declares that which is missing. Queues want all brokers there: each is to have a copy.
     std::vector<PodRequest> settings;
     std::vector<PodRequest> queues;
+    // Add brokers to queues that lack them. Such a queue works meanwhile.
+    std::vector<PodRequest> copies;
+    // Every queue has reported that it has the limits of the spec, now or before.
+    bool inForce = false;
+    // A hash of the limits that all queues last reported. While a node is lost the brokers are too
+    // slow to report on queues, and this lets a release that changes no queue go on.
+    std::string verified;
     std::optional<Cause> problem;  // that only a person can solve
 
-    bool complete() const { return known && settings.empty() && queues.empty() && !problem; }
+    bool complete() const { return inForce && settings.empty() && queues.empty() && !problem; }
 };
 
 // All was declared when the status of this spec was written.
 bool wasDeclared(const api::ScalableApp& app);
-
-// The name of the queue that gets its dead letters.
-std::string deadLettersOf(const api::MessageQueue& queue);
 
 // Once all is declared it is looked after in the first seconds of each half minute only.
 std::chrono::milliseconds untilNextRound(base::WallTime now);

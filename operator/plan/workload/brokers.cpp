@@ -1,6 +1,7 @@
 #include "plan/workload/brokers.h"
 
 #include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <string_view>
 
@@ -20,6 +21,9 @@ constexpr const char* kClientQuestion = "queue/clients";
 constexpr const char* kClientPath =
     "/api/channels?page=1&page_size=500&sort=messages_unacknowledged&sort_reverse=true"
     "&columns=messages_unacknowledged,connection_details.peer_host";
+
+// A queue takes about 350 bytes, and programs may declare any number of them.
+constexpr size_t kMostBacklogBytes = size_t{2} << 20;
 
 std::string backlogQuestionOf(const Json& broker) {
     return "queue/backlog/" + textAt(broker, "/metadata/name");
@@ -62,11 +66,32 @@ std::map<std::string, int64_t> backlogByLeader(const Observed& observed, const s
 
 }  // namespace
 
+std::string nameInBroker(const api::MessageQueue& queue) {
+    return queue.brokerName.empty() ? queue.name : queue.brokerName;
+}
+
+std::string nameInBroker(const api::ScalableApp& app, const std::string& name) {
+    if (app.queue) {
+        for (const auto& queue : app.queue->queues) {
+            if (queue.name == name) {
+                return nameInBroker(queue);
+            }
+        }
+    }
+    return name;
+}
+
+std::string deadLettersOf(const api::MessageQueue& queue) {
+    return nameInBroker(queue) + ".dead";
+}
+
 std::vector<const Json*> runningBrokers(const Observed& observed) {
     auto out = childrenOf(observed, kQueueTier);
     std::erase_if(out, [](const Json* child) {
         return textAt(*child, "/kind") != "Pod" || textAt(*child, "/status/phase") != "Running" ||
-               textAt(*child, "/status/podIP").empty();
+               textAt(*child, "/status/podIP").empty() ||
+               // Its address may belong to another pod by now.
+               base::at(*child, "/metadata/deletionTimestamp") != nullptr;
     });
     return out;
 }
@@ -94,6 +119,25 @@ PodRequest managementRequest(const Json& broker, const std::string& id, const st
             .login = Login{.user = kOperatorUser, .purpose = kOperatorPurpose}};
 }
 
+PodRequest managementOrder(const Json& broker, const char* method, const std::string& path,
+                           const Json& body) {
+    auto out = managementRequest(broker, "queue" + path, path);
+    out.method = method;
+    out.body = base::dumpJson(body);
+    return out;
+}
+
+std::string pathSegment(const std::string& name) {
+    constexpr std::string_view kHex = "0123456789ABCDEF";
+    std::string out;
+    for (char c : name) {
+        auto byte = static_cast<unsigned char>(c);
+        bool plain = std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '.';
+        out += plain ? std::string{c} : std::string{'%', kHex[byte / 16], kHex[byte % 16]};
+    }
+    return out;
+}
+
 std::vector<PodRequest> backlogQuestions(const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto* broker : runningBrokers(observed)) {
@@ -101,8 +145,17 @@ std::vector<PodRequest> backlogQuestions(const Observed& observed) {
                        .address = textAt(*broker, "/status/podIP"),
                        .port = kBrokerMetricsPort,
                        .path = kBacklogPath});
+        out.back().mostBytes = kMostBacklogBytes;
     }
     return out;
+}
+
+bool backlogIsCutOff(const Observed& observed) {
+    auto brokers = runningBrokers(observed);
+    return std::any_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
+        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        return answer != nullptr && answer->tooLong;
+    });
 }
 
 std::optional<int64_t> backlogOf(const Observed& observed, const std::string& queue) {

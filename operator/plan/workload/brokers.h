@@ -26,7 +26,15 @@ inline constexpr int64_t kBrokerManagementPort = 15672;
 inline constexpr const char* kOperatorUser = "operator";
 inline constexpr const char* kOperatorPurpose = "rabbitmq";
 
-// Brokers that can be asked something: they run and have an address.
+// The queue's name in RabbitMQ: `brokerName`, or else `name`. It may have any printable ASCII
+// character, so it needs escaping in a URL. The functions below take these names.
+std::string nameInBroker(const api::MessageQueue& queue);
+// The same for the item of `queue.queues` that has this `name`.
+std::string nameInBroker(const api::ScalableApp& app, const std::string& name);
+// The name in RabbitMQ of the queue that gets its dead letters.
+std::string deadLettersOf(const api::MessageQueue& queue);
+
+// Brokers that can be polled: they run, have an address and are not terminating.
 std::vector<const base::Json*> runningBrokers(const Observed& observed);
 std::vector<const base::Json*> readyBrokers(const Observed& observed);
 
@@ -38,7 +46,15 @@ const base::Json* brokerToAsk(const Observed& observed);
 PodRequest managementRequest(const base::Json& broker, const std::string& id,
                              const std::string& path);
 
+PodRequest managementOrder(const base::Json& broker, const char* method, const std::string& path,
+                           const base::Json& body);
+// A name as part of such a path.
+std::string pathSegment(const std::string& name);
+
 std::vector<PodRequest> backlogQuestions(const Observed& observed);
+
+// Some broker has more queues than its answer may hold.
+bool backlogIsCutOff(const Observed& observed);
 
 // Messages that wait in the queue or are being worked on. Only the broker that leads the queue
 // knows: without its answer nobody does.

@@ -3,6 +3,7 @@
 The addresses of those pods become local ones of the cluster's own network namespace, in which scenes run.
 """
 import json
+import re
 import selectors
 import socket
 import subprocess
@@ -18,13 +19,21 @@ QUEUE = "orders"
 # Only these pods answer with something of their own: the names of members, an epoch, the queue that one broker leads.
 NAMED = "scalableapp.dev/tier in (database,cdn,queue)"
 
-DEFINITIONS = json.dumps({
-    "users": [{"name": "app"}],
-    "permissions": [{"user": "app", "configure": ".*", "write": ".*", "read": ".*"}],
-    "queues": [{"name": name, "type": "quorum"} for name in (QUEUE, f"{QUEUE}.dead")],
-    "policies": [{"name": QUEUE, "pattern": f"^{QUEUE}$", "apply-to": "queues", "priority": 0, "definition": {
-        "dead-letter-exchange": "", "dead-letter-routing-key": f"{QUEUE}.dead", "dead-letter-strategy": "at-least-once",
-        "overflow": "reject-publish", "max-length": 100000, "delivery-limit": 20}}]})
+UNLIMITED = {"delivery-limit": -1, "consumer-disconnected-timeout": 5000}
+LIMITS = {f"{QUEUE}.dead": UNLIMITED, QUEUE: {
+    **UNLIMITED, "dead-letter-exchange": "", "dead-letter-routing-key": f"{QUEUE}.dead", "dead-letter-strategy": "at-least-once",
+    "overflow": "reject-publish", "max-length": 100000, "delivery-limit": 20}}
+# The management API's answers, by path.
+MANAGEMENT: dict[str, Any] = {
+    "/api/health/checks/alarms": {"status": "ok"},
+    "/api/overview": {"rabbitmq_version": "4.3.5"},
+    "/api/users/app/permissions": [{"vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}],
+    "/api/policies/%2F": [
+        {"name": "scalableapp defaults", "pattern": ".*", "apply-to": "quorum_queues", "priority": -100, "definition": UNLIMITED},
+        *({"name": name, "pattern": f"^{re.escape(name)}$", "apply-to": "queues", "priority": 0, "definition": limits}
+          for name, limits in LIMITS.items())],
+    **{f"/api/queues/%2F/{name}": {"type": "quorum", "policy": name, "effective_policy_definition": limits}
+       for name, limits in LIMITS.items()}}
 
 
 def answer(port: int, path: str, pod: dict[str, str]) -> str:
@@ -41,7 +50,7 @@ def answer(port: int, path: str, pod: dict[str, str]) -> str:
         leads = pod["name"].endswith("-0")
         return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n' if leads else ""
     if port == BROKER_MANAGEMENT:
-        return '{"status":"ok"}' if path.endswith("/alarms") else DEFINITIONS
+        return json.dumps(MANAGEMENT.get(path.partition("?")[0], []))
     if path == "/tally/":
         counts = {"hit": tick, "miss": tick, "pass": tick, "fetched": tick, "stale": 0, "failed": 0}
         return json.dumps([{"name": name, "size": size} for name, size in counts.items()])

@@ -129,4 +129,22 @@ bool Client::confirm(const Message& message) {
            (amqp_basic_ack(state_.get(), kChannel, message.tag, 0) == AMQP_STATUS_OK || fail());
 }
 
+bool Client::reject(const Message& message) {
+    return state_ &&
+           (amqp_basic_reject(state_.get(), kChannel, message.tag, 1) == AMQP_STATUS_OK || fail());
+}
+
+bool Client::declare(const std::string& queue, bool durable, bool locator) {
+    if (!open()) {
+        return false;
+    }
+    amqp_table_entry_t argument{};
+    argument.key = amqp_cstring_bytes("x-queue-master-locator");
+    argument.value.kind = AMQP_FIELD_KIND_UTF8;
+    argument.value.value.bytes = amqp_cstring_bytes("client-local");
+    amqp_queue_declare(state_.get(), kChannel, bytes(queue), 0, durable ? 1 : 0, 0, 0,
+                       {locator ? 1 : 0, &argument});
+    return good(amqp_get_rpc_reply(state_.get())) || fail();
+}
+
 }  // namespace queue_client

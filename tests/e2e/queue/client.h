@@ -33,6 +33,11 @@ class Client {
     // Empty: there was none in time, or the connection has ended and the next call opens another.
     std::optional<Message> next(const std::string& queue, std::chrono::milliseconds wait);
     bool confirm(const Message& message);
+    // Back into its queue, by basic.reject.
+    bool reject(const Message& message);
+
+    // Without a queue type, as most libraries do. `locator`: as Spring AMQP's anonymous queues do.
+    bool declare(const std::string& queue, bool durable, bool locator);
 
   private:
     struct Close {

@@ -4,6 +4,8 @@
 //   queue-client publish orders --count 500
 //   queue-client work orders --milliseconds 200
 //   queue-client ledger orders --seconds 60      // one line of JSON: what was confirmed, and is lost
+//   queue-client reject orders --count 30        // gives back a message that often
+//   queue-client declare orders --durable
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -66,6 +68,19 @@ int work(const std::string& url, const std::string& queue, std::chrono::millisec
             std::this_thread::sleep_for(time);
             std::cout << (client.confirm(*message) ? "done " : "again ") << message->body
                       << std::endl;
+        }
+    }
+    return 0;
+}
+
+// Fails when the message stops coming before it was given back `count` times.
+int reject(const std::string& url, const std::string& queue, int count) {
+    Client client(url);
+    for (int i = 0; i < count; ++i) {
+        auto message = client.next(queue, 30s);
+        if (!message || !client.reject(*message)) {
+            std::cerr << "no message after " << i << " deliveries\n";
+            return 1;
         }
     }
     return 0;
@@ -181,12 +196,25 @@ int main(int argc, char** argv) {
     working->add_option("--milliseconds", milliseconds, "What each of them takes");
     auto* keeping = app.add_subcommand("ledger", "Publishes and reads, and tells what is lost");
     keeping->add_option("--seconds", time, "For so long");
-    for (auto* command : {publishing, working, keeping}) {
+    auto* rejecting = app.add_subcommand("reject", "Gives a message back, again and again");
+    rejecting->add_option("--count", count, "How often");
+    bool durable = false;
+    bool locator = false;
+    auto* declaring = app.add_subcommand("declare", "Declares a queue without a queue type");
+    declaring->add_flag("--durable", durable, "As a durable one");
+    declaring->add_flag("--locator", locator, "With x-queue-master-locator");
+    for (auto* command : {publishing, working, keeping, rejecting, declaring}) {
         command->add_option("queue", queue, "Name of the queue")->required();
     }
     CLI11_PARSE(app, argc, argv);
     if (publishing->parsed()) {
         return publish(url, queue, count);
+    }
+    if (rejecting->parsed()) {
+        return reject(url, queue, count);
+    }
+    if (declaring->parsed()) {
+        return Client(url).declare(queue, durable, locator) ? 0 : 1;
     }
     return working->parsed() ? work(url, queue, std::chrono::milliseconds(milliseconds))
                              : Ledger(url, queue).run(std::chrono::seconds(time), 6, 3);

@@ -14,7 +14,7 @@ using testing::HasSubstr;
 
 plan::Observed shortOf(const api::ScalableApp& app, const std::string& resource) {
     auto seen = seenWith(app, 3);
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     answer(seen, "queue/alarms",
            R"({"alarms":[{"node":"rabbit@shop-rabbitmq-1","resource":")" + resource + "\"}]}", 503);
     return seen;

@@ -1,6 +1,7 @@
 #include "plan/queue/brokers.h"
 
 #include "plan/objects.h"
+#include "plan/queue/policies.h"
 
 namespace plan_test {
 namespace {
@@ -47,6 +48,7 @@ Json claimOf(int number, bool member) {
              {"metadata", metadata("data-" + nameOf(number))}};
     if (member) {
         out["metadata"]["annotations"]["scalableapp.dev/queue-member"] = "true";
+        out["metadata"]["annotations"]["scalableapp.dev/queue-version"] = "4.3";
     }
     return out;
 }
@@ -80,33 +82,40 @@ void leads(plan::Observed& seen, int number, const std::string& queue) {
            "rabbitmq_detailed_queue_messages{vhost=\"/\",queue=\"" + queue + "\"} 0\n");
 }
 
-std::string definitions(const api::ScalableApp& app) {
-    Json queues = Json::array();
-    Json policies = Json::array();
-    for (const auto& queue : app.queue->queues) {
-        Json quorum{{"x-queue-type", "quorum"}};
-        for (const auto& name : {queue.name, queue.name + ".dead"}) {
-            queues.push_back({{"name", name}, {"vhost", "/"}, {"arguments", quorum}});
+void declared(plan::Observed& seen, const api::ScalableApp& app) {
+    constexpr plan::Series kSeries{4, 3};
+    Json policies = Json::array({plan::fallbackPolicy(kSeries)});
+    policies.back()["name"] = plan::kFallbackPolicy;
+    for (const auto& pair : plan::wantedQueues(app, kSeries)) {
+        for (const auto& [name, policy] : {pair.queue, pair.deadLetters}) {
+            policies.push_back(policy);
+            policies.back()["name"] = name;
+            const Json& limit = policy["definition"]["delivery-limit"];
+            answer(seen, "queue/queues/" + name,
+                   base::dumpJson({{"type", "quorum"},
+                                   {"policy", name},
+                                   {"effective_policy_definition", policy["definition"]},
+                                   {"delivery_limit", limit == -1 ? Json("unlimited") : limit}}));
         }
-        Json limits{{"dead-letter-exchange", ""},
-                    {"dead-letter-routing-key", queue.name + ".dead"},
-                    {"dead-letter-strategy", "at-least-once"},
-                    {"delivery-limit", queue.deliveryLimit},
-                    {"max-length", queue.maxLength},
-                    {"overflow", "reject-publish"}};
-        policies.push_back({{"vhost", "/"},
-                            {"name", queue.name},
-                            {"pattern", "^" + queue.name + "$"},
-                            {"apply-to", "queues"},
-                            {"definition", limits},
-                            {"priority", 0}});
     }
-    Json rights{
-        {"user", "app"}, {"vhost", "/"}, {"configure", ".*"}, {"write", ".*"}, {"read", ".*"}};
-    return base::dumpJson({{"users", Json::array({{{"name", "operator"}}, {{"name", "app"}}})},
-                           {"permissions", Json::array({rights})},
-                           {"policies", policies},
-                           {"queues", queues}});
+    answer(seen, "queue/policies", base::dumpJson(policies));
+    answer(seen, "queue/user", R"([{"vhost":"/","configure":".*","write":".*","read":".*"}])");
+}
+
+void undeclared(plan::Observed& seen, const api::ScalableApp& app) {
+    declared(seen, app);
+    for (auto& [question, said] : seen.answers) {
+        if (question.starts_with("queue/queues/") || question == "queue/user") {
+            said = {.status = 404, .body = R"({"error":"Object Not Found"})"};
+        }
+    }
+    answer(seen, "queue/policies", "[]");
+}
+
+void runs(plan::Observed& seen, const std::string& version) {
+    for (int i = 0; i < 3; ++i) {
+        answer(seen, "queue/version/" + nameOf(i), base::dumpJson({{"rabbitmq_version", version}}));
+    }
 }
 
 }  // namespace plan_test

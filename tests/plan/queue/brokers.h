@@ -1,7 +1,7 @@
 // Brokers as the API server shows them and as they answer, for tests of what follows them.
 //
 //   plan::Observed seen = seenWith(queued(), 3);                   // three brokers, all ready
-//   answer(seen, "queue/definitions", definitions(queued()));
+//   declared(seen, queued());
 #pragma once
 
 #include <string>
@@ -25,7 +25,13 @@ void answer(plan::Observed& seen, const std::string& question, const std::string
 // That broker reports the queue's length, as only its leader does.
 void leads(plan::Observed& seen, int number, const std::string& queue);
 
-// What the brokers say when all that the plan orders has been declared.
-std::string definitions(const api::ScalableApp& app);
+// The answers of brokers of RabbitMQ 4.3 that have everything of this app, with its limits in force.
+void declared(plan::Observed& seen, const api::ScalableApp& app);
+
+// The answers of brokers that have nothing yet.
+void undeclared(plan::Observed& seen, const api::ScalableApp& app);
+
+// Every broker reports this version.
+void runs(plan::Observed& seen, const std::string& version);
 
 }  // namespace plan_test

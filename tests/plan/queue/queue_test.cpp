@@ -1,4 +1,6 @@
 // The message queue: what it is made of, that there is never a second cluster, and how it does.
+#include "plan/queue/queue.h"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -72,12 +74,78 @@ TEST(Queue, IsConfiguredInProportionToItsMemory) {
     };
     EXPECT_THAT(settings("2Gi"), HasSubstr("vm_memory_high_watermark.absolute = 1024MiB\n"));
     EXPECT_THAT(settings("1G"), HasSubstr("vm_memory_high_watermark.absolute = 476MiB\n"));
+    EXPECT_THAT(settings("256Mi"), HasSubstr("vm_memory_high_watermark.absolute = 192MiB\n"))
+        << "an idle broker uses more than half of it";
+}
+
+TEST(Queue, HasAsManySchedulersAsCpus) {
+    for (const auto& [resources, schedulers] :
+         {std::pair("{}", "+S 2:2 "), std::pair(R"({"requests":{"cpu":"5500m"}})", "+S 6:6 "),
+          std::pair(R"({"limits":{"cpu":"500m"}})", "+S 1:1 ")}) {
+        auto app = queued(std::string(R"({"resources":)") + resources + "}");
+        EXPECT_THAT(base::dumpJson(object(plan::planApp(app, {}), "StatefulSet")),
+                    HasSubstr(schedulers));
+    }
+}
+
+TEST(Queue, HasLimitsThatAreNotBelowItsRequests) {
+    auto limits = [](const char* queue) {
+        return object(
+            plan::planApp(queued(queue), {}),
+            "StatefulSet")["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"];
+    };
+    EXPECT_EQ(limits("{}"), Json({{"cpu", "2"}, {"memory", "512Mi"}}));
+    EXPECT_EQ(limits(R"({"resources":{"requests":{"cpu":"2500m","memory":"1Gi"}}})"),
+              Json({{"cpu", "3"}, {"memory", "1Gi"}}));
+}
+
+TEST(Queue, ASmallBrokerKeepsRunningWithAWarning) {
+    auto app = queued(R"({"resources":{"limits":{"memory":"256Mi"}}})");
+    auto seen = seenWith(app, 3);
+    declared(seen, app);
+    auto plan = plan::planApp(app, seen);
+    EXPECT_EQ(condition(plan, "QueueReady")->status, "True");
+    EXPECT_THAT(condition(plan, "QueueReady")->message,
+                HasSubstr("raise `queue.resources.limits.memory` to 512Mi"));
+}
+
+TEST(Queue, TakesParametersAndOverrides) {
+    auto app = queued(R"({"parameters":[{"name":"log.console.level","value":"warning"}],
+                          "overrides":{"nodeSelector":{"disk":"ssd"},"imagePullSecrets":[{"name":"pull"}]}})");
+    const Json pod = object(plan::planApp(app, {}), "StatefulSet")["spec"]["template"];
+    auto settings = base::textAt(pod, "/metadata/annotations/scalableapp.dev~1settings.conf");
+    EXPECT_THAT(settings, HasSubstr("\nlog.console.level = warning\n"));
+    EXPECT_THAT(settings, Not(HasSubstr("level = info")));
+    EXPECT_EQ(base::textAt(pod, "/spec/nodeSelector/disk"), "ssd");
+    EXPECT_EQ(base::textAt(pod, "/spec/imagePullSecrets/0/name"), "pull");
+}
+
+TEST(Queue, SpreadIsRelaxedForABrokerThatItKeepsFromItsData) {
+    auto relaxed = [](bool member, const char* why) {
+        auto seen = seenWith(queued(), 2);
+        (*find(seen, "Pod", "shop-rabbitmq-0"))["spec"]["nodeName"] = "old";
+        (*find(seen, "Pod", "shop-rabbitmq-1"))["spec"]["nodeName"] = "old";
+        *find(seen, "PersistentVolumeClaim", "data-shop-rabbitmq-2") = claimOf(2, member);
+        (*find(seen, "Pod", "shop-rabbitmq-2"))["status"] = {
+            {"phase", "Pending"},
+            {"conditions",
+             Json::array({{{"type", "PodScheduled"}, {"status", "False"}, {"message", why}}})}};
+        std::vector<std::string> out;
+        for (const auto& patch : plan::planApp(queued(), seen).patches) {
+            out.push_back(patch.name);
+        }
+        return out;
+    };
+    constexpr const char* kSpread = "1 node(s) didn't match pod topology spread constraints";
+    EXPECT_THAT(relaxed(true, kSpread), ElementsAre("shop-rabbitmq-0", "shop-rabbitmq-1"));
+    EXPECT_THAT(relaxed(false, kSpread), IsEmpty()) << "a new broker waits for a node of its own";
+    EXPECT_THAT(relaxed(true, "2 Insufficient memory"), IsEmpty());
 }
 
 TEST(Queue, TooLittleMemoryIsRefusedWithTheRemedy) {
     auto app = queued(R"({"resources":{"limits":{"memory":"100Mi"}}})");
     auto plan = plan::planApp(app, {.children = {}, .now = clockStart()});
-    EXPECT_THAT(plan.refusals, ElementsAre(HasSubstr("give it 256Mi or more")));
+    EXPECT_THAT(plan.refusals, ElementsAre(HasSubstr("give it 512Mi or more")));
     EXPECT_THAT(names(plan, "StatefulSet"), IsEmpty());
     EXPECT_EQ(plan.secrets.size(), 2U) << "web pods cannot start without the binding";
 }
@@ -171,7 +239,7 @@ TEST(Queue, IsReadyWithAMajorityAndEveryQueue) {
     auto app = queued();
     for (int ready : {0, 1, 2, 3}) {
         auto seen = seenWith(app, ready);
-        answer(seen, "queue/definitions", definitions(app));
+        declared(seen, app);
         auto plan = plan::planApp(app, seen);
         EXPECT_EQ(condition(plan, "QueueReady")->status, ready >= 2 ? "True" : "False") << ready;
         EXPECT_EQ(plan.status["queue"]["summary"], std::to_string(ready) + "/3");
@@ -182,7 +250,7 @@ TEST(Queue, WithoutAnAnswerWhatWasKnownOfTheSameSpecStands) {
     auto app = queued();
     auto seen = seenWith(app, 3);
     EXPECT_EQ(condition(plan::planApp(app, seen), "QueueReady")->status, "False");
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     remember(app, plan::planApp(app, seen));
     seen.answers.clear();
     EXPECT_EQ(condition(plan::planApp(app, seen), "QueueReady")->status, "True");
@@ -193,7 +261,7 @@ TEST(Queue, WithoutAnAnswerWhatWasKnownOfTheSameSpecStands) {
 TEST(Queue, ItsPrimaryIsTheOnlyBrokerThatReportsTheFirstQueue) {
     auto app = queued(R"({"queues":[{"name":"orders"},{"name":"mails"}]})");
     auto seen = seenWith(app, 3);
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     auto primary = [&] {
         return base::textAt(plan::planApp(app, seen).status, "/queue/primary", "none");
     };
@@ -209,23 +277,56 @@ TEST(Queue, ItsPrimaryIsTheOnlyBrokerThatReportsTheFirstQueue) {
 TEST(Queue, AtRestNothingIsWritten) {
     auto app = queued();
     auto seen = seenWith(app, 3);
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     auto plan = plan::planApp(app, seen);
     EXPECT_THAT(plan.notes, IsEmpty());
     EXPECT_THAT(plan.orders, IsEmpty());
     EXPECT_THAT(plan.secrets, IsEmpty());
 }
 
-TEST(Queue, AnotherScriptComesWithTheNextRestartOnly) {
+TEST(Queue, RunningBrokersKeepTheirTemplateUntilAFieldOfTheirPodsChanges) {
     constexpr const char* kScript = "/spec/template/metadata/annotations/scalableapp.dev~1start.sh";
+    auto keeps = [&](const api::ScalableApp& before, const api::ScalableApp& after) {
+        auto seen = seenWith(before, 1);
+        auto& set = *find(seen, "StatefulSet");
+        set[Json::json_pointer(kScript)] = "of an older operator";
+        set["metadata"]["annotations"]["scalableapp.dev/template-hash"] = "older";
+        return base::textAt(object(plan::planApp(after, seen), "StatefulSet"), kScript) ==
+               "of an older operator";
+    };
+    for (const char* same :
+         {"{}", R"({"queues":[{"name":"other","maxLength":5}]})", R"({"storage":{"sizeGiB":9}})"}) {
+        EXPECT_TRUE(keeps(queued(), queued(same))) << same;
+    }
+    for (const char* other :
+         {R"({"image":"rabbitmq:4.3.6"})", R"({"resources":{"limits":{"memory":"1Gi"}}})",
+          R"({"parameters":[{"name":"heartbeat","value":"30"}]})",
+          R"({"overrides":{"nodeSelector":{"disk":"ssd"}}})"}) {
+        EXPECT_FALSE(keeps(queued(), queued(other))) << other;
+    }
+    EXPECT_FALSE(keeps(queued(R"({"replicas":1})"), queued()));
+    EXPECT_FALSE(keeps(queued(), queued("{}", R"({"zones":[{"name":"z1"},{"name":"z2"}]})")));
+}
+
+TEST(Queue, ATerminatingBrokerIsNotPolled) {
+    auto seen = seenWith(queued(), 3);
+    (*find(seen, "Pod", "shop-rabbitmq-0"))["metadata"]["deletionTimestamp"] =
+        "2026-01-01T00:00:00Z";
+    auto questions = plan::queueTier().questions(queued(), seen);
+    ASSERT_THAT(questions, Not(IsEmpty()));
+    for (const auto& question : questions) {
+        EXPECT_NE(question.address, "10.0.0.0") << question.id;
+    }
+}
+
+TEST(Queue, ABacklogReportThatIsCutOffIsNamed) {
     auto app = queued();
     auto seen = seenWith(app, 3);
-    (*find(seen, "StatefulSet"))[Json::json_pointer(kScript)] = "of an older operator";
-    EXPECT_EQ(base::textAt(object(plan::planApp(app, seen), "StatefulSet"), kScript),
-              "of an older operator");
-    auto other = queued(R"({"image":"rabbitmq:3.13"})");
-    EXPECT_THAT(base::textAt(object(plan::planApp(other, seen), "StatefulSet"), kScript),
-                HasSubstr("#!/bin/bash"));
+    declared(seen, app);
+    leads(seen, 0, "orders");
+    seen.answers["queue/backlog/shop-rabbitmq-0"].tooLong = true;
+    EXPECT_THAT(condition(plan::planApp(app, seen), "QueueReady")->message,
+                HasSubstr("too many queues"));
 }
 
 TEST(Queue, ItsDataStaysWhenItGoes) {

@@ -15,8 +15,6 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-constexpr const char* kEmpty = R"({"users":[{"name":"operator"}]})";
-
 std::vector<std::string> orders(const plan::Plan& plan) {
     std::vector<std::string> out;
     for (const auto& order : plan.orders) {
@@ -25,55 +23,224 @@ std::vector<std::string> orders(const plan::Plan& plan) {
     return out;
 }
 
-plan::Plan planWith(const api::ScalableApp& app, int ready, const std::string& said) {
+Json bodyOf(const plan::Plan& plan, const std::string& path) {
+    for (const auto& order : plan.orders) {
+        if (order.path == path) {
+            return *base::parseJson(order.body);
+        }
+    }
+    return nullptr;
+}
+
+// Merges `patch` into an answer.
+void amend(plan::Observed& seen, const std::string& question, const char* patch) {
+    Json said = *base::parseJson(seen.answers.at(question).body);
+    said.merge_patch(*base::parseJson(patch));
+    answer(seen, question, base::dumpJson(said));
+}
+
+plan::Observed seenDeclared(const api::ScalableApp& app, int ready = 3) {
     auto seen = seenWith(app, ready);
-    answer(seen, "queue/definitions", said);
+    declared(seen, app);
+    return seen;
+}
+
+plan::Plan firstPlan(const api::ScalableApp& app, const char* version = "4.3.5") {
+    auto seen = seenWith(app, 3);
+    undeclared(seen, app);
+    runs(seen, version);
     return plan::planApp(app, seen);
 }
 
-TEST(Topology, IsDeclaredOnceAllBrokersAreThere) {
-    auto app = queued();
-    EXPECT_THAT(orders(planWith(app, 2, kEmpty)),
-                ElementsAre("PUT /api/users/app", "PUT /api/policies/%2F/orders"))
-        << "a queue would have two copies only";
-    EXPECT_THAT(orders(planWith(app, 3, kEmpty)),
-                ElementsAre("PUT /api/users/app", "PUT /api/policies/%2F/orders",
-                            "PUT /api/queues/%2F/orders.dead", "PUT /api/queues/%2F/orders"));
+bool isReady(const plan::Plan& plan) {
+    return condition(plan, "QueueReady")->status == "True";
 }
 
-TEST(Topology, RightsComeAfterTheUser) {
+constexpr const char* kOrders = "queue/queues/orders";
+constexpr const char* kDead = "queue/queues/orders.dead";
+constexpr const char* kPolicy = "/api/policies/%2F/orders";
+constexpr const char* kDeadPolicy = "/api/policies/%2F/orders.dead";
+constexpr const char* kFallback = "/api/policies/%2F/scalableapp%20defaults";
+
+TEST(Topology, EachStepWaitsForTheOneBefore) {
     auto app = queued();
-    Json said = *base::parseJson(definitions(app));
-    said["permissions"] = Json::array();
-    EXPECT_THAT(orders(planWith(app, 3, base::dumpJson(said))),
-                ElementsAre("PUT /api/permissions/%2F/app"));
+    EXPECT_THAT(orders(firstPlan(app)),
+                ElementsAre(std::string("PUT ") + kFallback, std::string("PUT ") + kDeadPolicy,
+                            std::string("PUT ") + kPolicy, "PUT /api/users/app"));
+    auto step = [&](std::initializer_list<const char*> missing, int ready = 3) {
+        auto seen = seenDeclared(app, ready);
+        answer(seen, "queue/user", "[]");
+        for (const char* queue : missing) {
+            answer(seen, queue, "", 404);
+        }
+        auto plan = plan::planApp(app, seen);
+        EXPECT_FALSE(isReady(plan));
+        return orders(plan);
+    };
+    EXPECT_THAT(step({kOrders, kDead}, 2), IsEmpty()) << "a queue would have two copies only";
+    EXPECT_THAT(step({kOrders, kDead}), ElementsAre("PUT /api/queues/%2F/orders.dead"));
+    EXPECT_THAT(step({kOrders}), ElementsAre("PUT /api/queues/%2F/orders"));
+    EXPECT_THAT(step({}), ElementsAre("PUT /api/permissions/%2F/app"));
+}
+
+TEST(Topology, OnlyTheUsersPasswordIsFilledIn) {
+    auto app = queued(R"({"queues":[{"name":"a","brokerName":"${password:rabbitmq}"}]})");
+    for (const auto& order : firstPlan(app).orders) {
+        EXPECT_EQ(order.passwordAt, order.path == "/api/users/app" ? "/password" : "");
+    }
 }
 
 TEST(Topology, ALimitIsChangedByItsPolicyAlone) {
-    auto app = queued();
     auto other = queued(R"({"queues":[{"name":"orders","maxLength":5,"messageTTLSeconds":60}]})");
-    auto plan = planWith(other, 3, definitions(app));
-    ASSERT_THAT(orders(plan), ElementsAre("PUT /api/policies/%2F/orders"));
-    auto limits = (*base::parseJson(plan.orders[0].body))["definition"];
-    EXPECT_EQ(limits["max-length"], 5);
-    EXPECT_EQ(limits["message-ttl"], 60000);
-    EXPECT_EQ(limits["dead-letter-strategy"], "at-least-once");
+    auto plan = plan::planApp(other, seenDeclared(queued()));
+    ASSERT_EQ(plan.orders.size(), 1U);
+    EXPECT_PRED2(base::sameJson, bodyOf(plan, kPolicy), *base::parseJson(R"({
+        "pattern":"^orders$","apply-to":"queues","priority":0,"definition":{
+        "dead-letter-exchange":"","dead-letter-routing-key":"orders.dead",
+        "dead-letter-strategy":"at-least-once","overflow":"reject-publish","max-length":5,
+        "delivery-limit":20,"message-ttl":60000,"consumer-disconnected-timeout":5000}})"));
+}
+
+TEST(Topology, AQueueThatMissedItsPolicyIsNotReadyAndGetsItAgain) {
+    auto app = queued(R"({"queues":[{"name":"orders","deliveryLimit":1}]})");
+    for (const char* missed : {R"({"delivery_limit":20})", R"({"policy":null})",
+                               R"({"effective_policy_definition":{"max-length":7}})"}) {
+        auto seen = seenDeclared(app);
+        amend(seen, kOrders, missed);
+        auto plan = plan::planApp(app, seen);
+        EXPECT_FALSE(isReady(plan)) << missed;
+        Json again = bodyOf(plan, kPolicy);
+        EXPECT_EQ(again["pattern"], "(^orders$)") << "RabbitMQ ignores a policy that is unchanged";
+
+        Json policies = *base::parseJson(seen.answers["queue/policies"].body);
+        policies[1].update(again);
+        answer(seen, "queue/policies", base::dumpJson(policies));
+        EXPECT_EQ(bodyOf(plan::planApp(app, seen), kPolicy)["pattern"], "^orders$");
+        seen.answers[kOrders] = seenDeclared(app).answers[kOrders];
+        EXPECT_TRUE(isReady(plan::planApp(app, seen)));
+    }
+}
+
+TEST(Topology, AStricterLimitOfTheQueuesOwnIsAccepted) {
+    auto seen = seenDeclared(queued());
+    amend(seen, kOrders, R"({"delivery_limit":3,"arguments":{"x-delivery-limit":3}})");
+    EXPECT_TRUE(isReady(plan::planApp(queued(), seen)));
+}
+
+TEST(Topology, QueuesThatReportedTheirLimitsOnceNeedNotAgainForANewRelease) {
+    auto app = queued();
+    auto seen = seenDeclared(app);
+    auto silent = seen;
+    silent.answers.erase(kOrders);
+    EXPECT_FALSE(isReady(plan::planApp(app, silent)));
+
+    auto keep = [&](const plan::Observed& from) {
+        for (const auto& intent : plan::planApp(app, from).intents) {
+            if (base::textAt(intent.object, "/metadata/name") == "shop-queue") {
+                *find(silent, "Service", "shop-queue") = intent.object;
+            }
+        }
+    };
+    keep(seen);
+    app.generation = 2;
+    EXPECT_TRUE(isReady(plan::planApp(app, silent)));
+
+    auto deleted = silent;
+    answer(deleted, kOrders, "", 404);
+    keep(deleted);
+    EXPECT_FALSE(isReady(plan::planApp(app, silent))) << "it is a new queue";
+}
+
+TEST(Topology, DeadLettersAndProgramsQueuesHaveNoDeliveryLimit) {
+    for (const char* path : {kDeadPolicy, kFallback}) {
+        EXPECT_EQ(bodyOf(firstPlan(queued(), "4.0.9"), path)["definition"],
+                  Json({{"delivery-limit", -1}}));
+        EXPECT_TRUE(bodyOf(firstPlan(queued(), "3.13.7"), path).is_null());
+    }
+    auto seen = seenDeclared(queued());
+    amend(seen, kDead, R"({"delivery_limit":20})");
+    EXPECT_FALSE(isReady(plan::planApp(queued(), seen)));
+}
+
+TEST(Topology, TheConsumerTimeoutFollowsTheLongestJob) {
+    auto working = [](int seconds, const char* queue = "{}") {
+        return queued(queue, R"({"workers":[{"name":"w","queue":"orders","maxProcessingSeconds":)" +
+                                 std::to_string(seconds) + "}]}");
+    };
+    auto timeout = [](const plan::Plan& plan) {
+        return base::intAt(bodyOf(plan, kPolicy), "/definition/consumer-timeout");
+    };
+    EXPECT_EQ(timeout(firstPlan(working(3600))), 7200000);
+    EXPECT_EQ(timeout(firstPlan(working(60))), std::nullopt);
+    EXPECT_EQ(timeout(firstPlan(working(3600), "3.10.8")), std::nullopt);
+
+    auto told = [](const api::ScalableApp& app) {
+        auto seen = seenWith(app, 3);
+        runs(seen, "3.10.8");
+        return condition(plan::planApp(app, seen), "QueueReady")->message;
+    };
+    EXPECT_THAT(told(working(3600)),
+                HasSubstr("`consumer_timeout` in `queue.parameters` to 7200000"));
+    EXPECT_THAT(
+        told(working(3600, R"({"parameters":[{"name":"consumer_timeout","value":"7200000"}]})")),
+        testing::Not(HasSubstr("consumer_timeout")));
+}
+
+TEST(Topology, ABrokerNameStaysText) {
+    auto app = queued(R"({"queues":[{"name":"orders","brokerName":"Team/a.b+c"}]})");
+    const Json policy = bodyOf(firstPlan(app), "/api/policies/%2F/Team%2Fa.b%2Bc");
+    EXPECT_EQ(base::textAt(policy, "/pattern"), R"(^Team\/a\.b\+c$)");
+    EXPECT_EQ(base::textAt(policy, "/definition/dead-letter-routing-key"), "Team/a.b+c.dead");
+    auto seen = seenDeclared(app);
+    leads(seen, 1, "Team/a.b+c");
+    EXPECT_EQ(base::textAt(plan::planApp(app, seen).status, "/queue/primary"), "shop-rabbitmq-1");
 }
 
 TEST(Topology, QueuesAreLedByDifferentBrokers) {
     auto app = queued(R"({"queues":[{"name":"a"},{"name":"b"},{"name":"c"}]})");
-    std::map<std::string, int> led;
-    for (const auto& order : planWith(app, 3, kEmpty).orders) {
-        led[order.address] += order.path.starts_with("/api/queues/") ? 1 : 0;
+    auto seen = seenDeclared(app);
+    for (const char* queue : {"a", "b", "c"}) {
+        answer(seen, std::string("queue/queues/") + queue, "", 404);
     }
-    EXPECT_THAT(led, ElementsAre(testing::Pair("10.0.0.0", 2), testing::Pair("10.0.0.1", 2),
-                                 testing::Pair("10.0.0.2", 2)));
+    std::vector<std::string> leaders;
+    for (const auto& order : plan::planApp(app, seen).orders) {
+        leaders.push_back(order.address);
+    }
+    EXPECT_THAT(leaders, ElementsAre("10.0.0.0", "10.0.0.1", "10.0.0.2"));
+}
+
+TEST(Topology, AQueueThatLacksABrokerGetsIt) {
+    auto seen = seenDeclared(queued());
+    amend(seen, kOrders, R"({"members":["rabbit@shop-rabbitmq-0","rabbit@shop-rabbitmq-2"]})");
+    auto plan = plan::planApp(queued(), seen);
+    EXPECT_EQ(bodyOf(plan, "/api/queues/quorum/%2F/orders/replicas/add"),
+              Json({{"node", "rabbit@shop-rabbitmq-1"}}));
+    EXPECT_TRUE(isReady(plan));
 }
 
 TEST(Topology, AnAnswerThatIsNoneOrdersNothing) {
-    auto app = queued();
-    EXPECT_THAT(planWith(app, 3, "{\"users\":[{\"na").orders, IsEmpty()) << "cut off";
-    EXPECT_THAT(planWith(app, 3, "").orders, IsEmpty());
+    for (const char* said : {"[{\"na", ""}) {
+        auto seen = seenWith(queued(), 3);
+        undeclared(seen, queued());
+        answer(seen, "queue/policies", said);
+        EXPECT_THAT(plan::planApp(queued(), seen).orders, IsEmpty());
+    }
+}
+
+TEST(Topology, AListOfPoliciesThatIsTooLongIsNamed) {
+    auto seen = seenDeclared(queued());
+    seen.answers["queue/policies"].tooLong = true;
+    EXPECT_EQ(condition(plan::planApp(queued(), seen), "QueueReady")->reason, "TooManyPolicies");
+}
+
+TEST(Topology, AnotherPolicyIsNamedWhenItDropsTheDeadLetters) {
+    auto seen = seenDeclared(queued());
+    amend(seen, kOrders, R"({"policy":"mine"})");
+    EXPECT_TRUE(isReady(plan::planApp(queued(), seen)));
+    amend(seen, kOrders, R"({"effective_policy_definition":{"dead-letter-exchange":null}})");
+    auto plan = plan::planApp(queued(), seen);
+    EXPECT_EQ(condition(plan, "QueueReady")->reason, "PolicyOverridden");
+    EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("the policy `mine`"));
 }
 
 TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
@@ -84,14 +251,14 @@ TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
         at.now += later;
         for (const auto& tier : plan::tiers()) {
             if (std::string(tier.name) == "queue") {
-                return tier.questions(app, at).at(0).id == "queue/definitions";
+                return tier.questions(app, at).at(0).id == "queue/policies";
             }
         }
         return false;
     };
     EXPECT_TRUE(asks(0s));
     EXPECT_TRUE(asks(10s)) << "not declared yet";
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     leads(seen, 0, "orders");
     auto plan = plan::planApp(app, seen);
     remember(app, plan);
@@ -102,9 +269,9 @@ TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
 
 TEST(Topology, AQueueThatOneBrokerKeepsAloneIsToldWithTheRemedy) {
     auto app = queued();
-    Json said = *base::parseJson(definitions(app));
-    said["queues"][0]["arguments"] = Json::object();
-    auto plan = planWith(app, 3, base::dumpJson(said));
+    auto seen = seenDeclared(app);
+    amend(seen, kOrders, R"({"type":"classic"})");
+    auto plan = plan::planApp(app, seen);
     EXPECT_EQ(condition(plan, "QueueReady")->reason, "QueueNotReplicated");
     EXPECT_THAT(condition(plan, "Ready")->message,
                 HasSubstr("queue: QueueNotReplicated \"orders\""));
@@ -114,7 +281,7 @@ TEST(Topology, AQueueThatOneBrokerKeepsAloneIsToldWithTheRemedy) {
 TEST(Topology, ARefusedLogInIsToldWithTheRemedy) {
     auto app = queued();
     auto seen = seenWith(app, 3);
-    answer(seen, "queue/definitions", R"({"error":"not_authorised"})", 401);
+    answer(seen, "queue/policies", R"({"error":"not_authorised"})", 401);
     EXPECT_THAT(condition(plan::planApp(app, seen), "Ready")->message,
                 HasSubstr("restore the Secret `scalableapp-key`"));
 }

@@ -1,0 +1,100 @@
+#include "plan/queue/placement.h"
+
+#include <algorithm>
+
+#include "plan/queue/queue.h"
+#include "plan/workload/brokers.h"
+#include "plan/workload/children.h"
+#include "plan/workload/names.h"
+#include "plan/workload/notes.h"
+#include "plan/workload/pod_template.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+
+constexpr const char* kUncountedLabel = "scalableapp.dev/spread-relaxed";
+constexpr const char* kUncountedPath = "/metadata/labels/scalableapp.dev~1spread-relaxed";
+
+// Apart, or not at all: brokers that share a node or a zone share its end, and their disks keep them
+// there. Nodes that take no pods do not count.
+Json apart(const ScalableApp& app) {
+    auto out = Json::array();
+    const Json counted{{"matchLabels", selectorFor(app, kQueueTier)},
+                       {"matchExpressions",
+                        Json::array({{{"key", kUncountedLabel}, {"operator", "DoesNotExist"}}})}};
+    for (const char* domain : {kZoneDomain, kNodeDomain}) {
+        // A hard constraint rules out nodes without its label, and many clusters have no zones.
+        bool hard = domain == std::string(kNodeDomain) || !app.zones.empty();
+        out.push_back({{"maxSkew", 1},
+                       {"topologyKey", domain},
+                       {"whenUnsatisfiable", hard ? "DoNotSchedule" : "ScheduleAnyway"},
+                       {"nodeTaintsPolicy", "Honor"},
+                       {"labelSelector", counted}});
+    }
+    return out;
+}
+
+// Rather than elsewhere. Not only there: a disk stays where it is when a zone leaves the spec.
+Json inNamedZones(const ScalableApp& app) {
+    auto names = Json::array();
+    for (const auto& zone : app.zones) {
+        names.push_back(zone.name);
+    }
+    Json inZones{{"key", kZoneDomain}, {"operator", "In"}, {"values", std::move(names)}};
+    Json preference{{"weight", 100},
+                    {"preference", {{"matchExpressions", Json::array({std::move(inZones)})}}}};
+    return {{"nodeAffinity",
+             {{"preferredDuringSchedulingIgnoredDuringExecution",
+               Json::array({std::move(preference)})}}}};
+}
+
+bool isKeptFromItsData(const Json& pod, const Observed& observed) {
+    const auto* claim =
+        findChild(observed, "PersistentVolumeClaim", "data-" + textAt(pod, "/metadata/name"));
+    const auto& conditions = base::arrayAt(pod, "/status/conditions");
+    return claim != nullptr && !noteOn(*claim, kMemberAnnotation).empty() &&
+           std::any_of(conditions.begin(), conditions.end(), [](const Json& one) {
+               return textAt(one, "/type") == "PodScheduled" && textAt(one, "/status") == "False" &&
+                      textAt(one, "/message").find("topology spread") != std::string::npos;
+           });
+}
+
+}  // namespace
+
+void placeBroker(const ScalableApp& app, Json& podSpec) {
+    podSpec["topologySpreadConstraints"] = apart(app);
+    if (!app.zones.empty()) {
+        podSpec["affinity"] = inNamedZones(app);
+    }
+}
+
+std::vector<Patch> relaxSpread(const Observed& observed) {
+    auto pods = childrenOf(observed, kQueueTier);
+    std::erase_if(pods, [](const Json* child) { return textAt(*child, "/kind") != "Pod"; });
+    std::vector<Patch> out;
+    if (std::none_of(pods.begin(), pods.end(),
+                     [&](const Json* pod) { return isKeptFromItsData(*pod, observed); })) {
+        return out;
+    }
+    for (const auto* pod : pods) {
+        if (textAt(*pod, "/spec/nodeName").empty() || base::at(*pod, kUncountedPath) != nullptr) {
+            continue;
+        }
+        Json samePod{
+            {"op", "test"}, {"path", "/metadata/uid"}, {"value", textAt(*pod, "/metadata/uid")}};
+        Json label{{"op", "add"}, {"path", kUncountedPath}, {"value", "true"}};
+        out.push_back({.apiVersion = "v1",
+                       .kind = "Pod",
+                       .namespace_ = textAt(*pod, "/metadata/namespace"),
+                       .name = textAt(*pod, "/metadata/name"),
+                       .subresource = "",
+                       .operations = Json::array({std::move(samePod), std::move(label)})});
+    }
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,188 @@
+#include "plan/queue/versions.h"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+#include "plan/queue/queue.h"
+#include "plan/queue/topology.h"
+#include "plan/workload/brokers.h"
+#include "plan/workload/children.h"
+#include "plan/workload/notes.h"
+#include "plan/workload/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+
+constexpr const char* kVersionAnnotation = "scalableapp.dev/queue-version";
+constexpr const char* kFlagQuestion = "queue/feature-flags";
+
+constexpr const char* kVersionQuestion = "queue/version/";
+
+// Empty: the broker has not answered.
+std::string versionOfBroker(const Observed& observed, const std::string& pod) {
+    auto answer = observed.answers.find(kVersionQuestion + pod);
+    auto overview = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
+    return overview ? textAt(*overview, "/rabbitmq_version") : "";
+}
+
+// "4.3.5", "4.3-alpine". Empty for "4" and "latest".
+std::optional<Series> seriesOf(std::string_view version) {
+    Series out;
+    const char* end = version.data() + version.size();
+    auto major = std::from_chars(version.data(), end, out.major);
+    if (major.ec != std::errc() || major.ptr == end || *major.ptr != '.' ||
+        std::from_chars(major.ptr + 1, end, out.minor).ec != std::errc()) {
+        return std::nullopt;
+    }
+    return out;
+}
+
+// The tags of other repositories need not be RabbitMQ's versions.
+std::optional<Series> seriesOfImage(std::string_view image) {
+    image = image.substr(0, image.find('@'));
+    image.remove_prefix(image.rfind('/') + 1);
+    constexpr std::string_view kName = "rabbitmq:";
+    return image.starts_with(kName) ? seriesOf(image.substr(kName.size())) : std::nullopt;
+}
+
+const Json* volumeOf(const Observed& observed, const std::string& broker) {
+    for (const auto* claim : volumesOf(observed, kQueueTier)) {
+        if (textAt(*claim, "/metadata/name") == "data-" + broker) {
+            return claim;
+        }
+    }
+    return nullptr;
+}
+
+// The newest release that starts on this data. Empty: not known to this operator.
+std::optional<Series> furthestFrom(Series data) {
+    if (data < Series{3, 13}) {
+        return Series{data.major, data.minor + 1};
+    }
+    if (data < Series{4, 2}) {
+        return Series{4, 2};
+    }
+    return data == Series{4, 2} ? std::optional(Series{4, 3}) : std::nullopt;
+}
+
+Cause unsupported(const ScalableApp& app, const Series& data, const std::string& remedy) {
+    return {.reason = "UnsupportedUpgrade",
+            .subject = app.queue->image,
+            .detail = "it cannot start on the brokers' data, which is from RabbitMQ " +
+                      data.text() + ": set `queue.image` to " + remedy,
+            .since = "",
+            .needsHelp = true};
+}
+
+}  // namespace
+
+std::optional<Series> oldestSeries(const ScalableApp& app, const Observed& observed) {
+    std::optional<Series> out;
+    for (int64_t i = 0; i < app.queue->replicas; ++i) {
+        const std::string broker = brokerName(app) + "-" + std::to_string(i);
+        auto series = seriesOf(versionOfBroker(observed, broker));
+        if (const auto* claim = volumeOf(observed, broker); !series && claim != nullptr) {
+            series = seriesOf(noteOn(*claim, kVersionAnnotation));
+        }
+        if (series && (!out || *series < *out)) {
+            out = series;
+        }
+    }
+    return out;
+}
+
+std::vector<Note> versionNotes(const Observed& observed) {
+    std::vector<Note> out;
+    for (const auto* broker : readyBrokers(observed)) {
+        auto name = textAt(*broker, "/metadata/name");
+        auto series = seriesOf(versionOfBroker(observed, name));
+        const auto* claim = volumeOf(observed, name);
+        if (series && claim != nullptr && noteOn(*claim, kVersionAnnotation) != series->text()) {
+            out.push_back(noteFor(*claim, kVersionAnnotation, series->text()));
+        }
+    }
+    return out;
+}
+
+std::optional<Cause> upgradeProblem(const ScalableApp& app, const Observed& observed) {
+    const auto* set = findChild(observed, "StatefulSet", brokerName(app));
+    auto wanted = seriesOfImage(app.queue->image);
+    if (!wanted || (set != nullptr &&
+                    textAt(*set, "/spec/template/spec/containers/0/image") == app.queue->image)) {
+        return std::nullopt;
+    }
+    std::set<Series> data;
+    for (const auto* claim : volumesOf(observed, kQueueTier)) {
+        if (auto series = seriesOf(noteOn(*claim, kVersionAnnotation))) {
+            data.insert(*series);
+        }
+    }
+    if (data.empty()) {
+        return std::nullopt;
+    }
+    if (const auto& newest = *data.rbegin(); *wanted < newest) {
+        return unsupported(app, newest,
+                           "rabbitmq:" + newest.text() + "; RabbitMQ cannot be downgraded");
+    }
+    if (auto furthest = furthestFrom(*data.begin()); furthest && *wanted > *furthest) {
+        return unsupported(app, *data.begin(),
+                           "rabbitmq:" + furthest->text() + " first, and wait until it is Ready");
+    }
+    return std::nullopt;
+}
+
+std::vector<PodRequest> versionQuestions(const ScalableApp& app, const Observed& observed) {
+    const auto* set = findChild(observed, "StatefulSet", brokerName(app));
+    auto brokers = readyBrokers(observed);
+    int64_t replicas = app.queue->replicas;
+    bool rolledOut = set != nullptr && std::ssize(brokers) == replicas &&
+                     base::intAt(*set, "/status/updatedReplicas") == replicas;
+    // Also right after a rollout: the next upgrade may follow before the next round.
+    bool justRolledOut =
+        rolledOut && base::intAt(*set, "/status/availableReplicas").value_or(replicas) < replicas;
+    std::vector<PodRequest> out;
+    if (!justRolledOut && !roundIsDue(app, observed.now)) {
+        return out;
+    }
+    for (const auto* broker : brokers) {
+        out.push_back(
+            managementRequest(*broker, kVersionQuestion + textAt(*broker, "/metadata/name"),
+                              "/api/overview?disable_stats=true&columns=rabbitmq_version"));
+    }
+    if (rolledOut) {
+        out.push_back(managementRequest(*brokerToAsk(observed), kFlagQuestion,
+                                        "/api/feature-flags?columns=name,state,stability"));
+    }
+    return out;
+}
+
+std::vector<PodRequest> featureFlagOrders(const Observed& observed) {
+    auto answer = observed.answers.find(kFlagQuestion);
+    auto flags = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
+    std::set<std::string> versions;
+    for (const auto* broker : readyBrokers(observed)) {
+        versions.insert(versionOfBroker(observed, textAt(*broker, "/metadata/name")));
+    }
+    std::vector<PodRequest> out;
+    if (!flags || !flags->is_array() || versions.size() != 1 || versions.contains("")) {
+        return out;
+    }
+    constexpr size_t kMostAtOnce = 16;
+    for (const auto& flag : *flags) {
+        if (textAt(flag, "/state") == "disabled" && textAt(flag, "/stability") == "stable" &&
+            out.size() < kMostAtOnce) {
+            out.push_back(managementOrder(
+                *brokerToAsk(observed), "PUT",
+                "/api/feature-flags/" + pathSegment(textAt(flag, "/name")) + "/enable",
+                Json::object()));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan

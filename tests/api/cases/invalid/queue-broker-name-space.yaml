@@ -1,0 +1,7 @@
+# `brokerName` must consist of printable ASCII characters
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  queue: {queues: [{name: a, brokerName: "my queue"}]}

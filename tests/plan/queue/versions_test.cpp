@@ -1,0 +1,90 @@
+// Upgrades of RabbitMQ: only by steps that it supports, and with its feature flags enabled.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/objects.h"
+#include "plan/queue/brokers.h"
+
+namespace {
+
+using namespace plan_test;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+constexpr const char* kVersion = "scalableapp.dev/queue-version";
+
+api::ScalableApp on(const std::string& image) {
+    return queued(R"({"image":")" + image + "\"}");
+}
+
+std::vector<std::string> refusals(const std::string& data, const std::string& from,
+                                  const std::string& to) {
+    auto seen = seenWith(on(from), 3);
+    for (auto& child : seen.children) {
+        if (child["kind"] == "PersistentVolumeClaim") {
+            child["metadata"]["annotations"][kVersion] = data;
+        }
+    }
+    return plan::planApp(on(to), seen).refusals;
+}
+
+TEST(BrokerVersions, AreRecordedOnTheVolumes) {
+    auto seen = seenWith(queued(), 3);
+    runs(seen, "4.3.5");
+    EXPECT_THAT(plan::planApp(queued(), seen).notes, IsEmpty());
+    runs(seen, "4.4.0");
+    auto notes = plan::planApp(queued(), seen).notes;
+    ASSERT_EQ(notes.size(), 3U);
+    EXPECT_EQ(notes[0].annotation, kVersion);
+    EXPECT_EQ(notes[0].value, "4.4");
+}
+
+TEST(BrokerVersions, AJumpOrADowngradeIsRefusedWithTheNextStep) {
+    EXPECT_THAT(refusals("3.13", "rabbitmq:3", "rabbitmq:4.3.5"),
+                ElementsAre(HasSubstr("rabbitmq:4.2 first")));
+    EXPECT_THAT(refusals("3.10", "rabbitmq:3.10", "mirror:5000/library/rabbitmq:3.12-alpine"),
+                ElementsAre(HasSubstr("rabbitmq:3.11 first")));
+    EXPECT_THAT(refusals("4.3", "rabbitmq:4.3.5", "rabbitmq:4.2.9"),
+                ElementsAre(HasSubstr("cannot be downgraded")));
+}
+
+TEST(BrokerVersions, OtherChangesOfTheImagePass) {
+    EXPECT_THAT(refusals("3.13", "rabbitmq:3.13", "rabbitmq:4.2.9"), IsEmpty());
+    EXPECT_THAT(refusals("4.2", "rabbitmq:4.2.9", "rabbitmq:4.3.5"), IsEmpty());
+    EXPECT_THAT(refusals("4.3", "rabbitmq:4.9", "rabbitmq:4.3.5"), IsEmpty()) << "a typo's cure";
+    EXPECT_THAT(refusals("4.3", "rabbitmq:4.3.5", "team/broker:1.0"), IsEmpty());
+    EXPECT_THAT(refusals("3.10", "rabbitmq:4.3.5", "rabbitmq:4.3.5"), IsEmpty()) << "it runs";
+}
+
+TEST(BrokerVersions, TheOldestBrokerDecidesOnPolicies) {
+    auto seen = seenWith(queued(), 3);
+    undeclared(seen, queued());
+    runs(seen, "4.2.9");
+    seen.answers.erase("queue/version/shop-rabbitmq-0");
+    auto& claim = *find(seen, "PersistentVolumeClaim", "data-shop-rabbitmq-0");
+    claim["metadata"]["annotations"][kVersion] = "3.13";
+    auto orders = plan::planApp(queued(), seen).orders;
+    ASSERT_THAT(orders, Not(IsEmpty()));
+    for (const auto& order : orders) {
+        EXPECT_THAT(order.body, Not(HasSubstr("\"delivery-limit\":-1")));
+    }
+}
+
+TEST(BrokerVersions, StableFeatureFlagsAreEnabledOnceAllBrokersRunOneVersion) {
+    auto seen = seenWith(queued(), 3);
+    declared(seen, queued());
+    runs(seen, "4.3.5");
+    answer(seen, "queue/feature-flags",
+           R"([{"name":"old","state":"enabled","stability":"stable"},
+               {"name":"new","state":"disabled","stability":"stable"},
+               {"name":"risky","state":"disabled","stability":"experimental"}])");
+    auto orders = plan::planApp(queued(), seen).orders;
+    ASSERT_EQ(orders.size(), 1U);
+    EXPECT_EQ(orders[0].path, "/api/feature-flags/new/enable");
+    answer(seen, "queue/version/shop-rabbitmq-0", R"({"rabbitmq_version":"4.3.4"})");
+    EXPECT_THAT(plan::planApp(queued(), seen).orders, IsEmpty());
+}
+
+}  // namespace
