@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "api/container_bounds.h"
 #include "api/names.h"
 
 namespace api {
 namespace {
 
-void readContainer(Fields& item, Container& out) {
+void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
     item.requiredText("name", out.name, {1, 63}, "name the container", "Name of the container.");
     item.rule(isLabel(out.name) && out.name != "web" && out.name != "worker" && out.name != "task",
               "`name` of a container must consist of lower-case letters, digits or '-', and may "
@@ -23,7 +24,7 @@ void readContainer(Fields& item, Container& out) {
     item.texts("command", out.command, 64, 4096, "Replaces the image's entry point.");
     item.texts("args", out.args, 64, 4096,
                "Arguments of the command, or of the image's entry point.");
-    readEnv(item, out.env);
+    readEnv(item, out.env, bounds.variables);
     readEnvFrom(item, out.envFrom);
     readVolumeMounts(item, out.volumeMounts);
     readResources(item, out.resources, "What it asks for and may use.");
@@ -32,9 +33,9 @@ void readContainer(Fields& item, Container& out) {
 }
 
 void readContainers(Fields& pod, const char* name, std::string_view about,
-                    std::vector<Container>& out) {
-    pod.list(name, {.most = 8, .key = "name"}, about,
-             [&](Fields& item) { readContainer(item, out.emplace_back()); });
+                    std::vector<Container>& out, ContainerBounds bounds) {
+    pod.list(name, {.most = bounds.containers, .key = "name"}, about,
+             [&](Fields& item) { readContainer(item, out.emplace_back(), bounds); });
 }
 
 bool differentNames(const PodParts& parts) {
@@ -83,14 +84,18 @@ void readEnvFrom(Fields& container, std::vector<EnvSource>& out) {
 }
 
 void readFurtherContainers(Fields& pod, PodParts& out) {
+    readFurtherContainers(pod, out, {});
+}
+
+void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {
     readContainers(pod, "initContainers",
                    "Containers that run to their end, one after the other, before the application "
                    "starts in this pod. What is to run once for all pods belongs into `migration`.",
-                   out.initContainers);
+                   out.initContainers, bounds);
     readContainers(pod, "sidecars",
                    "Containers that run beside the application. They start before it and before "
                    "`initContainers`, and end after it.",
-                   out.sidecars);
+                   out.sidecars, bounds);
     pod.rule(differentNames(out),
              "`name` of each of `initContainers` and `sidecars` must be another one: rename one of "
              "them",

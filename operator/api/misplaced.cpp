@@ -33,6 +33,8 @@ const std::map<std::string, std::string>& others() {
         {"spec.web.startupProbe", "it is `web.health.startupSeconds`"},
         {"spec.web.volumeMounts", "each of `web.volumes` has its `mountPath`"},
         {"spec.web.containers", "further ones are `web.sidecars`"},
+        {"spec.web.runAsUser", "it is `spec.runAsUser`, for every process"},
+        {"spec.web.health.httpHeaders", "it is `headers`"},
         {"spec.web.host", "it is `loadBalancer.host`"},
         {"spec.web.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
         {"spec.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
@@ -52,10 +54,17 @@ std::string whereItBelongs(const std::string& path) {
     if (known != others().end()) {
         return known->second;
     }
-    static const std::set<std::string> kOfWeb{"image",   "replicas", "port",      "env",
-                                              "envFrom", "command",  "args",      "volumes",
-                                              "ports",   "health",   "resources", "autoscaling"};
-    for (const std::string tier : {"web", "loadBalancer", "cdn"}) {
+    static const std::set<std::string> kOfWeb{"image",     "replicas",   "port",  "command",
+                                              "args",      "volumes",    "ports", "health",
+                                              "resources", "autoscaling"};
+    for (const std::string list : {"workers", "jobs"}) {
+        size_t end = path.find("].");
+        if (path.starts_with("spec." + list + "[") && end != std::string::npos) {
+            return inOverrides(list + "[]", path.substr(end + 2));
+        }
+    }
+    for (const std::string tier :
+         {"web", "loadBalancer", "cdn", "database", "cache", "queue", "migration"}) {
         std::string prefix = "spec." + tier + ".";
         if (path.starts_with(prefix)) {
             return inOverrides(tier, path.substr(prefix.size()));
@@ -66,7 +75,8 @@ std::string whereItBelongs(const std::string& path) {
 }
 
 std::string listForMap(const std::string& field, const base::Json& map) {
-    static const std::set<std::string> kPairs{"labels", "annotations", "env", "parameters"};
+    static const std::set<std::string> kPairs{"labels", "annotations", "env", "parameters",
+                                              "headers"};
     if (!map.is_object() || map.empty() || !kPairs.contains(field)) {
         return "";
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/container_bounds.h"
 #include "base/quantity.h"
 
 namespace api {
@@ -125,45 +126,55 @@ bool requestsFit(const Resources& resources) {
         });
 }
 
+void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::string_view about) {
+    from.list("env", {.most = most, .key = "name"}, about, [&](Fields& item) {
+        EnvVar variable;
+        item.requiredText("name", variable.name, {1, 256}, "name the variable",
+                          "Name of the variable.");
+        item.text("value", variable.value, {0, 32768},
+                  "The value itself. Put what is secret into a Secret and refer to it.");
+        bool referred = false;
+        item.object("valueFrom", "Where the value is read from.", [&](Fields& source) {
+            referred = true;
+            variable.secretKeyRef = readKey(source, "secretKeyRef", "Secret");
+            variable.configMapKeyRef = readKey(source, "configMapKeyRef", "ConfigMap");
+            readOwnFields(source, variable);
+            int sources = (variable.secretKeyRef ? 1 : 0) + (variable.configMapKeyRef ? 1 : 0) +
+                          (variable.fieldRef.empty() ? 0 : 1) +
+                          (variable.resourceFieldRef.empty() ? 0 : 1);
+            source.rule(sources == 1,
+                        "`valueFrom` must have exactly one of `secretKeyRef`, "
+                        "`configMapKeyRef`, `fieldRef` and `resourceFieldRef`",
+                        {"(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) "
+                         "+ (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) "
+                         "== 1"});
+        });
+        item.rule(variable.value.has_value() != referred,
+                  "an environment variable must have exactly one of `value` and `valueFrom`",
+                  {"has(self.value) != has(self.valueFrom)"});
+        item.rule(validEnvName(variable.name),
+                  "`name` of an environment variable must consist of letters, digits, '_', '-' "
+                  "or '.', and may not begin with a digit",
+                  {"self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')", "name"});
+        out.push_back(std::move(variable));
+    });
+}
+
 }  // namespace
 
 void readEnv(Fields& from, std::vector<EnvVar>& out) {
-    from.list(
-        "env", {.most = 128, .key = "name"},
-        "Environment variables, as a value or by reference to a Secret or ConfigMap of the same "
-        "namespace, or to what the pod says of itself.",
-        [&](Fields& item) {
-            EnvVar variable;
-            item.requiredText("name", variable.name, {1, 256}, "name the variable",
-                              "Name of the variable.");
-            item.text("value", variable.value, {0, 32768},
-                      "The value itself. Put what is secret into a Secret and refer to it.");
-            bool referred = false;
-            item.object("valueFrom", "Where the value is read from.", [&](Fields& source) {
-                referred = true;
-                variable.secretKeyRef = readKey(source, "secretKeyRef", "Secret");
-                variable.configMapKeyRef = readKey(source, "configMapKeyRef", "ConfigMap");
-                readOwnFields(source, variable);
-                int sources = (variable.secretKeyRef ? 1 : 0) + (variable.configMapKeyRef ? 1 : 0) +
-                              (variable.fieldRef.empty() ? 0 : 1) +
-                              (variable.resourceFieldRef.empty() ? 0 : 1);
-                source.rule(
-                    sources == 1,
-                    "`valueFrom` must have exactly one of `secretKeyRef`, "
-                    "`configMapKeyRef`, `fieldRef` and `resourceFieldRef`",
-                    {"(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) "
-                     "+ (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) "
-                     "== 1"});
-            });
-            item.rule(variable.value.has_value() != referred,
-                      "an environment variable must have exactly one of `value` and `valueFrom`",
-                      {"has(self.value) != has(self.valueFrom)"});
-            item.rule(validEnvName(variable.name),
-                      "`name` of an environment variable must consist of letters, digits, '_', '-' "
-                      "or '.', and may not begin with a digit",
-                      {"self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')", "name"});
-            out.push_back(std::move(variable));
-        });
+    readEnv(from, out, ContainerBounds().variables);
+}
+
+void readEnv(Fields& from, std::vector<EnvVar>& out, size_t most) {
+    readVariables(
+        from, out, most,
+        "Environment variables, as a value or by reference to a Secret or ConfigMap of the "
+        "same namespace, or to what the pod says of itself.");
+}
+
+void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about) {
+    readVariables(from, out, ContainerBounds().variables, about);
 }
 
 void readStorage(Fields& tier, Storage& out, std::string_view about) {
@@ -233,8 +244,9 @@ void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
             "A strategic merge patch of the pod template, for what no field covers, as an object "
             "or "
             "as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment "
-            "and the like are merged by their key (the container is \"web\", \"haproxy\" or "
-            "\"nginx\"), other lists are replaced; null, or \"$patch\": \"delete\", takes away. "
+            "and the like are merged by their key (`kubectl scalableapp plan` shows the "
+            "containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes "
+            "away. "
             "Labels that select the pods cannot be changed.");
     });
 }

@@ -77,7 +77,13 @@ struct Overrides {
     bool operator==(const Overrides&) const = default;
 };
 
+// Describes `overrides` of workers, the migration and jobs.
+inline constexpr const char* kOverridesBesideWeb =
+    "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and "
+    "`imagePullSecrets` default to those in `web.overrides`.";
+
 void readEnv(Fields& from, std::vector<EnvVar>& out);
+void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about);
 // `about`: a sentence on the field of this tier.
 void readStorage(Fields& tier, Storage& out, std::string_view about);
 void readResources(Fields& tier, Resources& out, std::string_view about);

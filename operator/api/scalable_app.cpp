@@ -52,6 +52,29 @@ void readAutoscaling(Fields& from, Autoscaling& out) {
               {"self.minReplicas <= self.maxReplicas"});
 }
 
+// They end up in the configuration of proxies, where a line break would begin a directive.
+void readHealthHeaders(Fields& health, std::vector<NameValue>& out) {
+    health.list(
+        "headers", {.most = 8, .key = "name"},
+        "HTTP headers of every health check: Kubernetes' probes, the load balancer's and the "
+        "edge's. Set `Host` for an application that checks it, such as Django.",
+        [&](Fields& item) {
+            auto& header = out.emplace_back();
+            item.requiredText("name", header.name, {1, 64}, "name the header, for example `Host`",
+                              "Name of the header.");
+            item.requiredText("value", header.value, {1, 1024}, "give it a value",
+                              "Value of the header.");
+            item.rule(std::all_of(header.name.begin(), header.name.end(),
+                                  [](char c) { return isLetter(c) || isDigit(c) || c == '-'; }),
+                      "`name` of a header must consist of letters, digits and '-'",
+                      {"self.matches('^[A-Za-z0-9-]+$')", "name"});
+            item.rule(std::all_of(header.value.begin(), header.value.end(),
+                                  [](char c) { return c >= ' ' && c <= '~'; }),
+                      "`value` of a header must be one line of printable ASCII characters",
+                      {"self.matches('^[ -~]+$')", "value"});
+        });
+}
+
 void readHealth(Fields& web, Health& out) {
     static const std::string kPathRule =
         "`path` must begin with '/' and consist of letters, digits and -._~!&()*+,=:@%/? ; write "
@@ -78,6 +101,7 @@ void readHealth(Fields& web, Health& out) {
                       {"self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')", "livenessPath"});
             from.integer("startupSeconds", out.startupSeconds, 1, 3600,
                          "How long a pod may take to give its first good answer, in seconds.");
+            readHealthHeaders(from, out.headers);
         },
         Absent::AllDefaults);
 }
@@ -85,7 +109,8 @@ void readHealth(Fields& web, Health& out) {
 void readWeb(Fields& from, Web& out) {
     from.requiredText(
         "image", out.image, {1, 512}, "name the container image of the application",
-        "The container image. It must answer HTTP on `port` and run as a user that is not root.");
+        "The container image. It must answer HTTP on `port` and have a numeric USER other than "
+        "root, unless `spec.runAsUser` is set.");
     from.rule(out.image.find_first_of(" \t\r\n\v\f") == std::string::npos,
               "`image` must be an image reference without spaces, for example `shop:1`",
               {"!self.matches('[[:space:]]')", "image"});
@@ -148,6 +173,13 @@ void readSpec(Fields& spec, ScalableApp& out) {
     spec.integer("progressDeadlineSeconds", out.progressDeadlineSeconds, 30, 86400,
                  "How long a step towards the spec may take before the application counts as "
                  "stalled, in seconds.");
+    readEnv(spec, out.env,
+            "Environment variables of every process: web, workers, migration and jobs. A variable "
+            "of the same name in a process's own `env` wins.");
+    readEnvFrom(spec, out.envFrom);
+    spec.integer("runAsUser", out.runAsUser, 1, 2147483647,
+                 "The numeric user ID of every process: web, workers, migration and jobs. Needed "
+                 "when the image's USER is a name, such as `node`, or root.");
     spec.require("web", "describe the web tier, at least its `image`");
     spec.object("web", "The stateless web tier. Any pod answers any request.",
                 [&](Fields& web) { readWeb(web, out.web); });

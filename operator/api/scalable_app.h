@@ -25,6 +25,7 @@
 #include "api/queue.h"
 #include "api/tasks.h"
 #include "api/traffic.h"
+#include "api/workers.h"
 #include "base/json.h"
 #include "base/result.h"
 
@@ -48,6 +49,7 @@ struct Health {
     std::string path = "/healthz";
     std::string livenessPath;  // empty: `path`
     int64_t startupSeconds = 60;
+    std::vector<NameValue> headers;
     bool operator==(const Health&) const = default;
 };
 
@@ -90,6 +92,10 @@ struct ScalableApp {
     DeletionPolicy deletionPolicy = DeletionPolicy::Retain;  // of data volumes
     int64_t progressDeadlineSeconds = 600;
     std::vector<Zone> zones;  // empty: pods spread softly over what there is
+    // For every process of the application: web, workers, migration and jobs.
+    std::vector<EnvVar> env;
+    std::vector<EnvSource> envFrom;
+    std::optional<int64_t> runAsUser;
     Web web;
     LoadBalancer loadBalancer;
     Resilience resilience;

@@ -18,6 +18,13 @@ void readCommand(Fields& from, std::vector<std::string>& out) {
               {"size(self) > 0", "command"});
 }
 
+void readSettings(Fields& from, TaskSettings& out) {
+    readEnv(from, out.env, "Environment variables in addition to `spec.env` and `web.env`.");
+    readResources(from, out.resources,
+                  "Requests and limits of the pod; `web.resources` if not set.");
+    readOverrides(from, out.overrides, kOverridesBesideWeb);
+}
+
 // Whether the fields are good ones the API server says.
 bool isSchedule(const std::string& text) {
     std::istringstream words(text);
@@ -43,6 +50,7 @@ void readMigration(Fields& spec, std::optional<Migration>& out) {
             readCommand(from, migration.command);
             from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
                          "A migration that takes longer has failed, in seconds.");
+            readSettings(from, migration.settings);
         });
 }
 
@@ -76,7 +84,12 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
                 "UTC when not given.");
             readCommand(item, job.command);
             item.integer("timeoutSeconds", job.timeoutSeconds, 1, 7 * kDay,
-                         "A run that takes longer has failed, in seconds.");
+                         "A run that takes longer is stopped and has failed, in seconds. Retries "
+                         "and waiting for a node count.");
+            item.integer("retries", job.retries, 0, 10,
+                         "How often a failed run is started again. Use 0 for a job that must not "
+                         "run twice.");
+            readSettings(item, job.settings);
             out.push_back(std::move(job));
         });
 }

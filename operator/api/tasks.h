@@ -13,12 +13,22 @@
 #include <vector>
 
 #include "api/fields.h"
+#include "api/pod_fields.h"
 
 namespace api {
+
+// Where a migration or a job differs from the web tier.
+struct TaskSettings {
+    std::vector<EnvVar> env;
+    Resources resources;  // empty: the web tier's
+    Overrides overrides;
+    bool operator==(const TaskSettings&) const = default;
+};
 
 struct Migration {
     std::vector<std::string> command;
     int64_t timeoutSeconds = 600;
+    TaskSettings settings = {};
     bool operator==(const Migration&) const = default;
 };
 
@@ -28,6 +38,8 @@ struct Job {
     std::string timeZone;  // empty: that of the cluster's controllers
     std::vector<std::string> command;
     int64_t timeoutSeconds = 3600;
+    int64_t retries = 1;
+    TaskSettings settings = {};
     bool operator==(const Job&) const = default;
 };
 

@@ -171,7 +171,7 @@ spec:
                     summary: {description: "Ready and wanted pods, for the eye.", type: string, maxLength: 32}
                     primary: {description: "The pod that takes writes; absent while there is none.", type: string, maxLength: 253}
                     primaryZone: {description: "Its zone, where pods are labelled with theirs.", type: string, maxLength: 63}
-                    synchronousStandby: {description: "The pod that has every acknowledged write, and takes over.", type: string, maxLength: 253}
+                    synchronousStandby: {description: "The pod that has every acknowledged write, and takes over. Absent when commits wait for no standby.", type: string, maxLength: 253}
                     timeline: {<<: *count, description: "PostgreSQL's count of primaries; one more for each change."}
                     lagMiB: {<<: *count, description: "How far the slowest standby is behind, in coarse steps; 0 below 64 MiB."}
                     members:
@@ -190,6 +190,14 @@ spec:
                           zone: {description: "Its zone, where pods are labelled with theirs.", type: string, maxLength: 63}
                           timeline: {<<: *count, description: "The timeline that it is on."}
                           lagMiB: {<<: *count, description: "How far this standby is behind, in coarse steps; 0 below 64 MiB."}
+                          divergedWal:
+                            description: "WAL that this member wrote as a primary and that its successor never received. It was saved before the member was rewound."
+                            type: object
+                            properties:
+                              path: {description: "The directory on the member's volume with the latest such WAL.", type: string, maxLength: 253}
+                              bytes: {<<: *count, description: "Size of the WAL past the fork."}
+                              keptBytes: {<<: *count, description: "How much of it was saved."}
+                              commits: {<<: *count, description: "Commit records in the saved part; absent if the image has no pg_waldump."}
                 cache:
                   description: "The members of the cache, those for sessions included."
                   type: object
@@ -207,7 +215,7 @@ spec:
                     summary: {description: "Ready and wanted brokers, for the eye.", type: string, maxLength: 32}
                     primary: {description: "The broker that leads the first of `queues`; absent while none does.", type: string, maxLength: 253}
                 workers:
-                  description: The pods that empty the queues.
+                  description: The pods of all workers.
                   type: object
                   properties:
                     replicas:
@@ -229,12 +237,20 @@ spec:
                   type: object
                   properties:
                     job: {description: "The Job that it is, whose log tells what it did.", type: string, maxLength: 63}
+                    retries: {<<: *pods, description: "How often it was started again because a server was unavailable."}
+                    lastLogLines:
+                      description: "The end of the log of its last failed run, with credentials masked."
+                      type: array
+                      maxItems: 20
+                      x-kubernetes-list-type: atomic
+                      items: {type: string, maxLength: 300}
                 jobs:
                   description: "What runs on a schedule."
                   type: object
                   properties:
                     scheduled: {<<: *pods, description: "Jobs that there are."}
-                    failing: {<<: *pods, description: "Jobs of which the last run has failed."}
+                    failing: {<<: *pods, description: "Jobs of which the last run has failed or cannot start."}
+                    finishing: {<<: *pods, description: "Jobs that were removed from the spec and still finish a run."}
                 singlePointsOfFailure:
                   description: What takes the application down when it fails alone.
                   type: array

@@ -17,9 +17,7 @@ constexpr const char* kClaims = "kubectl -n $NS describe pvc";
 constexpr const char* kSecrets = "kubectl -n $NS get secrets";
 constexpr const char* kConfigMaps = "kubectl -n $NS get configmaps";
 
-constexpr const char* kNumericUser =
-    "build the image with a numeric USER, or set one: `$TIER.overrides.podTemplatePatch: "
-    "'{\"spec\":{\"securityContext\":{\"runAsUser\":1000}}}'`";
+constexpr const char* kNumericUser = "set $USER, or build the image with a numeric USER";
 constexpr const char* kOtherProcessor = "build the image for the nodes' processors";
 constexpr const char* kTakeOut = "take it out of `$TIER.overrides.podTemplatePatch`";
 constexpr const char* kCorrectImage = "correct `$TIER.image` or push it";
@@ -35,8 +33,8 @@ std::vector<Failure> refused() {
     return {
         {Creation, "", "failed calling webhook", "AdmissionWebhookFailed", "",
          "bring that webhook back, or remove it", ""},
-        {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in `$RESOURCES`",
-         kQuota, true},
+        {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in $QUOTA", kQuota,
+         true},
         {Creation, "", "exceeded quota", "QuotaExceeded", "", "raise the quota, or ask for less",
          kQuota, true},
         {Creation, "", "violates podsecurity", "PodSecurityViolation", "",
@@ -261,14 +259,27 @@ std::vector<Failure> unanswered() {
     using enum Source;
     constexpr const char* kReason = "NotReady";
     return {
+        {Probe, "", "statuscode: 400", kReason, "it rejects the request: 400",
+         "if the program checks the Host header (Django's ALLOWED_HOSTS), set one that it accepts "
+         "in `web.health.headers`",
+         kLogs},
         {Probe, "", "statuscode: 404", kReason, "there is no such path: 404",
          "correct `web.health.path`", kLogs},
         {Probe, "", "statuscode: 401", kReason, "it asks for a log-in: 401",
          "let the path of `web.health` answer without one", kLogs},
         {Probe, "", "statuscode: 403", kReason, "it refuses: 403",
-         "let the path of `web.health` answer without a log-in", kLogs},
+         "let the path of `web.health` answer without a log-in, or set a Host header that the "
+         "program accepts in `web.health.headers`",
+         kLogs},
         {Probe, "", "statuscode: 5", kReason, "it answers with an error of its own",
          "see what the program waits for", kLogs},
+        {Probe, "", "statuscode: ", kReason, "it answers with another status", kCorrectProbe,
+         kLogs},
+        {Probe, "Starting", "connection refused", kReason,
+         "it is still starting, nothing listens there yet",
+         "wait for `web.health.startupSeconds`, and only if it stays so correct `web.port`, or let "
+         "the program listen at every address (0.0.0.0)",
+         kLogs},
         {Probe, "", "connection refused", kReason, "nothing listens there",
          "correct `web.port`, or let the program listen at every address (0.0.0.0)", kLogs},
         {Probe, "", "deadline exceeded", kReason, "no answer comes in time", kCorrectProbe, kLogs},
@@ -371,16 +382,33 @@ bool contains(const std::string& text, const std::string& part) {
 }
 
 std::string fixFor(const std::string& fix, const std::string& tier) {
-    // One field of the cache decides about all of its memory; programs of the operator's choice
-    // have no environment of the user's.
+    bool task = tier == "migration" || tier == "jobs";
+    bool application = task || tier == "web" || tier == "workers";
+    bool list = tier == "workers" || tier == "jobs";
+    std::string of = tier.empty() ? "" : tier + (list ? "[]." : ".");
+    // One field of the cache decides about all of its memory.
     bool cache = tier == "cache";
-    bool ownProgram = tier == "web" || tier == "workers";
-    std::string of = tier.empty() ? "" : tier + ".";
     std::string out = fix;
+    fillIn(out, "$USER",
+           application ? "`spec.runAsUser`, for example to 1000"
+                       : "`$TIER.overrides.podTemplatePatch: "
+                         "'{\"spec\":{\"securityContext\":{\"runAsUser\":1000}}}'`");
+    // A quota asks it of every container of the pod.
+    std::string parts = task ? "web." : of;
+    std::string everyContainer = "`$RESOURCES`, or for another container in `" + parts +
+                                 "sidecars[].resources` or `" + parts +
+                                 "initContainers[].resources`";
+    fillIn(out, "$QUOTA",
+           application ? everyContainer
+                       : (cache ? "`cache.overrides.podTemplatePatch`" : "`$RESOURCES`"));
+    // Programs of the operator's choice have no environment of the user's.
+    fillIn(out, "`$ENV`",
+           application ? "`$TIER.env`" + std::string(task ? ", `web.env`" : "") + " or `spec.env`"
+                       : "`$TIER.overrides.podTemplatePatch`");
+    fillIn(out, "$TIER.image", task ? "web.image" : of + "image");
     fillIn(out, "$TIER.", of);
     fillIn(out, "$RESOURCES", cache ? "cache.memoryMiB" : of + "resources");
     fillIn(out, "$MEMORY", cache ? "cache.memoryMiB" : of + "resources.limits.memory");
-    fillIn(out, "$ENV", of + (ownProgram ? "env" : "overrides.podTemplatePatch"));
     return out;
 }
 

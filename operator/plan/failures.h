@@ -30,7 +30,7 @@ enum class Source {
 };
 
 // In `fix` stand $TIER (its clause in the spec), $RESOURCES and $MEMORY (the fields for them), $ENV
-// (the field that names Secrets). In `command` stand $NS, $APP, $POD (a pod that fails so), $LOGS
+// (the fields that name Secrets), $USER (for the user ID), $QUOTA (for what a quota demands). In `command` stand $NS, $APP, $POD (a pod that fails so), $LOGS
 // (the same with its container) and $NODE.
 struct Failure {
     Source source;

@@ -66,6 +66,13 @@ std::string probedPort(const Json& container, const std::string& probe) {
     return number ? " at port " + std::to_string(*number) : "";
 }
 
+// "503" of a failed probe's event; empty: the probe got no HTTP answer.
+std::string httpStatusIn(const std::string& message) {
+    constexpr std::string_view kBefore = "statuscode: ";
+    size_t at = message.find(kBefore);
+    return at == std::string::npos ? "" : base::oneLine(message.substr(at + kBefore.size(), 3));
+}
+
 PodCause unanswered(const Json& pod, const Json& status) {
     const auto* container = specOf(pod, textAt(status, "/name", kWebContainer));
     const auto& all = base::arrayAt(pod, "/spec/containers");
@@ -80,9 +87,14 @@ PodCause unanswered(const Json& pod, const Json& status) {
     }
     std::string path = container == nullptr ? "" : textAt(*container, probe + "/path");
     const auto* event = eventOf(pod, "Unhealthy");
-    const auto* why =
-        failureOf(Source::Probe, "", event == nullptr ? "" : textAt(*event, "/message"));
-    Cause cause = causeOf(*why, "");
+    std::string message = event == nullptr ? "" : textAt(*event, "/message");
+    bool firstStart = base::boolAt(status, "/started") == false &&
+                      base::at(status, "/state/running") != nullptr &&
+                      base::at(status, "/lastState/terminated") == nullptr;
+    Cause cause = causeOf(*failureOf(Source::Probe, firstStart ? "Starting" : "", message), "");
+    if (auto code = httpStatusIn(message); !cause.detail.ends_with(code)) {
+        cause.detail += ": " + code;
+    }
     std::string answer =
         std::exchange(cause.detail, path.empty() ? "the readiness probe fails"
                                                  : "GET " + path + probedPort(*container, probe) +

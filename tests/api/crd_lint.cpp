@@ -39,9 +39,7 @@ constexpr Exception kExceptions[] = {
     {kNoPhase, "ChaosRun status.phase", kOneWay},
     {kNoPhase, "ChaosRun status.phaseSince", kOneWay},
     {kNoPhase, "ChaosExperiment status.lastPhase", "of its last run, which has one"},
-    {kArrayOfStruct, "ScalableApp spec.web.overrides.tolerations", kMirror},
-    {kArrayOfStruct, "ScalableApp spec.loadBalancer.overrides.tolerations", kMirror},
-    {kArrayOfStruct, "ScalableApp spec.cdn.overrides.tolerations", kMirror},
+    {kArrayOfStruct, "ScalableApp *.overrides.tolerations", kMirror},
     {kArrayOfStruct, "ChaosSchedule spec.quietHours",
      "each bound alone makes sense, and none of them is needed beside another"},
     {kArrayOfStruct, "ChaosRun status.prediction.tiers", kWritten},
@@ -54,18 +52,17 @@ constexpr Exception kExceptions[] = {
     {kEnum, "ChaosExperiment spec.target.role", kAnyRole},
     {kEnum, "ChaosRun spec.target.role", kAnyRole},
     {kEnum, "ChaosSchedule spec.experiment.target.role", kAnyRole},
-    {kArrayOfStruct, "ScalableApp spec.web.envFrom", kExactlyOne},
-    {kArrayOfStruct, "ScalableApp spec.web.initContainers[].envFrom", kExactlyOne},
-    {kArrayOfStruct, "ScalableApp spec.web.sidecars[].envFrom", kExactlyOne},
-    {kArrayOfStruct, "ScalableApp spec.workers[].envFrom", kExactlyOne},
-    {kEnum, "ScalableApp spec.web.env[].valueFrom.resourceFieldRef.resource", kAsInPods},
-    {kEnum, "ScalableApp spec.web.initContainers[].env[].valueFrom.resourceFieldRef.resource",
-     kAsInPods},
-    {kEnum, "ScalableApp spec.web.sidecars[].env[].valueFrom.resourceFieldRef.resource", kAsInPods},
-    {kEnum, "ScalableApp spec.workers[].env[].valueFrom.resourceFieldRef.resource", kAsInPods},
-    {kUnknown, "ScalableApp spec.web.overrides.podTemplatePatch", kPatch},
-    {kUnknown, "ScalableApp spec.loadBalancer.overrides.podTemplatePatch", kPatch},
-    {kUnknown, "ScalableApp spec.cdn.overrides.podTemplatePatch", kPatch}};
+    {kArrayOfStruct, "ScalableApp *.envFrom", kExactlyOne},
+    {kEnum, "ScalableApp *.env[].valueFrom.resourceFieldRef.resource", kAsInPods},
+    {kUnknown, "ScalableApp *.overrides.podTemplatePatch", kPatch}};
+
+// A '*' stands for the tier or container that has a shared field.
+bool covers(const std::string& pattern, const std::string& field) {
+    size_t star = pattern.find('*');
+    return star == std::string::npos ? pattern == field
+                                     : field.starts_with(pattern.substr(0, star)) &&
+                                           field.ends_with(pattern.substr(star + 1));
+}
 
 bool isLetterOrDigit(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0;
@@ -158,7 +155,7 @@ class Linter {
   private:
     void unlessExcepted(const std::string& path, const char* rule) {
         for (const auto& exception : kExceptions) {
-            if (exception.rule == rule && kind_ + " " + path == exception.field) {
+            if (exception.rule == rule && covers(exception.field, kind_ + " " + path)) {
                 used_.insert(&exception);
                 return;
             }

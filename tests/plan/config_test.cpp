@@ -39,6 +39,16 @@ struct ConfiguredCluster {
     plan::Observed seen;
 };
 
+TEST(Config, OfTheWholeApplicationIsFollowedToo) {
+    ConfiguredCluster cluster;
+    cluster.shop = app(R"({"image":"shop:1"})", R"({"envFrom":[{"configMapRef":{"name":"all"}}]})");
+    EXPECT_THAT(plan::configOf(cluster.shop), ElementsAre("ConfigMap/all"));
+    cluster.seen.around.configVersions = {{"ConfigMap/all", "1"}};
+    EXPECT_THAT(cluster.look().patches, IsEmpty());
+    cluster.seen.around.configVersions = {{"ConfigMap/all", "2"}};
+    EXPECT_EQ(cluster.look().patches.size(), 1U);
+}
+
 TEST(Config, WhatWasNeverLookedAtStartsNothing) {
     ConfiguredCluster cluster;
     EXPECT_THAT(cluster.look().notes, IsEmpty());

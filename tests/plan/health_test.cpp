@@ -29,6 +29,20 @@ TEST(HealthCheck, IsThatOfTheSpecWhereNothingIsPatched) {
     EXPECT_EQ(plan::healthCheckOf(probed({{"periodSeconds", 1}})).path, "/healthz");
 }
 
+TEST(HealthCheck, SendsTheHeadersOfTheSpecInEveryProbe) {
+    auto shop =
+        app(R"({"image":"shop:1","health":{"headers":[{"name":"Host","value":"shop.example"}]}})");
+    EXPECT_EQ(plan::healthCheckOf(shop).headers,
+              (std::vector<api::NameValue>{{"Host", "shop.example"}}));
+    auto seen = seenAfter(shop);
+    auto container = (*find(seen, "Deployment"))["spec"]["template"]["spec"]["containers"][0];
+    for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"}) {
+        EXPECT_EQ(container[probe]["httpGet"]["httpHeaders"],
+                  Json::array({{{"name", "Host"}, {"value", "shop.example"}}}))
+            << probe;
+    }
+}
+
 TEST(HealthCheck, FollowsTheReadinessProbe) {
     auto check = plan::healthCheckOf(probed(
         {{"httpGet",

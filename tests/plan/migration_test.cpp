@@ -2,12 +2,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/diff.h"
 #include "plan/objects.h"
 
 namespace {
 
 using namespace plan_test;
 using base::Json;
+using namespace std::chrono_literals;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -169,6 +171,181 @@ TEST(Migration, WorkersAndJobsWaitToo) {
     auto plan = plan::planApp(shop, {.children = {}, .now = clockStart()});
     EXPECT_TRUE(object(plan, "CronJob").is_null());
     EXPECT_TRUE(object(plan, "Deployment").is_null());
+}
+
+// --- a release that comes while a migration runs
+
+constexpr const char* kRuns =
+    R"({"phase":"Running","conditions":[{"type":"Ready","status":"True"}],
+        "containerStatuses":[{"name":"task","ready":true,"state":{"running":{}}}]})";
+constexpr const char* kHasNoImage =
+    R"({"phase":"Pending","containerStatuses":[{"name":"task","image":"shop:2",
+        "state":{"waiting":{"reason":"ImagePullBackOff","message":"not found"}}}]})";
+
+void addMigrationPod(plan::Observed& seen, const char* status) {
+    auto pod = *base::parseJson(R"({"kind":"Pod","metadata":{"name":"p",
+        "labels":{"scalableapp.dev/tier":"migration"},"ownerReferences":[{"uid":"second"}]}})");
+    pod["status"] = *base::parseJson(status);
+    seen.children.push_back(pod);
+}
+
+TEST(Migration, ThatRunsIsLeftToEndAndTheNextWaits) {
+    NextRelease release;
+    auto name = base::textAt(release.begin(), "/metadata/name");
+    auto third = app(R"({"image":"shop:3"})", kMigrates);
+    EXPECT_FALSE(removesKind(plan::planApp(third, release.seen), "Job")) << "its pod is being made";
+    addMigrationPod(release.seen, kRuns);
+    auto during = plan::planApp(third, release.seen);
+    EXPECT_FALSE(removesKind(during, "Job"));
+    EXPECT_TRUE(object(during, "Job").is_null());
+    EXPECT_EQ(condition(during, "Ready")->reason, "WaitingForEarlierMigration");
+    EXPECT_THAT(condition(during, "Ready")->message, HasSubstr("delete job -n ns " + name));
+    release.seen.children.back()["status"] = {{"phase", "Succeeded"}};
+    endJob(*find(release.seen, "Job", name), "Complete");
+    EXPECT_FALSE(object(plan::planApp(third, release.seen), "Job").is_null());
+}
+
+TEST(Migration, ThatRunsOutlivesARollbackAndItsRemovalFromTheSpec) {
+    NextRelease release;
+    release.begin();
+    addMigrationPod(release.seen, kRuns);
+    for (const auto& other : {app(R"({"image":"shop:1"})", kMigrates), app()}) {
+        for (const auto& removal : plan::planApp(other, release.seen).removals) {
+            EXPECT_NE(removal.uid, "second");
+        }
+    }
+}
+
+TEST(Migration, WaitsForThePodOfADeletedJob) {
+    NextRelease release;
+    addMigrationPod(release.seen, kRuns);
+    auto plan = plan::planApp(release.next, release.seen);
+    EXPECT_TRUE(object(plan, "Job").is_null());
+    EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("waits for pod p"));
+}
+
+TEST(Migration, ThatCannotStartGivesWayToACorrection) {
+    NextRelease release;
+    release.begin();
+    addMigrationPod(release.seen, kHasNoImage);
+    auto stuck = plan::planApp(release.next, release.seen);
+    EXPECT_FALSE(removesKind(stuck, "Job"));
+    EXPECT_THAT(condition(stuck, "Ready")->message, HasSubstr("correct `web.image`"));
+    for (const auto& corrected :
+         {app(R"({"image":"shop:3"})", kMigrates),
+          app(R"({"image":"shop:2"})",
+              R"({"runAsUser":1000,"migration":{"command":["bin/migrate"]}})")}) {
+        EXPECT_TRUE(removesKind(plan::planApp(corrected, release.seen), "Job"));
+    }
+}
+
+// --- retries
+
+// The migration of the second release, which has just failed with this log.
+struct FailedRelease : NextRelease {
+    explicit FailedRelease(std::string text) : log(std::move(text)) { runAndFail(); }
+
+    void runAndFail() {
+        auto& job = begin();
+        job["metadata"]["creationTimestamp"] = base::formatTime(seen.now - 20s);
+        endJob(job, "Failed");
+        addMigrationPod(seen, R"({"phase":"Failed"})");
+        Json end{{"exitCode", 1}, {"message", log}, {"finishedAt", base::formatTime(seen.now)}};
+        seen.children.back()["status"]["containerStatuses"] =
+            Json::array({{{"name", "task"}, {"state", {{"terminated", end}}}}});
+    }
+    plan::Plan look() {
+        auto plan = plan::planApp(next, seen);
+        remember(next, plan);
+        next.lastStatus = plan.status;
+        return plan;
+    }
+    void deleteJobAndPod() { seen.children.resize(seen.children.size() - 2); }
+
+    std::string log;
+};
+
+TEST(Migration, ThatLostItsServerIsRetriedThreeTimes) {
+    FailedRelease release("OperationalError: server closed the connection unexpectedly\n");
+    for (int retry = 1; retry <= 3; ++retry) {
+        auto waiting = release.look();
+        EXPECT_FALSE(removesKind(waiting, "Job")) << "it backs off";
+        EXPECT_EQ(condition(waiting, "Stalled"), nullptr);
+        EXPECT_THAT(condition(waiting, "Ready")->message,
+                    HasSubstr("retry " + std::to_string(retry) + " of 3"));
+        release.seen.now += retry * 10s;
+        EXPECT_TRUE(removesKind(release.look(), "Job"));
+        release.deleteJobAndPod();
+        release.look();
+        release.runAndFail();
+    }
+    release.seen.now += 1h;
+    auto last = release.look();
+    EXPECT_FALSE(removesKind(last, "Job"));
+    EXPECT_EQ(condition(last, "Ready")->reason, "MigrationFailed");
+    release.deleteJobAndPod();
+    EXPECT_EQ(object(release.look(), "Job")["metadata"]["annotations"]["scalableapp.dev/retries"],
+              "0");
+}
+
+TEST(Migration, IsRetriedOnlyForAnOutageWhileItRan) {
+    auto isRetried = [](std::chrono::seconds databaseChanged) {
+        FailedRelease release("it failed\n");
+        release.next.conditions = {
+            {.type = "DatabaseReady",
+             .status = api::kTrue,
+             .reason = "Serving",
+             .message = "",
+             .observedGeneration = 1,
+             .lastTransitionTime = base::formatTime(release.seen.now + databaseChanged)}};
+        release.seen.now += 1h;
+        return removesKind(release.look(), "Job");
+    };
+    EXPECT_FALSE(isRetried(-20s));
+    EXPECT_TRUE(isRetried(-5s));
+    EXPECT_TRUE(isRetried(30s));
+    EXPECT_FALSE(isRetried(10min));
+}
+
+TEST(Migration, IsRetriedOnlyOnceTheServersAreBack) {
+    FailedRelease release("connection refused\n");
+    release.deleteJobAndPod();
+    release.next =
+        app(R"({"image":"shop:2"})", R"({"database":{},"migration":{"command":["bin/migrate"]}})");
+    release.seen.assumeServing = true;
+    release.runAndFail();
+    release.seen.assumeServing = false;
+    release.seen.now += 1h;
+    auto plan = release.look();
+    EXPECT_FALSE(removesKind(plan, "Job"));
+    EXPECT_EQ(condition(plan, "Migrated")->reason, "WaitingForServers");
+}
+
+TEST(Migration, KeepsItsLastLogLinesWhenThePodIsGone) {
+    FailedRelease release("using postgres://app:geheim@db/app\nERROR: no column total\ndone\n");
+    const auto lines =
+        Json::array({"using postgres://app:***@db/app", "ERROR: no column total", "done"});
+    EXPECT_EQ(release.look().status["migration"]["lastLogLines"], lines);
+    release.seen.children.pop_back();
+    auto plan = release.look();
+    EXPECT_EQ(plan.status["migration"]["lastLogLines"], lines);
+    EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("ERROR: no column total"));
+    EXPECT_THAT(condition(plan, "Ready")->message, Not(HasSubstr("kubectl logs")));
+    release.next = app(R"({"image":"shop:3"})", kMigrates);
+    release.next.lastStatus = plan.status;
+    EXPECT_FALSE(release.look().status["migration"].contains("lastLogLines"));
+}
+
+TEST(Migration, ThatFailedUnderAnOlderOperatorIsNotRunAgain) {
+    NextRelease release;
+    auto& job = release.begin();
+    job["metadata"].erase("uid");
+    job["metadata"].erase("annotations");
+    job["spec"]["template"]["spec"]["containers"][0].erase("terminationMessagePolicy");
+    auto hash = plan::intentHash(job);
+    job["metadata"]["annotations"][plan::kHashAnnotation] = hash;
+    endJob(job, "Failed");
+    EXPECT_FALSE(removesKind(plan::planApp(release.next, release.seen), "Job"));
 }
 
 constexpr const char* kReports =

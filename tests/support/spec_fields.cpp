@@ -4,6 +4,7 @@
 #include <fstream>
 #include <functional>
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 #include <stdexcept>
@@ -23,33 +24,15 @@ using Wrap = std::function<Json(Json)>;
 
 // What several clauses say in the same words is written down once, for the web tier.
 std::string wordsOf(std::string path) {
-    for (const char* shared : {"envFrom", "volumes"}) {
-        std::string ours = std::string("workers[].") + shared;
-        if (path.starts_with(ours)) {
-            path = std::string("web.") + shared + path.substr(ours.size());
-        }
-    }
-    if (path.starts_with("web.sidecars")) {
-        path = "web.initContainers" + path.substr(std::string("web.sidecars").size());
-    }
-    for (const char* shared : {"env", "resources", "envFrom"}) {
-        std::string ours = std::string("web.initContainers[].") + shared;
-        if (path == ours || path.starts_with(ours + ".") || path.starts_with(ours + "[]")) {
-            return std::string("web.") + shared + path.substr(ours.size());
-        }
-    }
-    if (path == "workers[].env") {
-        return "web.env";
-    }
-    for (const char* tier : {"loadBalancer.", "cdn.", "database.", "queue.", "workers[]."}) {
-        for (const char* shared : {"overrides", "resources", "env"}) {
-            std::string ours = std::string(tier) + shared;
-            if (path.starts_with(ours + ".") || path.starts_with(ours + "[]")) {
-                return std::string("web.") + shared + path.substr(ours.size());
-            }
-        }
-    }
-    return path;
+    static const std::regex kContainers(R"(^(web|workers\[\])\.(sidecars|initContainers))");
+    static const std::regex kShared(
+        R"(^(.*\.)?(env|envFrom|volumes|overrides|resources)(?=$|\.|\[))");
+    path = std::regex_replace(path, kContainers, "web.initContainers");
+    return std::regex_replace(path, kShared, "web.$2");
+}
+
+Json settingOf(const char* name, const char* value) {
+    return Json::array({{{"name", name}, {"value", value}}});
 }
 
 // Good values where those made from type and bounds break a rule of the schema.
@@ -73,6 +56,13 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"database.parameters",
          {Json::array({{{"name", "jit"}, {"value", "on"}}}),
           Json::array({{{"name", "jit"}, {"value", "off"}}})}},
+        {"cache.parameters", {settingOf("hz", "10"), settingOf("hz", "20")}},
+        {"cache.parameters[].name", {"hz", "timeout"}},
+        {"cache.parameters[].value", {"10", "20"}},
+        {"cache.storage.sizeGiB", {10, 20}},
+        {"queue.parameters", {settingOf("heartbeat", "10"), settingOf("heartbeat", "20")}},
+        {"queue.parameters[].name", {"heartbeat", "channel_max"}},
+        {"queue.parameters[].value", {"10", "20"}},
         {"geo.dns", {"DNSEndpoint", "None"}},
         {"cdn.providers[].domain", {"a.example", "b.example"}},
         {"loadBalancer.algorithm", {"RoundRobin", "LeastConnections"}},
@@ -108,6 +98,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"web.resources.limits", {Json{{"cpu", "1"}}, Json{{"cpu", "2"}}}},
         {"web.resources.requests", {Json{{"cpu", "1"}}, Json{{"cpu", "2"}}}},
         {"zones", {Json::array({{{"name", "a"}}}), Json::array({{{"name", "b"}}})}},
+        {"workers[].health.path", {"/a", "/b"}},
         {"zones[].weight", {100, 0}}};
     return kSamples;
 }
@@ -120,9 +111,16 @@ const std::map<std::string, Json>& companions() {
     static const Json kVolumes{
         {"volumes", Json::array({{{"name", "a"}, {"emptyDir", Json::object()}},
                                  {{"name", "b"}, {"emptyDir", Json::object()}}})}};
+    static const Json kChecked{{"port", 9000}};
     static const std::map<std::string, Json> kCompanions{
+        {"cache.storage", {{"purpose", "Session"}}},
         {"deletionPolicy", {{"database", Json::object()}}},
         {"workers", {{"queue", kQueues}}},
+        {"workers[].scaling", {{"queue", "a"}}},
+        {"workers[].health.path", kChecked},
+        {"workers[].health.periodSeconds", kChecked},
+        {"workers[].health.startupSeconds", kChecked},
+        {"workers[].health.timeoutSeconds", kChecked},
         {"loadBalancer.host", {{"exposure", "Ingress"}}},
         {"cdn.origins[].name", {{"host", "a.example"}}},
         {"cdn.providers[].weight", {{"domain", "a.example"}}},
@@ -239,8 +237,12 @@ class Walk {
     void object(const Json& schema, const std::string& path, const Wrap& wrap) {
         for (const auto& [name, child] : schema.at("properties").items()) {
             std::string at = path.empty() ? name : path + "." + name;
+            if (at == "database.overrides.serviceAccountName") {
+                continue;  // a rule refuses it with a remedy
+            }
             Json beside = minimal(schema, path, 0);
-            auto extra = companions().find(wordsOf(at));
+            auto extra = companions().find(at);
+            extra = extra == companions().end() ? companions().find(wordsOf(at)) : extra;
             if (extra != companions().end()) {
                 beside.update(extra->second);
             }
@@ -316,10 +318,13 @@ bool countsWithAnswersOnly(const SpecField& field) {
             field.path != "workers[].scaling.mode");
 }
 
+bool isOfRunningJob(const SpecField& field) {
+    return field.path.starts_with("migration.") && field.path != "migration.command";
+}
+
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
-           field.path != "migration.timeoutSeconds" &&  // a Job that runs stays as it is
-           field.specs[0] != field.specs[1] &&          // the only value
+           !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
            !field.path.starts_with("cdn.providers") && !field.path.starts_with("geo");
 }
 

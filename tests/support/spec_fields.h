@@ -32,6 +32,9 @@ bool isOfDataTier(const SpecField& field);
 // tests/plan/queue and tests/plan/workers play them.
 bool countsWithAnswersOnly(const SpecField& field);
 
+// A migration's Job stays as it is until it has failed or turns out to be unable to start.
+bool isOfRunningJob(const SpecField& field);
+
 // Management has no children of its own: it decides whether there are any. What is only exported
 // has none at all.
 bool isAboutChildren(const SpecField& field);

@@ -4,10 +4,13 @@
 
 #include "api/labels.h"
 #include "plan/workload/children.h"
+#include "plan/workload/job_runs.h"
+#include "plan/workload/log_excerpt.h"
 #include "plan/workload/names.h"
 #include "plan/workload/pod_template.h"
 #include "plan/workload/program_pod.h"
 #include "plan/workload/release.h"
+#include "plan/workload/requeue.h"
 
 namespace plan {
 namespace {
@@ -15,6 +18,16 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 using base::textAt;
+using namespace std::chrono_literals;
+
+// The Job's deadline also covers retries and a pod that finds no node, but it deletes the pod with
+// its log. So the pod's own deadline comes first, by less than the 10 s that precede a retry.
+constexpr int64_t kJobDeadlineMarginSeconds = 5;
+
+std::string roleOf(const Json& object) {
+    const auto* labels = base::at(object, "/metadata/labels");
+    return labels == nullptr ? "" : labels->value(api::kRoleLabel, "");
+}
 
 std::string nameOf(const ScalableApp& app, const api::Job& job) {
     return app.name + "-job-" + job.name;
@@ -33,18 +46,78 @@ Json cronJobOf(const ScalableApp& app, const api::Job& job, Json pod) {
                    {"failedJobsHistoryLimit", 1},
                    {"jobTemplate",
                     {{"metadata", {{"labels", std::move(labels)}}},
-                     {"spec", {{"backoffLimit", 1}, {"template", std::move(pod)}}}}}};
+                     {"spec",
+                      {{"backoffLimit", job.retries},
+                       {"activeDeadlineSeconds", job.timeoutSeconds + kJobDeadlineMarginSeconds},
+                       // A retry does not start beside a pod that is still terminating.
+                       {"podReplacementPolicy", "Failed"},
+                       {"template", std::move(pod)}}}}}};
     if (!job.timeZone.empty()) {
         out["spec"]["timeZone"] = job.timeZone;
     }
     return out;
 }
 
+// The newest first.
+std::vector<const Json*> runsOf(const std::string& job, const Observed& observed) {
+    auto out = jobsOf(observed, kJobsTier);
+    std::erase_if(out, [&](const Json* run) { return roleOf(*run) != job; });
+    return out;
+}
+
+// CronJobs that the spec no longer has, but whose deletion would kill a run.
+std::vector<const Json*> finishing(const ScalableApp& app, const Observed& observed) {
+    auto out = childrenOf(observed, kJobsTier);
+    std::erase_if(out, [&](const Json* child) {
+        if (textAt(*child, "/kind") != "CronJob" ||
+            base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
+            std::any_of(app.jobs.begin(), app.jobs.end(),
+                        [&](const api::Job& job) { return job.name == roleOf(*child); })) {
+            return true;
+        }
+        auto runs = runsOf(roleOf(*child), observed);
+        return std::none_of(runs.begin(), runs.end(),
+                            [&](const Json* run) { return isUnderWay(*run, observed); });
+    });
+    return out;
+}
+
+Json suspended(const ScalableApp& app, const Json& cronJob) {
+    Json out = childOf(app, "batch/v1", "CronJob", textAt(cronJob, "/metadata/name"), kJobsTier);
+    out["metadata"]["labels"][api::kRoleLabel] = roleOf(cronJob);
+    out["spec"] = cronJob.value("spec", Json::object());
+    out["spec"]["suspend"] = true;
+    return out;
+}
+
+// Runs that an older operator's CronJob made have no deadline, and one that cannot start would block
+// the schedule for ever.
+void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& out) {
+    for (const auto* run : runsOf(job.name, observed)) {
+        base::WallTime created;
+        if (base::at(*run, "/spec/activeDeadlineSeconds") != nullptr || isFinished(*run) ||
+            isUnderWay(*run, observed) ||
+            !base::parseTime(textAt(*run, "/metadata/creationTimestamp"), created)) {
+            continue;
+        }
+        auto deadline = created + std::chrono::seconds(job.timeoutSeconds);
+        if (observed.now >= deadline) {
+            out.replaced.push_back(run);
+        } else {
+            sooner(out.requeueAfter, untilAfter(deadline, observed.now));
+        }
+    }
+}
+
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     // A new program may need what the migration has not done yet.
     bool held = !mayRollOut(app, observed);
+    for (const auto* cronJob : finishing(app, observed)) {
+        out.objects.push_back(suspended(app, *cronJob));
+    }
     for (const auto& job : app.jobs) {
+        endOverdueRuns(job, observed, out);
         if (held) {
             if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
                 out.staying.push_back(present);
@@ -54,7 +127,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         auto pod = taskPod(app, {.tier = kJobsTier,
                                  .role = job.name,
                                  .command = job.command,
-                                 .timeoutSeconds = job.timeoutSeconds});
+                                 .timeoutSeconds = job.timeoutSeconds,
+                                 .settings = job.settings,
+                                 .keepEndOfLog = true});
         if (!pod) {
             out.problem = invalidPatch(pod.error().message, job.name);
             return out;
@@ -64,53 +139,78 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Its last run; null: it has not run, or nothing is left of it.
-const Json* lastRun(const api::Job& job, const std::vector<const Json*>& children) {
-    const Json* out = nullptr;
-    for (const auto* child : children) {
-        const auto* labels = base::at(*child, "/metadata/labels");
-        bool run = textAt(*child, "/kind") == "Job" && labels != nullptr &&
-                   labels->value(api::kRoleLabel, "") == job.name;
-        if (run && (out == nullptr || textAt(*child, "/metadata/creationTimestamp") >
-                                          textAt(*out, "/metadata/creationTimestamp"))) {
-            out = child;
+Cause failureOf(const ScalableApp& app, const api::Job& job, const Json& run, const Json& failed,
+                const Observed& observed) {
+    auto pods = podsOfJob(run, observed);
+    auto name = textAt(run, "/metadata/name");
+    std::string detail = "its last run failed";
+    if (ranOutOfTime(run, pods)) {
+        detail = "its last run did not finish within `jobs[].timeoutSeconds` (" +
+                 std::to_string(job.timeoutSeconds) + ")";
+    } else if (auto exit = exitOf(pods); !exit.empty()) {
+        auto line = mostTellingLine(lastLogLines(app, pods));
+        detail += " with " + exit + (line.empty() ? "" : ": " + line);
+    }
+    // The Job's own deadline leaves no pod.
+    detail +=
+        textAt(failed, "/reason") == "DeadlineExceeded" && pods.empty()
+            ? ", see: kubectl describe -n " + app.namespace_ + " job/" + name
+            : ", its log: kubectl logs -n " + app.namespace_ + " job/" + name + " --all-containers";
+    return {.reason = "JobFailed",
+            .part = job.name,
+            .subject = name,
+            .detail = detail,
+            .since = textAt(failed, "/lastTransitionTime")};
+}
+
+// A run that cannot start, or else the failure of the last run that has finished.
+std::optional<Cause> troubleOf(const ScalableApp& app, const api::Job& job,
+                               const Observed& observed) {
+    for (const auto* run : runsOf(job.name, observed)) {
+        if (const auto* failed = endedAs(*run, "Failed")) {
+            return failureOf(app, job, *run, *failed, observed);
+        }
+        if (isFinished(*run)) {
+            break;
+        }
+        if (auto cause = whyNotStarted(*run, observed); cause && !cause->starting) {
+            cause->part = job.name;
+            cause->detail = "run " + textAt(*run, "/metadata/name") + " cannot start" +
+                            (cause->detail.empty() ? "" : ": " + cause->detail);
+            return cause;
         }
     }
-    return out;
+    return std::nullopt;
 }
 
 // A job that fails keeps no request from being answered: it is told, and the application is ready.
 TierState state(const ScalableApp& app, const Observed& observed) {
-    auto children = childrenOf(observed, kJobsTier);
     TierState out;
     out.settled = true;
     size_t failing = 0;
     for (const auto& job : app.jobs) {
-        const auto* run = lastRun(job, children);
-        const auto* failed = run == nullptr ? nullptr : endedAs(*run, "Failed");
-        if (failed == nullptr) {
-            continue;
-        }
-        ++failing;
-        if (!out.cause) {
-            auto name = textAt(*run, "/metadata/name");
-            out.cause = Cause{.reason = "JobFailed",
-                              .part = job.name,
-                              .subject = name,
-                              .detail = "its last run failed, its log: kubectl logs -n " +
-                                        app.namespace_ + " job/" + name + " --all-containers",
-                              .since = textAt(*failed, "/lastTransitionTime")};
+        if (auto cause = troubleOf(app, job, observed)) {
+            ++failing;
+            out.cause = out.cause ? out.cause : cause;
         }
     }
     out.serving = failing == 0;
     auto all = std::to_string(app.jobs.size());
     out.progress = all + (app.jobs.size() == 1 ? " job" : " jobs") + " on schedule";
     out.summary = {{"scheduled", app.jobs.size()}, {"failing", failing}};
+    if (auto removed = finishing(app, observed).size(); removed > 0) {
+        out.summary["finishing"] = removed;
+        out.progress += ", " + std::to_string(removed) + " removed and finishing a run";
+    } else if (app.jobs.empty()) {
+        out.requeueAfter = 100ms;  // the next plan drops the tier from the status
+    }
     return out;
 }
 
+// The tier outlives its last job until that job's run has ended.
 bool wanted(const ScalableApp& app) {
-    return !app.jobs.empty();
+    return !app.jobs.empty() || base::intAt(app.lastStatus, "/jobs/scheduled").value_or(0) > 0 ||
+           base::intAt(app.lastStatus, "/jobs/finishing").value_or(0) > 0;
 }
 
 }  // namespace

@@ -1,47 +1,43 @@
 #include "plan/migration/migration.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "plan/diff.h"
+#include "plan/migration/retry.h"
 #include "plan/migration/state.h"
 #include "plan/workload/children.h"
+#include "plan/workload/job_runs.h"
 #include "plan/workload/names.h"
 #include "plan/workload/notes.h"
 #include "plan/workload/pod_template.h"
 #include "plan/workload/program_pod.h"
 #include "plan/workload/release.h"
+#include "plan/workload/requeue.h"
 
 namespace plan {
 namespace {
 
 using api::ScalableApp;
 using base::Json;
-using base::textAt;
 
 // Of earlier releases.
 constexpr size_t kMostKept = 10;
 
-// It would fail without the servers that it is to change. Backpressure does not hold it back:
-// the release may bring the workers that end it.
-bool boundServersServe(const ScalableApp& app, const Observed& observed) {
-    return std::all_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
-        if (tier.bindings == nullptr || !tier.wanted(app)) {
-            return true;
-        }
-        auto state = tier.state(app, observed);
-        return state.serving || state.backpressure;
-    });
-}
-
-base::Result<Json> jobOf(const ScalableApp& app) {
+// Without `retries` it is the Job as operators made it that neither retried nor kept the log's end:
+// an upgrade of the operator must not make a failed Job look outdated, and so run it again.
+base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries) {
     auto pod = taskPod(app, {.tier = kMigrationTier,
                              .command = app.migration->command,
-                             .timeoutSeconds = app.migration->timeoutSeconds});
+                             .timeoutSeconds = app.migration->timeoutSeconds,
+                             .settings = app.migration->settings,
+                             .keepEndOfLog = retries.has_value()});
     if (!pod) {
         return base::fail(pod.error().message);
     }
     Json out = childOf(app, "batch/v1", "Job", migrationName(app), kMigrationTier);
+    if (retries) {
+        out["metadata"]["annotations"][kRetriesAnnotation] = std::to_string(*retries);
+    }
     // A pod that had to leave its node has not failed.
     Json moved{
         {"action", "Ignore"},
@@ -52,47 +48,57 @@ base::Result<Json> jobOf(const ScalableApp& app) {
     return out;
 }
 
-std::vector<const Json*> jobsOf(const Observed& observed) {
-    auto out = childrenOf(observed, kMigrationTier);
-    std::erase_if(out, [](const Json* child) {
-        return textAt(*child, "/kind") != "Job" ||
-               base::at(*child, "/metadata/deletionTimestamp") != nullptr;
-    });
-    std::sort(out.begin(), out.end(), [](const Json* a, const Json* b) {
-        return textAt(*a, "/metadata/creationTimestamp") >
-               textAt(*b, "/metadata/creationTimestamp");
-    });
+// A migration that is cut off can leave half a schema, whether or not the spec still asks for it.
+std::vector<const Json*> underWay(const ScalableApp&, const Observed& observed) {
+    auto out = jobsOf(observed, kMigrationTier);
+    std::erase_if(out, [&](const Json* job) { return !isUnderWay(*job, observed); });
     return out;
 }
 
 // What is done already, of whatever release.
-std::vector<const Json*> keptOf(const std::vector<const Json*>& jobs) {
-    std::vector<const Json*> out;
-    std::copy_if(jobs.begin(), jobs.end(), std::back_inserter(out),
-                 [](const Json* job) { return endedAs(*job, "Complete") != nullptr; });
+std::vector<const Json*> completed(const Observed& observed) {
+    auto out = jobsOf(observed, kMigrationTier);
+    std::erase_if(out, [](const Json* job) { return endedAs(*job, "Complete") == nullptr; });
     out.resize(std::min(out.size(), kMostKept));
     return out;
 }
 
-bool isOutdated(const Json& wanted, const Json& job) {
-    return endedAs(job, "Failed") != nullptr && noteOn(job, kHashAnnotation) != intentHash(wanted);
+// A Job's pod template cannot be changed, so one that failed or cannot start is replaced.
+bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& observed,
+                    TierIntents& out) {
+    if (endedAs(job, "Complete") != nullptr || isUnderWay(job, observed)) {
+        return false;
+    }
+    auto wanted = jobOf(app, retriesBefore(job));
+    if (wanted && noteOn(job, kHashAnnotation) != intentHash(*wanted)) {
+        return true;
+    }
+    auto retry = retryTime(app, job, observed);
+    if (retry && observed.now < *retry) {
+        sooner(out.requeueAfter, untilAfter(*retry, observed.now));
+        return false;
+    }
+    return retry && boundServersServe(app, observed);
 }
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    auto job = jobOf(app);
+    auto job = jobOf(app, retriesSoFar(app));
     if (!job) {
         out.problem = invalidPatch(job.error().message);
         return out;
     }
-    out.staying = keptOf(jobsOf(observed));
+    out.staying = completed(observed);
+    for (const auto* running : underWay(app, observed)) {
+        out.staying.push_back(running);
+    }
     const auto* present = findChild(observed, "Job", migrationName(app));
     if (present == nullptr) {
-        if (observed.assumeServing || boundServersServe(app, observed)) {
+        if (observed.assumeServing ||
+            (unfinishedMigration(observed) == nullptr && boundServersServe(app, observed))) {
             out.objects.push_back(std::move(*job));
         }
-    } else if (!isOutdated(*job, *present)) {
-        // What a Job runs cannot be changed.
+    } else if (!isToBeReplaced(app, *present, observed, out)) {
         out.staying.push_back(present);
     }
     return out;
@@ -110,6 +116,7 @@ Tier migrationTier() {
             .wanted = wanted,
             .intents = intents,
             .state = migrationState,
+            .lingering = underWay,
             .remedies = {{"MigrationFailed",
                           "mend what its log tells; to run it again as it is: kubectl -n $NS "
                           "delete jobs -l $PODS"}}};

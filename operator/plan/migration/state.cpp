@@ -1,8 +1,9 @@
 #include "plan/migration/state.h"
 
-#include <algorithm>
-
+#include "plan/migration/retry.h"
 #include "plan/workload/children.h"
+#include "plan/workload/job_runs.h"
+#include "plan/workload/log_excerpt.h"
 #include "plan/workload/release.h"
 
 namespace plan {
@@ -12,110 +13,120 @@ using api::ScalableApp;
 using base::Json;
 using base::textAt;
 
-std::vector<const Json*> podsOf(const Json& job, const Observed& observed) {
-    auto out = childrenOf(observed, kMigrationTier);
-    std::erase_if(out, [&](const Json* child) {
-        const auto& owners = base::arrayAt(*child, "/metadata/ownerReferences");
-        return textAt(*child, "/kind") != "Pod" || owners.empty() ||
-               textAt(owners.front(), "/uid") != textAt(job, "/metadata/uid");
-    });
+// The lines outlive the pod, and the Job while it is replaced for a retry.
+std::vector<std::string> keptLogLines(const ScalableApp& app) {
+    std::vector<std::string> out;
+    if (textAt(app.lastStatus, "/migration/job") == migrationName(app)) {
+        for (const auto& line : base::arrayAt(app.lastStatus, "/migration/lastLogLines")) {
+            if (line.is_string() && !line.get_ref<const std::string&>().empty()) {
+                out.push_back(line.get<std::string>());
+            }
+        }
+    }
     return out;
 }
 
-bool hadToLeave(const Json& pod) {
-    const auto& conditions = base::arrayAt(pod, "/status/conditions");
-    return std::any_of(conditions.begin(), conditions.end(), [](const Json& condition) {
-        return textAt(condition, "/type") == "DisruptionTarget";
-    });
+std::string waitsFor(const ScalableApp& app, const Json& earlier) {
+    auto name = textAt(earlier, "/metadata/name");
+    return textAt(earlier, "/kind") == "Pod"
+               ? "waits for pod " + name + " of an earlier migration to end"
+               : "waits for the earlier migration " + name +
+                     " to end; to stop that one: kubectl delete job -n " + app.namespace_ + " " +
+                     name;
 }
 
-// The end of a container that failed; null: none did. A sidecar only ends because the program has.
-const Json* failedEnd(const std::vector<const Json*>& pods, const char* list) {
-    for (const auto* pod : pods) {
-        for (const auto& container : base::arrayAt(*pod, list)) {
-            auto code = base::intAt(container, "/state/terminated/exitCode").value_or(0);
-            if (code != 0 && !hadToLeave(*pod)) {
-                return &container;
-            }
+// `job` or its program has failed.
+void tellFailure(const ScalableApp& app, const Json& job, const Observed& observed,
+                 TierState& out) {
+    auto pods = podsOfJob(job, observed);
+    const auto* failed = endedAs(job, "Failed");
+    auto lines = pods.empty() ? keptLogLines(app) : lastLogLines(app, pods);
+    out.summary["lastLogLines"] = lines;
+    std::string end = ranOutOfTime(job, pods)
+                          ? "it took longer than `migration.timeoutSeconds` (" +
+                                std::to_string(app.migration->timeoutSeconds) + ")"
+                          : exitOf(pods);
+    if (end.empty() && failed != nullptr) {
+        end = textAt(*failed, "/message");
+    }
+    end += lines.empty() ? "" : ": " + mostTellingLine(lines);
+    if (retryTime(app, job, observed)) {
+        auto retry = retriesBefore(job).value_or(0) + 1;
+        out.summary["retries"] = retry;
+        out.doing = "WaitingForServers";
+        out.progress = "failed while a server was unavailable and will run again (retry " +
+                       std::to_string(retry) + " of " + std::to_string(kMaxMigrationRetries) +
+                       "): " + end;
+        return;
+    }
+    auto name = textAt(job, "/metadata/name");
+    std::string log = pods.empty() ? "its pod is gone, see `status.migration.lastLogLines`"
+                                   : "its log: kubectl logs -n " + app.namespace_ + " job/" + name +
+                                         " --all-containers";
+    const auto* program = failedContainer(pods, false);
+    out.cause = Cause{.reason = "MigrationFailed",
+                      .subject = name,
+                      .detail = end + "; the release goes no further, " + log,
+                      .since = failed != nullptr ? textAt(*failed, "/lastTransitionTime")
+                                                 : textAt(*program, "/state/terminated/finishedAt"),
+                      .needsHelp = true};
+}
+
+void tellProgress(const ScalableApp& app, const Json& job, const Observed& observed,
+                  TierState& out) {
+    out.summary["retries"] = retriesBefore(job).value_or(0);
+    out.doing = "Migrating";
+    out.progress = "runs for " + app.web.image;
+    if (endedAs(job, "Complete") != nullptr) {
+        out.serving = true;
+        out.settled = true;
+        out.doing.clear();
+        out.progress = "done for " + app.web.image;
+        out.summary.erase("lastLogLines");
+    } else if (endedAs(job, "Failed") != nullptr ||
+               failedContainer(podsOfJob(job, observed), false) != nullptr) {
+        // The Job says so only when the sidecars have ended, too.
+        tellFailure(app, job, observed, out);
+    } else {
+        out.cause = whyNotStarted(job, observed);
+    }
+}
+
+}  // namespace
+
+const Json* unfinishedMigration(const Observed& observed) {
+    for (const auto* job : jobsOf(observed, kMigrationTier)) {
+        if (!isFinished(*job)) {
+            return job;
+        }
+    }
+    for (const auto* child : childrenOf(observed, kMigrationTier)) {
+        if (textAt(*child, "/kind") == "Pod" && isActivePod(*child)) {
+            return child;
         }
     }
     return nullptr;
 }
 
-// What is left of the pod are sidecars, and how they end says nothing.
-bool programIsDone(const std::vector<const Json*>& pods) {
-    return std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
-        return base::at(*pod, "/status/containerStatuses/0/state/terminated") != nullptr;
-    });
-}
-
-// "exit code 3"; empty: nothing is left that tells.
-std::string endOf(const ScalableApp& app, const std::vector<const Json*>& pods) {
-    if (std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
-            return textAt(*pod, "/status/reason") == "DeadlineExceeded";
-        })) {
-        return "it took longer than `migration.timeoutSeconds` (" +
-               std::to_string(app.migration->timeoutSeconds) + ")";
-    }
-    for (const char* list : {"/status/containerStatuses", "/status/initContainerStatuses"}) {
-        if (const auto* container = failedEnd(pods, list)) {
-            return "exit code " +
-                   std::to_string(
-                       base::intAt(*container, "/state/terminated/exitCode").value_or(0)) +
-                   " of container " + textAt(*container, "/name");
-        }
-    }
-    return "";
-}
-
-// `told`: what the Job says of it.
-Cause failureOf(const ScalableApp& app, const std::string& name,
-                const std::vector<const Json*>& pods, const std::string& told,
-                const std::string& since) {
-    auto end = endOf(app, pods);
-    return {.reason = "MigrationFailed",
-            .subject = name,
-            .detail = (end.empty() ? told : end) +
-                      "; the release goes no further, its log: kubectl logs -n " + app.namespace_ +
-                      " job/" + name + " --all-containers",
-            .since = since,
-            .needsHelp = true};
-}
-
-}  // namespace
-
 TierState migrationState(const ScalableApp& app, const Observed& observed) {
     auto name = migrationName(app);
-    const auto* job = findChild(observed, "Job", name);
     TierState out;
-    out.summary = {{"job", name}};
-    out.doing = "WaitingForServers";
-    out.progress = "waits for the servers that the application is bound to";
-    if (job == nullptr) {
-        return out;
+    out.summary = {
+        {"job", name}, {"retries", retriesSoFar(app)}, {"lastLogLines", keptLogLines(app)}};
+    if (const auto* job = findChild(observed, "Job", name)) {
+        tellProgress(app, *job, observed, out);
+    } else if (const auto* earlier = unfinishedMigration(observed)) {
+        out.doing = "WaitingForEarlierMigration";
+        out.progress = waitsFor(app, *earlier);
+    } else {
+        out.doing = "WaitingForServers";
+        out.progress = "waits for the servers that the application is bound to";
     }
-    auto pods = podsOf(*job, observed);
-    out.doing = "Migrating";
-    out.progress = "runs for " + app.web.image;
-    if (endedAs(*job, "Complete") != nullptr) {
-        out.serving = true;
-        out.settled = true;
-        out.doing.clear();
-        out.progress = "done for " + app.web.image;
-    } else if (const auto* failed = endedAs(*job, "Failed")) {
-        out.cause = failureOf(app, name, pods, textAt(*failed, "/message"),
-                              textAt(*failed, "/lastTransitionTime"));
-    } else if (const auto* program = failedEnd(pods, "/status/containerStatuses")) {
-        // The Job says so only when the sidecars have ended, too.
-        out.cause =
-            failureOf(app, name, pods, "", textAt(*program, "/state/terminated/finishedAt"));
-    } else if (!programIsDone(pods)) {
-        Workload running;
-        running.deployment = job;
-        running.current = job;
-        running.pods = pods;
-        running.upToDate = true;
-        out.cause = rootCause(running);
+    if (out.summary["retries"] == 0) {
+        out.summary.erase("retries");
+    }
+    if (base::arrayAt(out.summary, "/lastLogLines").empty()) {
+        out.summary.erase("lastLogLines");
     }
     return out;
 }

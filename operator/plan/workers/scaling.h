@@ -16,7 +16,7 @@
 #include <optional>
 #include <string>
 
-#include "api/queue.h"
+#include "api/workers.h"
 #include "base/clock.h"
 
 namespace plan {

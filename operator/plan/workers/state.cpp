@@ -1,10 +1,17 @@
 #include "plan/workers/state.h"
 
 #include <algorithm>
+#include <list>
 
+#include "api/labels.h"
+#include "plan/diff.h"
+#include "plan/pod_cause.h"
 #include "plan/workers/workers.h"
 #include "plan/workload/brokers.h"
 #include "plan/workload/children.h"
+#include "plan/workload/config.h"
+#include "plan/workload/notes.h"
+#include "plan/workload/requeue.h"
 #include "plan/workload/rollout.h"
 
 namespace plan {
@@ -12,6 +19,7 @@ namespace {
 
 using api::ScalableApp;
 using base::Json;
+using base::textAt;
 using namespace std::chrono_literals;
 
 // No watch tells of messages.
@@ -25,32 +33,140 @@ struct Part {
     bool serving = false;
     std::string doing;
     std::optional<Cause> cause;
+    std::optional<std::chrono::milliseconds> requeueAfter;
 };
+
+bool isOf(const api::Worker& worker, const Json& child, const char* kind) {
+    const auto* labels = base::at(child, "/metadata/labels");
+    return textAt(child, "/kind") == kind && labels != nullptr &&
+           labels->value(api::kRoleLabel, "") == worker.name;
+}
+
+// A new count raises a Deployment's generation as a new template does. Its controller copies the
+// annotations to the current ReplicaSet: where they are equal, no rollout is about to begin.
+bool isOnlyScaled(const Workload& workload) {
+    if (workload.upToDate || workload.current == nullptr) {
+        return false;
+    }
+    auto same = [&](const char* annotation) {
+        return noteOn(*workload.deployment, annotation) == noteOn(*workload.current, annotation);
+    };
+    return same(kHashAnnotation) && same(kConfigAnnotation);
+}
+
+// Without a probe, a pod that crashes soon after each start is ready between two crashes. Returns
+// when such a pod has run long enough to be trusted; empty for any other pod.
+std::optional<base::WallTime> onProbationUntil(const api::Worker& worker, const Json& pod) {
+    const std::chrono::seconds least(worker.health.minReadySeconds);
+    auto timeAt = [&](const std::string& field, base::WallTime& out) {
+        return base::parseTime(textAt(pod, "/status/containerStatuses/0/" + field), out);
+    };
+    base::WallTime began;
+    base::WallTime ended;
+    base::WallTime restarted;
+    bool crashedEarly = isReadyPod(pod) && timeAt("lastState/terminated/startedAt", began) &&
+                        timeAt("lastState/terminated/finishedAt", ended) &&
+                        timeAt("state/running/startedAt", restarted) && ended - began < least;
+    return crashedEarly ? std::optional(restarted + least) : std::nullopt;
+}
+
+Json asUnready(Json pod) {
+    pod["status"]["containerStatuses"][0]["ready"] = false;
+    for (auto& condition : pod["status"]["conditions"]) {
+        if (textAt(condition, "/type") == "Ready") {
+            condition["status"] = "False";
+        }
+    }
+    return pod;
+}
+
+// The worker's objects with both corrections. `copies` owns those that were changed.
+Workload correctedWorkload(const ScalableApp& app, const api::Worker& worker,
+                           const Observed& observed, std::list<Json>& copies, Part& part) {
+    auto children = childrenOf(observed, kWorkersTier);
+    auto seen = workloadOf(workerName(app, worker), children);
+    part.ready = countAt(seen.deployment, "/status/readyReplicas");
+    for (auto& child : children) {
+        if (child == seen.deployment && isOnlyScaled(seen)) {
+            auto& copy = copies.emplace_back(*child);
+            copy["status"]["observedGeneration"] = countAt(child, "/metadata/generation");
+            child = &copy;
+        } else if (isOf(worker, *child, "Pod")) {
+            auto until = onProbationUntil(worker, *child);
+            if (until && observed.now < *until) {
+                child = &copies.emplace_back(asUnready(*child));
+                part.ready = std::max<int64_t>(part.ready - 1, 0);
+                sooner(part.requeueAfter, untilAfter(*until, observed.now));
+            }
+        }
+    }
+    return copies.empty() ? seen : workloadOf(workerName(app, worker), children);
+}
+
+// The first release has no old pods to wait for, yet it has to last `minReadySeconds` like any other.
+bool isUnproven(const Workload& workload, int64_t wanted, int64_t least) {
+    const auto* progressing = conditionOf(*workload.deployment, "Progressing");
+    return progressing != nullptr && textAt(*progressing, "/reason") != "NewReplicaSetAvailable" &&
+           countAt(workload.deployment, "/status/availableReplicas") <
+               std::min(wanted, std::max<int64_t>(least, 1));
+}
+
+// What the scheduler says of a singleton's replacement would send people to add nodes.
+void tellOfOldPod(const api::Worker& worker, const Observed& observed, Part& out) {
+    constexpr auto kUsualDelay = 30s;
+    for (const auto* pod : childrenOf(observed, kWorkersTier)) {
+        base::WallTime due;
+        if (!isOf(worker, *pod, "Pod") ||
+            !base::parseTime(textAt(*pod, "/metadata/deletionTimestamp"), due)) {
+            continue;
+        }
+        bool late = observed.now >= due + kUsualDelay;
+        out.cause = Cause{.reason = kOldPodRemains,
+                          .subject = textAt(*pod, "/metadata/name"),
+                          .detail = "a singleton starts only after its old pod has ended",
+                          .since = "",
+                          .starting = !late};
+        if (late) {
+            out.cause->detail += "; if node " + textAt(*pod, "/spec/nodeName") +
+                                 " is off, run: kubectl delete pod --force -n " +
+                                 textAt(*pod, "/metadata/namespace") + " " + out.cause->subject;
+        } else {
+            sooner(out.requeueAfter, untilAfter(due + kUsualDelay, observed.now));
+        }
+    }
+}
 
 // The load may ask for more workers than are ready at any time: only the fewest that the spec asks
 // for are waited for. When none of them all gets ready, nothing is worked on.
-Part partOf(const ScalableApp& app, const api::Worker& worker,
-            const std::vector<const Json*>& children) {
-    auto workload = workloadOf(workerName(app, worker), children);
-    int64_t least = worker.scaling.external ? 0 : worker.scaling.minReplicas;
+Part partOf(const ScalableApp& app, const api::Worker& worker, const Observed& observed) {
     Part out;
+    std::list<Json> copies;
+    auto workload = correctedWorkload(app, worker, observed, copies, out);
+    int64_t least =
+        worker.fixedReplicas().value_or(worker.scaling.external ? 0 : worker.scaling.minReplicas);
     out.wanted = countAt(workload.deployment, "/spec/replicas");
     out.replicas = countAt(workload.deployment, "/status/replicas");
-    out.ready = countAt(workload.deployment, "/status/readyReplicas");
     out.cause = rootCause(workload);
+    if (worker.singleton && out.wanted > 0 && out.ready == 0) {
+        tellOfOldPod(worker, observed, out);
+    }
     if (out.cause) {
         out.cause->part = worker.name;
+        out.cause->detail += out.cause->reason == "NotReady" ? " (`workers[].health`)" : "";
     }
     bool broken = out.wanted > 0 && out.ready == 0 && out.cause && !out.cause->starting;
     least = broken ? std::max<int64_t>(least, 1) : least;
     out.serving = workload.deployment != nullptr && out.ready >= least;
     out.doing = unfinished(workload, out.wanted, out.ready, least);
+    if (out.doing.empty() && isUnproven(workload, out.wanted, least)) {
+        out.doing = "RollingOut";
+    }
     return out;
 }
 
 bool follows(const ScalableApp& app) {
     return std::any_of(app.workers.begin(), app.workers.end(),
-                       [](const api::Worker& worker) { return !worker.scaling.external; });
+                       [](const api::Worker& worker) { return worker.followsBacklog(); });
 }
 
 std::string progressOf(int64_t ready, int64_t wanted, bool blind) {
@@ -72,11 +188,11 @@ bool isWorse(const std::optional<Cause>& a, const std::optional<Cause>& b) {
 }  // namespace
 
 TierState workersState(const ScalableApp& app, const Observed& observed) {
-    auto children = childrenOf(observed, kWorkersTier);
     Part all;
     all.serving = true;
     for (const auto& worker : app.workers) {
-        auto part = partOf(app, worker, children);
+        auto part = partOf(app, worker, observed);
+        sooner(all.requeueAfter, part.requeueAfter);
         all.wanted += part.wanted;
         all.replicas += part.replicas;
         all.ready += part.ready;
@@ -93,8 +209,12 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
     out.summary = {{"replicas", all.replicas},
                    {"ready", all.ready},
                    {"summary", std::to_string(all.ready) + "/" + std::to_string(all.wanted)}};
+    if (all.doing == "RollingOut" && all.wanted > 0 && all.ready >= all.wanted) {
+        out.progress += "; new pods must stay ready for `workers[].health.minReadySeconds`";
+    }
+    out.requeueAfter = all.requeueAfter;
     if (follows(app)) {
-        out.requeueAfter = kLookAgain;
+        sooner(out.requeueAfter, kLookAgain);
     }
     return out;
 }

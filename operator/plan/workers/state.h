@@ -9,6 +9,9 @@
 
 namespace plan {
 
+// The reason while a singleton's replacement waits for a pod that does not end.
+inline constexpr const char* kOldPodRemains = "OldPodRemains";
+
 TierState workersState(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

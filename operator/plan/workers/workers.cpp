@@ -36,6 +36,39 @@ Json selectorOf(const ScalableApp& app, const api::Worker& worker) {
     return out;
 }
 
+// Null: the worker has no health check.
+Json checkOf(const api::WorkerHealth& health) {
+    if (!health.command.empty()) {
+        return {{"exec", {{"command", health.command}}}};
+    }
+    if (!health.port) {
+        return nullptr;
+    }
+    if (health.path.empty()) {
+        return {{"tcpSocket", {{"port", *health.port}}}};
+    }
+    return {{"httpGet", {{"path", health.path}, {"port", *health.port}, {"scheme", "HTTP"}}}};
+}
+
+void addProbes(const api::WorkerHealth& health, Json& container) {
+    const Json check = checkOf(health);
+    if (check.is_null()) {
+        return;
+    }
+    auto probe = [&](int64_t period, int64_t failures) {
+        Json out = check;
+        out.update({{"periodSeconds", period},
+                    {"timeoutSeconds", health.timeoutSeconds},
+                    {"failureThreshold", failures}});
+        return out;
+    };
+    int64_t startupPeriod = std::min<int64_t>(health.periodSeconds, 5);
+    container["startupProbe"] =
+        probe(startupPeriod, (health.startupSeconds + startupPeriod - 1) / startupPeriod);
+    container["readinessProbe"] = probe(health.periodSeconds, 2);
+    container["livenessProbe"] = probe(health.periodSeconds, 6);
+}
+
 Json containerOf(const ScalableApp& app, const api::Worker& worker) {
     Json out{{"name", kContainer},
              {"image", worker.image.empty() ? app.web.image : worker.image},
@@ -49,34 +82,56 @@ Json containerOf(const ScalableApp& app, const api::Worker& worker) {
             out.erase(field);
         }
     }
+    addProbes(worker.health, out);
     return out;
+}
+
+// The strategy Recreate orders only rollouts: a deleted or evicted pod is replaced while it still
+// terminates. All nodes that can run the image are one domain of this key, so the scheduler holds
+// the replacement back until the old pod is gone.
+Json onlyPodOf(const Json& selector) {
+    Json term{{"topologyKey", "kubernetes.io/os"}, {"labelSelector", {{"matchLabels", selector}}}};
+    return {{"podAntiAffinity",
+             {{"requiredDuringSchedulingIgnoredDuringExecution", Json::array({std::move(term)})}}}};
 }
 
 base::Result<Json> podOf(const ScalableApp& app, const api::Worker& worker) {
     Json labels = labelsFor(app, kWorkersTier);
     labels.update(selectorOf(app, worker));
-    return programPod(
-        app, {.labels = std::move(labels),
-              .container = containerOf(app, worker),
-              .parts = worker.parts,
-              .further = {{"terminationGracePeriodSeconds", worker.maxProcessingSeconds},
-                          {"topologySpreadConstraints",
-                           spreadOver({kZoneDomain, kNodeDomain}, selectorOf(app, worker))}}});
+    Json further{{"terminationGracePeriodSeconds", worker.maxProcessingSeconds},
+                 {"topologySpreadConstraints",
+                  spreadOver({kZoneDomain, kNodeDomain}, selectorOf(app, worker))}};
+    if (worker.singleton) {
+        further["affinity"] = onlyPodOf(selectorOf(app, worker));
+    }
+    return programPod(app, {.labels = std::move(labels),
+                            .container = containerOf(app, worker),
+                            .parts = worker.parts,
+                            .further = std::move(further),
+                            .overrides = worker.overrides});
 }
 
 Json deploymentOf(const ScalableApp& app, const api::Worker& worker, Json pod) {
     Json out = childOf(app, "apps/v1", "Deployment", workerName(app, worker), kWorkersTier);
     out["metadata"]["labels"].update(selectorOf(app, worker));
-    if (!worker.scaling.external) {
+    if (worker.followsBacklog()) {
         markLoadCount(out);
     }
     out["spec"] = {{"selector", {{"matchLabels", selectorOf(app, worker)}}},
-                   {"progressDeadlineSeconds", app.progressDeadlineSeconds},
+                   // The API server wants it greater than minReadySeconds.
+                   {"progressDeadlineSeconds",
+                    std::max(app.progressDeadlineSeconds, worker.health.minReadySeconds + 1)},
                    {"revisionHistoryLimit", 3},
                    {"strategy",
                     {{"type", "RollingUpdate"},
                      {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", "25%"}}}}},
                    {"template", std::move(pod)}};
+    if (worker.health.minReadySeconds > 0) {
+        out["spec"]["minReadySeconds"] = worker.health.minReadySeconds;
+    }
+    if (worker.singleton) {
+        out["spec"]["strategy"] = {{"type", "Recreate"}};
+    }
     return out;
 }
 
@@ -111,9 +166,9 @@ void priceBusy(const api::Worker& worker, const std::map<std::string, int64_t>& 
     }
 }
 
-void putCount(const ScalableApp& app, const api::Worker& worker, const Observed& observed,
-              TierIntents& out) {
-    auto backlog = backlogOf(observed, worker.queue);
+int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const Observed& observed,
+                        TierIntents& out) {
+    auto backlog = backlogOf(observed, nameInBroker(app, worker.queue));
     auto present = presentCount(app, worker, observed);
     auto count = workersFor(worker.scaling, backlog, present, observed.now);
     if (count.replicas < present.replicas && count.replicas > 0) {
@@ -128,11 +183,29 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
     if (const auto* deployment = findChild(observed, "Deployment", workerName(app, worker))) {
         note(*deployment, kHistoryAnnotation, count.history, out);
     }
-    out.scales.push_back({.apiVersion = "apps/v1",
-                          .kind = "Deployment",
-                          .namespace_ = app.namespace_,
-                          .name = workerName(app, worker),
-                          .replicas = count.replicas});
+    return count.replicas;
+}
+
+bool exceedsFixedCount(const api::Worker& worker, const Count& present) {
+    return !worker.queue.empty() &&
+           present.replicas > worker.fixedReplicas().value_or(present.replicas);
+}
+
+void putCount(const ScalableApp& app, const api::Worker& worker, const Observed& observed,
+              TierIntents& out) {
+    // A person has asked for fewer, so that does not wait for a broker that cannot tell who is busy.
+    if (exceedsFixedCount(worker, presentCount(app, worker, observed))) {
+        if (auto unconfirmed = unconfirmedByClient(observed)) {
+            priceBusy(worker, *unconfirmed, observed, out);
+        }
+    }
+    auto fixed = worker.fixedReplicas();
+    out.scales.push_back(
+        {.apiVersion = "apps/v1",
+         .kind = "Deployment",
+         .namespace_ = app.namespace_,
+         .name = workerName(app, worker),
+         .replicas = fixed ? *fixed : countForBacklog(app, worker, observed, out)});
 }
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
@@ -166,9 +239,10 @@ std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observ
     bool fewer = false;
     for (const auto& worker : app.workers) {
         auto present = presentCount(app, worker, observed);
-        fewer = fewer || (!worker.scaling.external &&
-                          (present.replicas > worker.scaling.maxReplicas ||
-                           spanIsOver(worker.scaling, present.history, observed.now)));
+        fewer = fewer || exceedsFixedCount(worker, present) ||
+                (worker.followsBacklog() &&
+                 (present.replicas > worker.scaling.maxReplicas ||
+                  spanIsOver(worker.scaling, present.history, observed.now)));
     }
     return fewer ? clientQuestions(observed) : std::vector<PodRequest>();
 }
@@ -184,12 +258,15 @@ std::string workerName(const ScalableApp& app, const api::Worker& worker) {
 }
 
 Tier workersTier() {
-    return {.name = kWorkersTier,
-            .condition = "WorkersReady",
-            .wanted = wanted,
-            .intents = intents,
-            .state = workersState,
-            .questions = questions};
+    return {
+        .name = kWorkersTier,
+        .condition = "WorkersReady",
+        .wanted = wanted,
+        .intents = intents,
+        .state = workersState,
+        .questions = questions,
+        .remedies = {{kOldPodRemains,
+                      "see whether its node is down: kubectl -n $NS get pods -l $PODS -o wide"}}};
 }
 
 }  // namespace plan

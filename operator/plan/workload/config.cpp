@@ -102,6 +102,7 @@ std::set<std::string> configOf(const api::ScalableApp& app) {
         return {};
     }
     auto out = configOf(app.web.env, app.web.parts);
+    addEnvironment(app.env, app.envFrom, out);
     for (const auto& worker : app.workers) {
         out.merge(configOf(worker.env, worker.parts));
     }
@@ -113,8 +114,10 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
     if (deployment == nullptr || !app.web.restartOnConfigChange) {
         return;
     }
+    auto all = uses;
+    addEnvironment(app.env, app.envFrom, all);
     Versions now;
-    for (const auto& object : uses) {
+    for (const auto& object : all) {
         auto known = observed.around.configVersions.find(object);
         if (known != observed.around.configVersions.end()) {
             now.insert(*known);

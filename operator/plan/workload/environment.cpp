@@ -1,5 +1,7 @@
 #include "plan/workload/environment.h"
 
+#include <algorithm>
+
 namespace plan {
 
 using base::Json;
@@ -43,6 +45,39 @@ Json environmentSourcesOf(const std::vector<api::EnvSource>& sources) {
         out.push_back(std::move(item));
     }
     return out;
+}
+
+Json mergedEnvironment(Json shared, const Json& own) {
+    for (const auto& variable : own) {
+        auto same = std::find_if(shared.begin(), shared.end(), [&](const Json& one) {
+            return one.at("name") == variable.at("name");
+        });
+        // Kubernetes expands $(NAME) only from earlier variables: a plain value takes the place of
+        // the one it overrides, and a value with references stays behind what it refers to.
+        if (same == shared.end()) {
+            shared.push_back(variable);
+        } else if (base::textAt(variable, "/value").find("$(") == std::string::npos) {
+            *same = variable;
+        } else {
+            shared.erase(same);
+            shared.push_back(variable);
+        }
+    }
+    return shared;
+}
+
+void addSharedSettings(const api::ScalableApp& app, Json& podTemplate) {
+    auto& container = podTemplate["spec"]["containers"][0];
+    if (!app.env.empty()) {
+        container["env"] =
+            mergedEnvironment(environmentOf(app.env), container.value("env", Json::array()));
+    }
+    if (!app.envFrom.empty()) {
+        container["envFrom"] = environmentSourcesOf(app.envFrom);
+    }
+    if (app.runAsUser) {
+        podTemplate["spec"]["securityContext"]["runAsUser"] = *app.runAsUser;
+    }
 }
 
 }  // namespace plan

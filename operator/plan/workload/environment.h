@@ -7,13 +7,19 @@
 
 #include <vector>
 
-#include "api/containers.h"
-#include "api/pod_fields.h"
+#include "api/scalable_app.h"
 #include "base/json.h"
 
 namespace plan {
 
 base::Json environmentOf(const std::vector<api::EnvVar>& variables);
 base::Json environmentSourcesOf(const std::vector<api::EnvSource>& sources);
+
+// Both lists with each name once, where `own` wins. Values of `own` can refer to `shared` by $(NAME).
+base::Json mergedEnvironment(base::Json shared, const base::Json& own);
+
+// `spec.env`, `spec.envFrom` and `spec.runAsUser`, for a template whose first container is the
+// application's. Call it before bind() and addParts().
+void addSharedSettings(const api::ScalableApp& app, base::Json& podTemplate);
 
 }  // namespace plan

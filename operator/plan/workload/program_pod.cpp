@@ -16,13 +16,17 @@ using base::Json;
 constexpr const char* kTaskContainer = "task";
 
 // What a web pod needs to be scheduled and to get its image, these need as well.
-api::Overrides sharedWithWeb(const api::Overrides& web) {
-    api::Overrides out;
-    out.nodeSelector = web.nodeSelector;
-    out.tolerations = web.tolerations;
-    out.serviceAccountName = web.serviceAccountName;
-    out.imagePullSecrets = web.imagePullSecrets;
-    return out;
+api::Overrides withDefaultsOfWeb(api::Overrides own, const api::Overrides& web) {
+    auto inherit = [](auto& field, const auto& ofWeb) {
+        if (field.empty()) {
+            field = ofWeb;
+        }
+    };
+    inherit(own.nodeSelector, web.nodeSelector);
+    inherit(own.tolerations, web.tolerations);
+    inherit(own.serviceAccountName, web.serviceAccountName);
+    inherit(own.imagePullSecrets, web.imagePullSecrets);
+    return own;
 }
 
 std::vector<std::string> zonesInUse(const ScalableApp& app) {
@@ -48,11 +52,13 @@ base::Result<Json> programPod(const ScalableApp& app, ProgramPod pod) {
     out["spec"].update(pod.further);
     auto zones = zonesInUse(app);
     if (!zones.empty()) {
-        out["spec"]["affinity"] = zoneAffinity(zones);
+        out["spec"]["affinity"].update(zoneAffinity(zones));
     }
+    addSharedSettings(app, out);
     bind(app, out);
     addParts(pod.parts, out);
-    return withOverrides(std::move(out), sharedWithWeb(app.web.overrides), pod.labels);
+    return withOverrides(std::move(out), withDefaultsOfWeb(pod.overrides, app.web.overrides),
+                         pod.labels);
 }
 
 base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
@@ -64,17 +70,27 @@ base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
                    {"image", app.web.image},
                    {"command", task.command},
                    {"securityContext", restrictedContainer()}};
-    if (auto env = environmentOf(app.web.env); !env.empty()) {
+    auto env = mergedEnvironment(environmentOf(app.web.env), environmentOf(task.settings.env));
+    if (!env.empty()) {
         container["env"] = std::move(env);
     }
-    if (auto resources = resourcesJson(app.web.resources); !resources.empty()) {
+    auto resources = resourcesJson(task.settings.resources);
+    resources = resources.empty() ? resourcesJson(app.web.resources) : resources;
+    if (!resources.empty()) {
         container["resources"] = std::move(resources);
+    }
+    if (task.keepEndOfLog) {
+        container["terminationMessagePolicy"] = "FallbackToLogsOnError";
+    }
+    Json further{{"restartPolicy", "Never"}};
+    if (task.timeoutSeconds > 0) {
+        further["activeDeadlineSeconds"] = task.timeoutSeconds;
     }
     return programPod(app, {.labels = std::move(labels),
                             .container = std::move(container),
                             .parts = app.web.parts,
-                            .further = {{"restartPolicy", "Never"},
-                                        {"activeDeadlineSeconds", task.timeoutSeconds}}});
+                            .further = std::move(further),
+                            .overrides = task.settings.overrides});
 }
 
 }  // namespace plan

@@ -23,6 +23,7 @@ struct ProgramPod {
     base::Json container;
     const api::PodParts& parts;
     base::Json further;  // of the pod's spec
+    api::Overrides overrides = {};
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 
@@ -30,7 +31,10 @@ struct Task {
     std::string tier;
     std::string role = {};  // a label; may be empty
     std::vector<std::string> command;
-    int64_t timeoutSeconds = 0;
+    int64_t timeoutSeconds = 0;  // 0: no deadline
+    api::TaskSettings settings = {};
+    // If the program fails, the kubelet puts the end of its log into the pod's status.
+    bool keepEndOfLog = false;
 };
 // With the image, environment, volumes and resources of the web tier. The time is the pod's own, not
 // that of a Job, which would take its log away with it.

@@ -41,7 +41,7 @@ bool isPlain(const Json& request) {
 }  // namespace
 
 HealthCheck healthCheckOf(const api::ScalableApp& app) {
-    HealthCheck own{.path = app.web.health.path, .headers = {}};
+    HealthCheck own{.path = app.web.health.path, .headers = app.web.health.headers};
     if (app.web.overrides.podTemplatePatch.empty()) {
         return own;
     }

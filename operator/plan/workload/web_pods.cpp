@@ -17,8 +17,13 @@ using base::Json;
 constexpr int64_t kShutdownSeconds = 30;
 constexpr int64_t kStartupPeriodSeconds = 2;
 
-Json probe(const std::string& path, int64_t period, int64_t timeout, int64_t failures) {
-    return {{"httpGet", {{"path", path}, {"port", kWebPort}, {"scheme", "HTTP"}}},
+Json probe(const api::Health& health, const std::string& path, int64_t period, int64_t timeout,
+           int64_t failures) {
+    Json request{{"path", path}, {"port", kWebPort}, {"scheme", "HTTP"}};
+    for (const auto& header : health.headers) {
+        request["httpHeaders"].push_back({{"name", header.name}, {"value", header.value}});
+    }
+    return {{"httpGet", std::move(request)},
             {"periodSeconds", period},
             {"timeoutSeconds", timeout},
             {"failureThreshold", failures}};
@@ -53,9 +58,9 @@ Json containerOf(const ScalableApp& app) {
              {"ports", portsOf(web)},
              {"env", environmentOf(web.env)},
              {"resources", resourcesOf(app)},
-             {"startupProbe", probe(alive, kStartupPeriodSeconds, 2, startupFailures)},
-             {"readinessProbe", probe(web.health.path, 5, 2, 2)},
-             {"livenessProbe", probe(alive, 10, 5, 6)},
+             {"startupProbe", probe(web.health, alive, kStartupPeriodSeconds, 2, startupFailures)},
+             {"readinessProbe", probe(web.health, web.health.path, 5, 2, 2)},
+             {"livenessProbe", probe(web.health, alive, 10, 5, 6)},
              {"securityContext", restrictedContainer()}};
     if (web.drainSeconds > 0) {
         out["lifecycle"] = {{"preStop", {{"sleep", {{"seconds", web.drainSeconds}}}}}};
@@ -115,6 +120,7 @@ base::Result<Json> webTemplate(const ScalableApp& app, const std::string& zone) 
     if (!zone.empty()) {
         pod["spec"]["affinity"] = zoneAffinity({zone});
     }
+    addSharedSettings(app, pod);
     bind(app, pod);
     addParts(app.web.parts, pod);
     return withOverrides(std::move(pod), app.web.overrides, labels);

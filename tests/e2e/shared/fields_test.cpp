@@ -18,6 +18,7 @@ constexpr const char* kKinds =
 std::vector<test::SpecField> fields() {
     auto out = test::specFields(test::specSchema(E2E_CRDS));
     std::erase_if(out, test::isOfDataTier);  // a hundred databases would cost much
+    std::erase_if(out, test::isOfRunningJob);
     return out;
 }
 

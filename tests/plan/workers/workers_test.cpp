@@ -5,6 +5,7 @@
 #include "plan/objects.h"
 #include "plan/queue/brokers.h"
 #include "plan/tier.h"
+#include "plan/workers/state.h"
 
 namespace {
 
@@ -12,7 +13,6 @@ using namespace plan_test;
 using namespace std::chrono_literals;
 using base::Json;
 using testing::Contains;
-using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
@@ -28,7 +28,7 @@ Json* deployment(plan::Observed& seen) {
 plan::Observed seenWorking(const api::ScalableApp& app, int count, int ready = -1) {
     ready = ready < 0 ? count : ready;
     auto seen = seenWith(app, 3);
-    answer(seen, "queue/definitions", definitions(app));
+    declared(seen, app);
     auto& set = *deployment(seen);
     set["spec"]["replicas"] = count;
     set["metadata"]["annotations"]["deployment.kubernetes.io/revision"] = "1";
@@ -183,9 +183,7 @@ TEST(Workers, WhoIsBusyIsAskedOnlyWhenSomebodyMayHaveToGo) {
         return out;
     };
     EXPECT_THAT(asked(seenTooMany(app)), Contains("queue/clients"));
-    EXPECT_THAT(asked(seenWorking(app, 3)),
-                ElementsAre("queue/definitions", "queue/alarms", "queue/backlog/shop-rabbitmq-0",
-                            "queue/backlog/shop-rabbitmq-1", "queue/backlog/shop-rabbitmq-2"));
+    EXPECT_THAT(asked(seenWorking(app, 3)), testing::Not(Contains("queue/clients")));
 }
 
 // --- how they do
@@ -242,6 +240,133 @@ TEST(Workers, SilentBrokersAreTold) {
     }
     EXPECT_THAT(condition(plan::planApp(app, seen), "WorkersReady")->message,
                 HasSubstr("port 15692"));
+}
+
+// --- without a broker, and releases
+
+api::ScalableApp withoutBroker(const std::string& more = "", const std::string& spec = "") {
+    return app(R"({"image":"shop:1"})",
+               R"({"workers":[{"name":"mailer")" + more + "}]" + spec + "}");
+}
+
+Json deploymentFor(const api::ScalableApp& shop) {
+    auto seen = seenAfter(shop);
+    return *deployment(seen);
+}
+
+TEST(Workers, WithoutAQueueHaveAFixedCount) {
+    auto countOf = [](const std::string& more) {
+        return countIn(plan::planApp(withoutBroker(more), {.children = {}, .now = clockStart()}));
+    };
+    EXPECT_EQ(countOf(""), 1);
+    EXPECT_EQ(countOf(R"(,"replicas":3)"), 3);
+    EXPECT_EQ(countOf(R"(,"singleton":true)"), 1);
+    EXPECT_EQ(countOf(R"(,"singleton":true,"replicas":0)"), 0);
+    EXPECT_EQ(countOf(R"(,"scaling":{"mode":"External"})"), -1);
+}
+
+TEST(Workers, ALowerFixedCountTakesTheIdleOnesWhereTheBrokerTells) {
+    auto app = working(R"(,"replicas":1)");
+    auto seen = seenWorking(app, 3);
+    waiting(seen, "5000\n");
+    EXPECT_EQ(countIn(plan::planApp(app, seen)), 1);
+    answer(seen, "queue/clients", kBusy);
+    EXPECT_THAT(plan::planApp(app, seen).notes,
+                Contains(testing::AllOf(testing::Field(&plan::Note::name, "worker-1"),
+                                        testing::Field(&plan::Note::value, "3"))));
+}
+
+TEST(Workers, ASingletonHasNoSecondPodInAnyZone) {
+    auto spec = deploymentFor(
+        withoutBroker(R"(,"singleton":true)", R"(,"zones":[{"name":"z1"},{"name":"z2"}])"))["spec"];
+    EXPECT_EQ(spec["strategy"], (Json{{"type", "Recreate"}}));
+    auto affinity = spec["template"]["spec"]["affinity"];
+    auto term = affinity["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0];
+    EXPECT_EQ(term["topologyKey"], "kubernetes.io/os");
+    EXPECT_EQ(term["labelSelector"], spec["selector"]);
+    EXPECT_TRUE(affinity.contains("nodeAffinity"));
+}
+
+TEST(Workers, ASingletonNamesTheOldPodThatItWaitsFor) {
+    auto app = working(R"(,"singleton":true)");
+    auto seen = seenWorking(app, 1, 0);
+    auto& old = *find(seen, "Pod", "worker-0");
+    old["metadata"]["deletionTimestamp"] = base::formatTime(seen.now);
+    old["spec"]["nodeName"] = "node7";
+    auto message = [&] { return condition(plan::planApp(app, seen), "WorkersReady")->message; };
+    EXPECT_THAT(message(), testing::EndsWith("after its old pod has ended"));
+    seen.now += 1min;
+    EXPECT_THAT(message(),
+                HasSubstr("if node node7 is off, run: kubectl delete pod --force -n ns worker-0"));
+}
+
+TEST(Workers, HaveSidecarsAndAHealthCheck) {
+    auto podWith = [](const std::string& more) {
+        return deploymentFor(withoutBroker(more))["spec"]["template"]["spec"];
+    };
+    auto pod = podWith(R"(,"sidecars":[{"name":"proxy"}],"health":{"command":["ping"]})");
+    EXPECT_EQ(pod["initContainers"][0]["restartPolicy"], "Always");
+    for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"}) {
+        EXPECT_EQ(pod["containers"][0][probe]["exec"]["command"], Json::array({"ping"}));
+        EXPECT_FALSE(podWith("")["containers"][0].contains(probe));
+    }
+    auto probeOf = [&](const std::string& health) {
+        return podWith(R"(,"health":)" + health)["containers"][0]["readinessProbe"];
+    };
+    EXPECT_EQ(probeOf(R"({"port":9000})")["tcpSocket"]["port"], 9000);
+    EXPECT_EQ(probeOf(R"({"port":9000,"path":"/up"})")["httpGet"]["path"], "/up");
+}
+
+TEST(Workers, AReleaseIsDoneOnlyWhenItsPodsHaveLasted) {
+    auto app = working(R"(,"replicas":2)");
+    auto seen = seenWorking(app, 2);
+    auto& set = *deployment(seen);
+    EXPECT_EQ(set["spec"]["minReadySeconds"], 30);
+    EXPECT_EQ(set["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"], 0);
+    set["status"]["availableReplicas"] = 0;
+    set["status"]["conditions"] =
+        Json::array({{{"type", "Progressing"}, {"reason", "ReplicaSetUpdated"}}});
+    EXPECT_EQ(plan::workersState(app, seen).doing, "RollingOut");
+    // Pods that only replace lost ones of a proven release.
+    set["status"]["conditions"][0]["reason"] = "NewReplicaSetAvailable";
+    EXPECT_TRUE(plan::workersState(app, seen).settled);
+}
+
+TEST(Workers, APodIsNotReadyBetweenTwoCrashes) {
+    auto app = working(R"(,"replicas":1)");
+    auto seen = seenWorking(app, 1);
+    auto restartedAfter = [&](std::chrono::seconds run) {
+        Json end{{"exitCode", 1},
+                 {"startedAt", base::formatTime(seen.now - run)},
+                 {"finishedAt", base::formatTime(seen.now)}};
+        (*find(seen, "Pod", "worker-0"))["status"]["containerStatuses"] =
+            Json::array({{{"name", "worker"},
+                          {"ready", true},
+                          {"lastState", {{"terminated", end}}},
+                          {"state", {{"running", {{"startedAt", base::formatTime(seen.now)}}}}}}});
+    };
+    restartedAfter(1h);
+    EXPECT_TRUE(plan::workersState(app, seen).settled);
+    restartedAfter(15s);
+    auto state = plan::workersState(app, seen);
+    EXPECT_FALSE(state.settled);
+    EXPECT_EQ(state.cause.value_or(plan::Cause{}).reason, "CrashLoopBackOff");
+    EXPECT_TRUE(state.requeueAfter.has_value());
+    seen.now += 30s;
+    EXPECT_TRUE(plan::workersState(app, seen).settled);
+}
+
+TEST(Workers, ANewCountIsNoRollout) {
+    auto app = working();
+    auto seen = seenWorking(app, 2);
+    auto& set = *deployment(seen);
+    set["spec"]["replicas"] = 1;
+    set["metadata"]["generation"] = 8;
+    set["status"]["observedGeneration"] = 7;
+    (*find(seen, "ReplicaSet", "rs"))["metadata"]["annotations"] = set["metadata"]["annotations"];
+    EXPECT_TRUE(plan::workersState(app, seen).settled);
+    set["metadata"]["annotations"]["scalableapp.dev/intent-hash"] = "another";
+    EXPECT_FALSE(plan::workersState(app, seen).settled);
 }
 
 }  // namespace

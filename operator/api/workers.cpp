@@ -1,0 +1,144 @@
+#include "api/workers.h"
+
+#include <algorithm>
+
+#include "api/container_bounds.h"
+#include "api/names.h"
+
+namespace api {
+namespace {
+
+void readScaling(Fields& worker, WorkerScaling& out) {
+    worker.object("scaling", "Scales the worker by the backlog of its `queue`.", [&](Fields& from) {
+        from.oneOf("mode", out.external, {{"Backlog", false}, {"External", true}},
+                   "`Backlog` follows the messages that wait and are worked on. `External` leaves "
+                   "the count to an autoscaler of yours, such as KEDA.");
+        from.integer("minReplicas", out.minReplicas, 0, 1000,
+                     "The fewest; with 0 none runs while nothing is to be done.");
+        from.integer("maxReplicas", out.maxReplicas, 1, 1000, "The most.");
+        from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
+                     "Messages that one worker gets done in a minute.");
+        from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
+                     "A backlog is to be gone after so many seconds.");
+        from.integer("cooldownSeconds", out.cooldownSeconds, 0, 3600,
+                     "Fewer workers only once fewer were enough for so many seconds.");
+        from.rule(out.minReplicas <= out.maxReplicas,
+                  "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or "
+                  "lower `minReplicas`",
+                  {"(has(self.minReplicas) ? self.minReplicas : 0) <= (has(self.maxReplicas) ? "
+                   "self.maxReplicas : 10)"});
+    });
+}
+
+bool has(const std::optional<Queue>& queue, const std::string& name) {
+    return queue && std::any_of(queue->queues.begin(), queue->queues.end(),
+                                [&](const MessageQueue& one) { return one.name == name; });
+}
+
+void readCount(Fields& item, Worker& out) {
+    item.integer("replicas", out.replicas, 0, 1000,
+                 "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
+    item.boolean("singleton", out.singleton,
+                 "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
+                 "pod ends before its replacement starts.");
+    readScaling(item, out.scaling);
+    bool scales = item.find("scaling") != nullptr;
+    item.rule(
+        !scales || (!out.replicas && !out.singleton),
+        "`scaling` may not be set together with `replicas` or `singleton`: remove one of them",
+        {"!has(self.scaling) || !(has(self.replicas) || (has(self.singleton) && "
+         "self.singleton))"});
+    item.rule(!out.singleton || out.replicas.value_or(1) <= 1,
+              "`replicas` of a `singleton` must be 0 or 1: remove one of them",
+              {"!(has(self.singleton) && self.singleton) || !has(self.replicas) || self.replicas "
+               "<= 1"});
+    item.rule(!scales || !out.queue.empty() || out.scaling.external,
+              "`scaling` follows the backlog of a queue: set `queue`, or use `replicas` or "
+              "`scaling.mode: External`",
+              {"!has(self.scaling) || has(self.queue) || (has(self.scaling.mode) && "
+               "self.scaling.mode == 'External')"});
+}
+
+void readHealth(Fields& worker, WorkerHealth& out) {
+    worker.object(
+        "health",
+        "When a worker counts as healthy. With `command` or `port`, a pod is ready while the check "
+        "succeeds and is restarted after six failures in a row.",
+        [&](Fields& from) {
+            from.texts("command", out.command, 64, 4096,
+                       "Runs in the worker's container; exit code 0 means healthy.");
+            from.integer("port", out.port, 1, 65535,
+                         "A port of the worker that must accept connections.");
+            from.text("path", out.path, {1, 1024},
+                      "With `port`: a path that must answer HTTP GET with 200 to 399.");
+            from.integer("periodSeconds", out.periodSeconds, 1, 3600,
+                         "Time between two checks, in seconds.");
+            from.integer("timeoutSeconds", out.timeoutSeconds, 1, 3600,
+                         "How long one check may take, in seconds.");
+            from.integer("startupSeconds", out.startupSeconds, 1, 3600,
+                         "How long a pod may take to pass its first check, in seconds.");
+            from.integer("minReadySeconds", out.minReadySeconds, 0, 3600,
+                         "How long a pod of a new release must stay ready before it replaces an "
+                         "old one, in seconds. Also applies without a check.");
+            from.rule(out.command.empty() || !out.port,
+                      "`command` may not be set together with `port`: remove one of them",
+                      {"!has(self.command) || size(self.command) == 0 || !has(self.port)"});
+            from.rule(out.path.empty() || (out.port && out.path.starts_with('/')),
+                      "`path` must begin with '/' and needs `port`",
+                      {"!has(self.path) || (has(self.port) && self.path.startsWith('/'))"});
+        });
+}
+
+void readWorker(Fields& item, Worker& out) {
+    item.requiredText("name", out.name, {1, 20}, "name the worker, for example `mailer`",
+                      "Name of the worker; part of the names of its objects.");
+    item.rule(isLabel(out.name),
+              "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
+              "letter or digit",
+              {kLabelCel, "name"});
+    item.text("image", out.image, {0, 512}, "The container image; the web tier's when not given.");
+    item.texts("command", out.command, 64, 4096, "Replaces the image's entry point.");
+    item.texts("args", out.args, 64, 4096,
+               "Arguments of the command, or of the image's entry point.");
+    readEnv(item, out.env);
+    readEnvFrom(item, out.parts.envFrom);
+    readVolumes(item, out.parts.volumes);
+    readFurtherContainers(item, out.parts, {.containers = 4, .variables = 32});
+    item.text("queue", out.queue, {1, 40},
+              "The queue that it consumes, one of `queue.queues`. Leave it out for a worker that "
+              "takes its jobs from Redis or the database.");
+    readResources(item, out.resources, "What each worker pod asks for and may use.");
+    item.integer("maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
+                 "The longest that one message takes, in seconds. A worker that is to go "
+                 "has so long to finish.");
+    readCount(item, out);
+    readHealth(item, out.health);
+    readOverrides(item, out.overrides, kOverridesBesideWeb);
+}
+
+}  // namespace
+
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out) {
+    spec.list("workers", {.most = 16, .key = "name"},
+              "Long-running processes that take no requests: a fixed number of pods, a singleton, "
+              "or as many as the backlog of a queue needs.",
+              [&](Fields& item) { readWorker(item, out.emplace_back()); });
+    for (const auto& worker : out) {
+        spec.rule(worker.queue.empty() || has(queue, worker.queue),
+                  "worker `" + worker.name + "` has `queue: " + worker.queue +
+                      "`, which must be the name of one of `queue.queues`",
+                  kSaidElsewhere);
+    }
+    spec.serverRule(
+        "`queue` of each of `workers` must be the name of one of `queue.queues`",
+        {.rule = "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || "
+                 "(has(self.queue) && self.queue.queues.exists(queue, queue.name == "
+                 "worker.queue)))",
+         .messageExpression =
+             "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || "
+             "!self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has "
+             "`queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, "
+             "worker.queue]))[0]"});
+}
+
+}  // namespace api

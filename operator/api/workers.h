@@ -1,0 +1,70 @@
+// What a spec says about workers: long-running processes of the application that take no requests.
+//
+//   api::readQueue(spec, queue);
+//   api::readWorkers(spec, queue, workers);   // after the queue, whose names they refer to
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/containers.h"
+#include "api/fields.h"
+#include "api/pod_fields.h"
+#include "api/queue.h"
+
+namespace api {
+
+struct WorkerScaling {
+    bool external = false;  // KEDA or an autoscaler of the user's own sets the count
+    int64_t minReplicas = 0;
+    int64_t maxReplicas = 10;
+    int64_t messagesPerWorker = 50;   // that one works off within drainTargetSeconds
+    int64_t drainTargetSeconds = 60;  // a backlog is to be gone by then
+    int64_t cooldownSeconds = 60;     // fewer workers only after so long without need for them
+    bool operator==(const WorkerScaling&) const = default;
+};
+
+// With neither a command nor a port, a running process counts as healthy.
+struct WorkerHealth {
+    std::vector<std::string> command;
+    std::optional<int64_t> port;
+    std::string path;  // empty: a TCP connection to the port is enough
+    int64_t periodSeconds = 10;
+    int64_t timeoutSeconds = 10;
+    int64_t startupSeconds = 120;
+    int64_t minReadySeconds = 30;
+    bool operator==(const WorkerHealth&) const = default;
+};
+
+struct Worker {
+    std::string name;
+    std::string image;  // empty: the web tier's
+    std::vector<std::string> command;
+    std::vector<std::string> args;
+    std::vector<EnvVar> env;
+    PodParts parts;
+    std::string queue;  // empty: it does not use the application's broker
+    Resources resources;
+    int64_t maxProcessingSeconds = 60;  // for one message, and so for a worker that is to go
+    WorkerScaling scaling;
+    std::optional<int64_t> replicas;
+    bool singleton = false;
+    WorkerHealth health;
+    Overrides overrides;
+    bool operator==(const Worker&) const = default;
+
+    // Empty: the backlog or an external autoscaler decides.
+    std::optional<int64_t> fixedReplicas() const {
+        bool fixed = replicas || singleton || (queue.empty() && !scaling.external);
+        return fixed ? std::optional(replicas.value_or(1)) : std::nullopt;
+    }
+    bool followsBacklog() const { return !fixedReplicas() && !scaling.external; }
+};
+
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out);
+
+}  // namespace api

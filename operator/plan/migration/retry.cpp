@@ -1,0 +1,119 @@
+#include "plan/migration/retry.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+
+#include "plan/failures.h"
+#include "plan/workload/job_runs.h"
+#include "plan/workload/notes.h"
+#include "plan/workload/release.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+using namespace std::chrono_literals;
+
+// A client notices a lost server before its tier's condition does.
+constexpr auto kDetectionDelay = 60s;
+constexpr auto kBackoffStep = 10s;
+
+// What PostgreSQL, Redis, RabbitMQ and their drivers say of a server that is away or stepped down.
+// A switchover can be too short to change a condition.
+constexpr std::array kConnectionErrors{"connection refused",
+                                       "connection reset",
+                                       "connection timed out",
+                                       "connection terminated",
+                                       "connection_forced",
+                                       "econnrefused",
+                                       "econnreset",
+                                       "no route to host",
+                                       "server closed the connection",
+                                       "terminating connection",
+                                       "the database system is",
+                                       "in a read-only transaction",
+                                       "against a read only replica"};
+
+bool logBlamesServer(const std::vector<std::string>& lines) {
+    return std::any_of(lines.begin(), lines.end(), [](const std::string& line) {
+        return std::any_of(kConnectionErrors.begin(), kConnectionErrors.end(),
+                           [&](const char* words) { return contains(line, words); });
+    });
+}
+
+// A Job is only created while all servers serve, so any later transition means an outage.
+bool serverWasAway(const ScalableApp& app, const Json& job, base::WallTime failedAt) {
+    base::WallTime created;
+    if (!base::parseTime(textAt(job, "/metadata/creationTimestamp"), created)) {
+        return false;
+    }
+    return std::any_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
+        const auto* condition = api::findCondition(app.conditions, tier.condition);
+        base::WallTime changed;
+        return tier.bindings != nullptr && condition != nullptr &&
+               base::parseTime(condition->lastTransitionTime, changed) && changed > created &&
+               changed <= failedAt + kDetectionDelay;
+    });
+}
+
+std::optional<base::WallTime> failureTime(const Json& job, const std::vector<const Json*>& pods) {
+    const auto* program = failedContainer(pods, false);
+    const auto* failed = endedAs(job, "Failed");
+    base::WallTime out;
+    bool known =
+        (program != nullptr &&
+         base::parseTime(textAt(*program, "/state/terminated/finishedAt"), out)) ||
+        (failed != nullptr && base::parseTime(textAt(*failed, "/lastTransitionTime"), out));
+    return known ? std::optional(out) : std::nullopt;
+}
+
+}  // namespace
+
+// Backpressure does not hold a migration back: the release may bring the workers that end it.
+bool boundServersServe(const ScalableApp& app, const Observed& observed) {
+    return std::all_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            return true;
+        }
+        auto state = tier.state(app, observed);
+        return state.serving || state.backpressure;
+    });
+}
+
+std::optional<int64_t> retriesBefore(const Json& job) {
+    auto note = noteOn(job, kRetriesAnnotation);
+    return note.empty() ? std::nullopt
+                        : std::optional<int64_t>(std::strtoll(note.c_str(), nullptr, 10));
+}
+
+int64_t retriesSoFar(const ScalableApp& app) {
+    // After a final failure only a person starts the migration again, and the count begins anew.
+    const auto* migrated = api::findCondition(app.conditions, "Migrated");
+    if (textAt(app.lastStatus, "/migration/job") != migrationName(app) ||
+        (migrated != nullptr && migrated->reason == "MigrationFailed")) {
+        return 0;
+    }
+    return base::intAt(app.lastStatus, "/migration/retries").value_or(0);
+}
+
+std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
+                                        const Observed& observed) {
+    auto pods = podsOfJob(job, observed);
+    auto before = retriesBefore(job);
+    auto failedAt = failureTime(job, pods);
+    if (!before || *before >= kMaxMigrationRetries || !failedAt) {
+        return std::nullopt;
+    }
+    // The evidence goes with the pod or with the server's return; the decision stays.
+    bool decided = retriesSoFar(app) > *before;
+    if (!decided && !serverWasAway(app, job, *failedAt) &&
+        !logBlamesServer(lastLogLines(app, pods))) {
+        return std::nullopt;
+    }
+    return *failedAt + kBackoffStep * (*before + 1);
+}
+
+}  // namespace plan

@@ -1,0 +1,68 @@
+// What of a log may stand in a status.
+#include "plan/workload/log_excerpt.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/objects.h"
+
+namespace {
+
+using testing::ElementsAre;
+
+std::vector<std::string> excerptOf(const std::string& log) {
+    return plan::logExcerpt(
+        plan_test::app(
+            R"({"image":"shop:1"})",
+            R"({"env":[{"name":"LICENCE","valueFrom":{"secretKeyRef":{"name":"a","key":"b"}}}]})"),
+        log);
+}
+
+TEST(LogExcerpt, MasksCredentials) {
+    const std::vector<std::pair<const char*, const char*>> cases{
+        {"dial amqp://app:geheim@mq/ failed", "dial amqp://app:***@mq/ failed"},
+        {"{'USER': 'app', 'PASSWORD': 'ge heim'}", "{'USER': 'app', 'PASSWORD':***"},
+        {"SECRET_KEY_BASE=geheim", "SECRET_KEY_BASE=***"},
+        {"Authorization: Bearer geheim", "Authorization:***"},
+        {"LICENCE = geheim", "LICENCE =***"},
+        {"login with abcdefghijklmnopqrstuvwxyzABCDEF failed", "login with *** failed"},
+        {"using live_0123456789abcdefghij", "using live_***"}};
+    for (const auto& [line, masked] : cases) {
+        EXPECT_THAT(excerptOf(line), ElementsAre(masked));
+    }
+}
+
+TEST(LogExcerpt, KeepsOrdinaryErrors) {
+    for (const char* line : {"FATAL: password authentication failed for user \"app\"",
+                             "Applying shop.0002_alter_order_created_at...",
+                             "ActiveRecord::StatementInvalid in 20240101120000_add_totals.rb"}) {
+        EXPECT_THAT(excerptOf(line), ElementsAre(line));
+    }
+}
+
+TEST(LogExcerpt, DropsAFirstLineThatTheKubeletCut) {
+    auto lines = excerptOf("heim@db/app\n" + std::string(2030, '.') + "\nend\n");
+    ASSERT_EQ(lines.size(), 2U);
+    EXPECT_EQ(lines[0].size(), 300U);
+    EXPECT_EQ(lines[1], "end");
+}
+
+TEST(LogExcerpt, IsTheLastTwentyLinesWithoutControlCharacters) {
+    std::string log;
+    for (int i = 0; i < 30; ++i) {
+        log += std::to_string(i) + "\r\n\n";
+    }
+    auto lines = excerptOf(log + "\x1b[2J");
+    ASSERT_EQ(lines.size(), 20U);
+    EXPECT_EQ(lines.front(), "11");
+    EXPECT_EQ(lines.back(), "\\x1b[2J");
+}
+
+TEST(LogExcerpt, TheErrorTellsMoreThanTheStackAfterIt) {
+    EXPECT_EQ(plan::mostTellingLine({"Error: no table", "    at onError (a.js:1)", "Node.js v22"}),
+              "Error: no table");
+    EXPECT_EQ(plan::mostTellingLine({"one", "two"}), "two");
+    EXPECT_EQ(plan::mostTellingLine({}), "");
+}
+
+}  // namespace
