@@ -1,5 +1,7 @@
 #include "api/database.h"
 
+#include <algorithm>
+
 #include "api/database_parameters.h"
 
 namespace api {
@@ -14,6 +16,10 @@ const std::vector<std::string>& allowedParameters() {
         return names;
     }();
     return kNames;
+}
+
+bool isControl(unsigned char c) {
+    return c < 0x20 || c == 0x7f;
 }
 
 void readParameters(Fields& database, std::vector<NameValue>& out) {
@@ -32,6 +38,13 @@ void readParameters(Fields& database, std::vector<NameValue>& out) {
                 "`value` must not have quotes, backslashes or line ends",
                 {R"(!self.contains("'") && !self.contains('\\') && !self.contains('\n') && !self.contains('\r'))",
                  "value"});
+            item.rule(std::ranges::none_of(parameter.value, isControl) &&
+                          parameter.value.find('$') == std::string::npos,
+                      "`value` must not contain control characters or `$`: write the value itself",
+                      {"!self.matches('[[:cntrl:]$]')", "value"});
+            item.rule(parameter.name != "timezone" || looksLikeTimeZone(parameter.value),
+                      "`timezone` must name a time zone, such as UTC or Europe/Berlin",
+                      {"self.name != 'timezone' || self.value.matches('^[A-Za-z0-9/_+:,.<>-]*$')"});
             out.push_back(std::move(parameter));
         });
 }
@@ -54,14 +67,16 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                          "Standbys beside the primary. One of them takes over when the primary is "
                          "lost; with 0 the database waits for its only pod.");
             readStorage(from, database.storage, "The volume of each member.");
-            readResources(from, database.resources, "What each member asks for and may use.");
+            readResources(from, database.resources,
+                          "Requests and limits of each member, for all of its containers.");
             from.oneOf("durability", database.durability,
                        {{"Synchronous", Durability::Synchronous},
                         {"PreferSynchronous", Durability::PreferSynchronous},
                         {"Asynchronous", Durability::Asynchronous}},
                        "What a commit waits for. `Synchronous` until a standby has it too, "
                        "`PreferSynchronous` the same as long as there is one, `Asynchronous` for "
-                       "the primary alone, whose loss then costs the last writes. When not given, "
+                       "the primary alone, whose crash then loses up to 1 MiB of WAL and the last "
+                       "second. When not given, "
                        "`Synchronous` from two standbys up and `PreferSynchronous` with one, whose "
                        "loss would stop every write otherwise.");
             from.rule(
@@ -70,6 +85,15 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 "is nobody to wait for",
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
             readParameters(from, database.parameters);
+            readOverrides(from, database.overrides,
+                          "Further settings of the members' pods. A change replaces the members "
+                          "one by one. `serviceAccountName` cannot be set.");
+            from.rule(
+                database.overrides.serviceAccountName.empty(),
+                "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that "
+                "the operator creates for the database",
+                {"!has(self.overrides) || !has(self.overrides.serviceAccountName) || "
+                 "self.overrides.serviceAccountName == ''"});
         });
 }
 

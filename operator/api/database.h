@@ -32,6 +32,7 @@ struct Database {
     // Not given: as strict as the standbys allow without stopping writes for the loss of one.
     std::optional<Durability> durability;
     std::vector<NameValue> parameters;  // those that people may set
+    Overrides overrides;
     bool operator==(const Database&) const = default;
 };
 

@@ -3,6 +3,7 @@ first primary, before anybody else can log in."""
 import os
 import sys
 
+import data_directory
 import psycopg2
 from psycopg2 import extensions, sql
 
@@ -28,6 +29,4 @@ with connection.cursor() as cursor:
     database = sql.Identifier(os.environ["APPLICATION_DATABASE"])
     cursor.execute(sql.SQL("CREATE DATABASE {} OWNER {}").format(database, owner))
     cursor.execute("SHOW data_directory")
-    # Copied to every standby: see member.py.
-    with open(os.path.join(cursor.fetchone()[0], "complete"), "w", encoding="ascii"):
-        pass
+    data_directory.create_marker(os.path.join(cursor.fetchone()[0], data_directory.COMPLETE))

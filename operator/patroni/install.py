@@ -1,8 +1,12 @@
-"""install.py FOLDER: copies Patroni with all that it needs into an empty volume. The program of the init container."""
+"""install.py FOLDER: copies Patroni with all that it needs into a volume. The program of the init container, which runs again
+after a node reboot and then finds its earlier copy, complete or not."""
 import os
 import shutil
 import sys
 
 here = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))
 for part in ("bin", "lib"):
-    shutil.copytree(os.path.join(here, part), os.path.join(sys.argv[1], part), symlinks=True, copy_function=shutil.copy)
+    target = os.path.join(sys.argv[1], part)
+    if os.path.lexists(target):
+        shutil.rmtree(target)
+    shutil.copytree(os.path.join(here, part), target, symlinks=True, copy_function=shutil.copy)

@@ -6,8 +6,12 @@ import os
 import shutil
 import subprocess
 import sys
+from typing import Any
 
+import data_directory
+import diverged_wal
 import first_member
+import handover
 import time_zone
 
 PROGRAMS = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_basebackup", "pg_rewind")
@@ -15,6 +19,7 @@ PROGRAMS = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_
 NOT_FOUND = 127
 # PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
 LEAST_FREE_BYTES = 32 << 20
+DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
 def refuse(message, exit_code=1):
@@ -43,49 +48,57 @@ def check_version(data):
         refuse(f"the data is of PostgreSQL {of_data}, and the image has {of_image}: choose an image of PostgreSQL {of_data}")
 
 
-def begin_anew(data, settings):
-    """A cluster whose making was cut off lacks users that nobody makes later, and every other member waits for it."""
-    shutil.rmtree(data + ".incomplete", ignore_errors=True)
-    os.rename(data, data + ".incomplete")
-    print(f"{data} was never finished: it is {data}.incomplete now, and made anew", flush=True)
-    noted = first_member.read_notes(settings).get(first_member.NOTE)
-    if noted == "":  # and no system identifier: this member was making the first one
-        first_member.take_back(settings)
-    if noted is not None:  # else it is data that somebody brought along
-        shutil.rmtree(data + ".incomplete")
-
-
 def publish_tags(ha, volume, tags):
     """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
     configured = ha.get_effective_tags
 
     def with_ours(self):
         full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), **tags, **({"diskFull": True} if full else {})}
+        return {**configured(self), **tags, **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)),
+                **({"diskFull": True} if full else {})}
 
     ha.get_effective_tags = with_ours
+
+
+def avoid_huge_pages(bootstrap: Any) -> None:
+    """bootstrap: Patroni's class. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error.
+    initdb takes settings from version 16 on, and keeps them as the cluster's defaults."""
+    initdb = bootstrap._initdb
+
+    def without_huge_pages(self: Any, options: list[Any]) -> Any:
+        takes_settings = "--set" in subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
+        return initdb(self, [*options, {"set": "huge_pages=off"}] if takes_settings else options)
+
+    bootstrap._initdb = without_huge_pages
 
 
 def prepare(file):
     from patroni.dcs.kubernetes import Kubernetes
     from patroni.ha import Ha
+    from patroni.postgresql import Postgresql
+    from patroni.postgresql.bootstrap import Bootstrap
     from patroni.postgresql.config import ConfigHandler
+    from patroni.postgresql.rewind import Rewind
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)
     data = settings["postgresql"]["data_dir"]
+    volume = os.path.dirname(data)
     find_programs()
+    data_directory.repair(data, lambda: first_member.read_notes(settings).get(first_member.NOTE))
+    data_directory.remove_lock_files(data, settings["postgresql"]["parameters"]["unix_socket_directories"])
     if os.path.exists(os.path.join(data, "PG_VERSION")):
-        if os.path.exists(os.path.join(data, "complete")):
-            check_version(data)
-        else:
-            begin_anew(data, settings)
+        check_version(data)
     else:
         first_member.take_back_own(settings, os.environ["PATRONI_NAME"])
     first_member.sign_notes(Kubernetes, settings, os.environ["PATRONI_NAME"])
+    data_directory.guard(Bootstrap, Rewind, Postgresql, data)
+    diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))
+    handover.guard(Ha)
+    avoid_huge_pages(Bootstrap)
     tags = {}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
-    publish_tags(Ha, os.path.dirname(data), tags)
+    publish_tags(Ha, volume, tags)
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

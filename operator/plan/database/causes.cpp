@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <string>
+#include <tuple>
 
 #include "api/condition.h"
 #include "plan/database/names.h"
@@ -63,6 +64,35 @@ std::optional<Cause> stoppedServer(const DatabaseCluster& cluster) {
         }
     }
     return std::nullopt;
+}
+
+std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                                   base::WallTime now) {
+    const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
+    if (cluster.hasLeader() || ready == nullptr || ready->status != api::kFalse ||
+        !hadTimeToConnect(ready->lastTransitionTime, now)) {
+        return std::nullopt;
+    }
+    const DatabaseMember* best = nullptr;
+    auto rank = [](const DatabaseMember& member) {
+        return std::tuple(member.timeline, member.lagBytes >= 0, -member.lagBytes);
+    };
+    for (const auto& member : cluster.members) {
+        if (member.state == "running" && (best == nullptr || rank(member) > rank(*best))) {
+            best = &member;
+        }
+    }
+    if (best == nullptr) {
+        return std::nullopt;
+    }
+    return Cause{.reason = "NoSafeStandby",
+                 .subject = "",
+                 .detail =
+                     "no standby is known to have the last commits, so the database waits "
+                     "for its primary; if that is gone for good: `kubectl -n " +
+                     app.namespace_ + " annotate --overwrite pod " + best->name + " " +
+                     kPromoteAnnotation + "=" + kAcceptDataLoss + "`",
+                 .since = ""};
 }
 
 std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,

@@ -21,6 +21,10 @@ std::optional<Cause> unknownTimeZone(const api::Database& database, const Databa
 
 std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
 
+// Standbys run, and none has taken over for longer than a failover takes.
+std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                                   base::WallTime now);
+
 // A standby that answers queries and gets no WAL from a primary that runs.
 std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                   const std::vector<const base::Json*>& readyPods,

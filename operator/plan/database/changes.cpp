@@ -33,11 +33,9 @@ bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pod
 
 // Patroni promotes only the synchronous standby, and appoints one about 2 s after it streams. A
 // primary that leaves before then has no successor, and writes stop until it is back.
-bool awaitsSuccessor(const ScalableApp& app, const DatabaseCluster& cluster,
-                     const std::string& name) {
+bool awaitsSuccessor(const DatabaseCluster& cluster, const std::string& name) {
     return cluster.primary() != nullptr && cluster.primary()->name == name &&
-           durabilityOf(*app.database) != api::Durability::Asynchronous &&
-           cluster.synchronous() == nullptr;
+           cluster.members.size() > 1 && cluster.synchronous() == nullptr;
 }
 
 std::vector<const Json*> podsOf(const Observed& observed) {
@@ -101,14 +99,9 @@ std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluste
     return databaseOrder(observed, next->name, "POST", "/restart", {{"restart_pending", true}});
 }
 
-bool mayTakeOver(const ScalableApp& app, const DatabaseMember& member) {
-    return durabilityOf(*app.database) == api::Durability::Asynchronous || member.isSynchronous();
-}
-
 // What people ask for by an annotation of the primary's pod. One that cannot be, or that is on
 // another pod by now, is taken away.
-void switchOver(const ScalableApp& app, const Observed& observed, const DatabaseCluster& cluster,
-                DatabaseStep& out) {
+void switchOver(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
     const auto* primary = cluster.primary();
     for (const auto* pod : podsOf(observed)) {
         auto to = noteOn(*pod, api::kSwitchoverAnnotation);
@@ -129,16 +122,55 @@ void switchOver(const ScalableApp& app, const Observed& observed, const Database
             // Where only one can, naming it costs time: the others would wait to see it lead.
             if (!onlyOne) {
                 body["candidate"] = to;
-                out.allSynchronous = durabilityOf(*app.database) != api::Durability::Asynchronous;
+                out.allSynchronous = true;
             }
         }
-        if (candidate == nullptr || mayTakeOver(app, *candidate)) {
+        if (candidate == nullptr || candidate->isSynchronous()) {
             out.order = databaseOrder(observed, primary->name, "POST", "/switchover", body);
         }
     }
 }
 
+// The way out when the primary is gone for good and no standby qualifies. The request is removed as
+// soon as there is a leader, so that it cannot act in a later failure.
+void promote(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
+    for (const auto* pod : podsOf(observed)) {
+        auto request = noteOn(*pod, kPromoteAnnotation);
+        if (!request.empty() && cluster.hasLeader()) {
+            out.answered.push_back(noteFor(*pod, kPromoteAnnotation, ""));
+        } else if (request == kAcceptDataLoss && cluster.find(nameOf(*pod)) != nullptr) {
+            out.order = databaseOrder(observed, nameOf(*pod), "POST", "/failover",
+                                      {{"candidate", nameOf(*pod)}});
+        }
+    }
+}
+
+// Patroni writes the annotation `status`, so this pod has passed its init container before. Its
+// replacement has not, and is therefore never replaced for the same reason.
+bool isStranded(const Json& pod) {
+    if (base::at(pod, "/metadata/deletionTimestamp") != nullptr || noteOn(pod, "status").empty()) {
+        return false;
+    }
+    auto runs = [](const Json& status) {
+        return base::textAt(status, "/name") == kPostgresContainer &&
+               base::at(status, "/state/running") != nullptr;
+    };
+    auto fails = [](const Json& status) {
+        return base::textAt(status, "/name") == kInstallContainer &&
+               (base::intAt(status, "/state/terminated/exitCode") == 1 ||
+                base::textAt(status, "/state/waiting/reason") == "CrashLoopBackOff");
+    };
+    return std::ranges::none_of(base::arrayAt(pod, "/status/containerStatuses"), runs) &&
+           std::ranges::any_of(base::arrayAt(pod, "/status/initContainerStatuses"), fails);
+}
+
 }  // namespace
+
+std::vector<const Json*> strandedMembers(const Observed& observed) {
+    auto out = podsOf(observed);
+    std::erase_if(out, [](const Json* pod) { return !isStranded(*pod); });
+    return out;
+}
 
 int64_t membersNow(const ScalableApp& app, const Observed& observed) {
     int64_t wanted = app.database->replicas + 1;
@@ -154,7 +186,7 @@ int64_t membersNow(const ScalableApp& app, const Observed& observed) {
     auto cluster = databaseCluster(app, observed);
     auto staying = podsOf(observed);
     std::string last = databaseName(app) + "-" + std::to_string(count - 1);
-    if (awaitsSuccessor(app, cluster, last)) {
+    if (awaitsSuccessor(cluster, last)) {
         return count;
     }
     std::erase_if(staying, [&](const Json* pod) { return nameOf(*pod) == last; });
@@ -172,14 +204,15 @@ DatabaseStep nextStep(const ScalableApp& app, const Observed& observed) {
     auto pods = podsOf(observed);
     bool well = allWell(cluster, pods, base::intAt(*present, "/spec/replicas").value_or(0));
     const auto* pod = replaceable(observed, cluster, *present, well);
-    if (pod != nullptr && !awaitsSuccessor(app, cluster, nameOf(*pod))) {
+    if (pod != nullptr && !awaitsSuccessor(cluster, nameOf(*pod))) {
         return {.replaced = pod};
     }
     DatabaseStep out;
     if (well) {
         out.order = restart(observed, cluster);
     }
-    switchOver(app, observed, cluster, out);
+    switchOver(observed, cluster, out);
+    promote(observed, cluster, out);
     return out;
 }
 

@@ -20,7 +20,7 @@ namespace plan {
 struct DatabaseStep {
     const base::Json* replaced = nullptr;  // a pod
     std::optional<PodRequest> order = {};
-    std::vector<Note> answered = {};  // requests for a switchover that are over
+    std::vector<Note> answered = {};  // requests for a switchover or a promotion that are over
     // Only a synchronous standby may take over, and Patroni cannot be told which one to appoint. So
     // all standbys are synchronous until the one that people named is the primary.
     bool allSynchronous = false;
@@ -29,6 +29,10 @@ struct DatabaseStep {
 // The members that the StatefulSet is to have now: fewer are asked for one by one, so that the place
 // of the primary never has to go to a member that leaves as well.
 int64_t membersNow(const api::ScalableApp& app, const Observed& observed);
+
+// Pods whose init container cannot run again after a node reboot, as that of the first release. No
+// server runs in them, so all of them can be replaced at once.
+std::vector<const base::Json*> strandedMembers(const Observed& observed);
 
 DatabaseStep nextStep(const api::ScalableApp& app, const Observed& observed);
 

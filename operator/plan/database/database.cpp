@@ -9,9 +9,9 @@
 #include "plan/database/pods.h"
 #include "plan/database/state.h"
 #include "plan/database/validation.h"
-#include "plan/diff.h"
 #include "plan/workload/children.h"
 #include "plan/workload/network_policy.h"
+#include "plan/workload/pod_template.h"
 #include "plan/workload/secrets.h"
 #include "plan/workload/stateful_set.h"
 #include "plan/workload/volumes.h"
@@ -24,46 +24,31 @@ using base::Json;
 
 constexpr const char* kVolume = "data";
 
-Json membersWith(const ScalableApp& app, const PatroniPart& patroni, int64_t count,
-                 const Json* present) {
-    const auto& storage = app.database->storage;
-    Json pod = databasePod(app, patroni);
-    if (present != nullptr) {
-        // Volumes stay in the zones that they were made in, and so must the pods.
-        const auto* placed = base::at(*present, "/spec/template/spec/affinity");
-        pod["spec"].erase("affinity");
-        if (placed != nullptr) {
-            pod["spec"]["affinity"] = *placed;
-        }
-    }
-    return statefulSet(
-        app,
-        {.name = databaseName(app),
-         .tier = kDatabaseTier,
-         .members = count,
-         .pod = std::move(pod),
-         .claims = claimsOf(present, claim(kVolume, storage.sizeGiB, storage.storageClassName))});
-}
-
 // Until then Patroni's image or the first settings may be what needs correcting.
 bool hasRun(const ScalableApp& app, const Json& statefulSet) {
     return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
            base::intAt(statefulSet, "/status/readyReplicas") > 0;
 }
 
-// With the Patroni that it has, unless something else makes its pods start anew: an upgrade of the
-// operator is no reason for a failover.
-Json members(const ScalableApp& app, const Observed& observed) {
+base::Result<Json> members(const ScalableApp& app, const Observed& observed) {
+    const auto& database = *app.database;
     const auto* present = findChild(observed, "StatefulSet", databaseName(app));
-    int64_t count = membersNow(app, observed);
-    if (present != nullptr && hasRun(app, *present)) {
-        Json same = membersWith(app, patroniIn(*present), count, present);
-        Json wanted{{"spec", {{"template", same["spec"]["template"]}}}};
-        if (!differs(wanted, *present)) {
-            return same;
-        }
+    bool ran = present != nullptr && hasRun(app, *present);
+    auto pod = databasePod(app, observed, present, ran);
+    if (!pod) {
+        return pod;
     }
-    return membersWith(app, newestPatroni(app, observed), count, present);
+    Json volume = claim(kVolume, database.storage.sizeGiB, database.storage.storageClassName);
+    Json out = statefulSet(
+        app, {.name = databaseName(app),
+              .tier = kDatabaseTier,
+              .members = membersNow(app, observed),
+              .pod = std::move(pod).value(),
+              .claims = claimsOf(present, volume),
+              .running = ran ? present : nullptr,
+              .inputs = templateInputs(database.image, database.resources, database.overrides)});
+    recordZones(app, present, out);
+    return out;
 }
 
 // The primary as a rule. Any member can store settings, which matters when they are what keeps
@@ -114,7 +99,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.secrets = databaseSecrets(app);
         }
     }
-    out.problem = specProblem(*app.database);
+    auto set = members(app, observed);
+    out.problem = set ? specProblem(*app.database) : invalidPatch(set.error().message);
     if (out.problem) {
         return out;
     }
@@ -126,11 +112,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(closedTo(app, databaseName(app), kDatabaseTier,
                                    {.application = {kPostgresPort}, .operator_ = {kPatroniPort}},
                                    observed.around.operatorNamespace));
-    out.objects.push_back(members(app, observed));
+    out.objects.push_back(std::move(set).value());
     out.patches = growVolumes(observed, kDatabaseTier, app.database->storage.sizeGiB);
     auto step = nextStep(app, observed);
     changeSettings(app, observed, step, out);
-    if (step.replaced != nullptr) {
+    out.replaced = strandedMembers(observed);
+    if (out.replaced.empty() && step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
     }
     if (step.order) {
@@ -166,7 +153,7 @@ std::vector<Binding> bindings(const ScalableApp& app) {
 Tier databaseTier() {
     return {
         .name = kDatabaseTier,
-        .condition = "DatabaseReady",
+        .condition = kDatabaseCondition,
         .alsoSets = {"ReplicationHealthy"},
         .wanted = wanted,
         .intents = intents,
@@ -182,6 +169,9 @@ Tier databaseTier() {
             {"StandbyCannotFollow",
              "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix; the message says how to "
              "copy the primary anew"},
+            {"NoSafeStandby",
+             "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
+             "says how to promote a standby instead"},
             {"DiskFull", "raise `database.storage.sizeGiB`"},
             {"InvalidParameter", "correct the value in `database.parameters`"},
             {"PostgreSQLDown", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},

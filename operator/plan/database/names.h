@@ -13,12 +13,20 @@
 namespace plan {
 
 inline constexpr const char* kDatabaseTier = "database";
+inline constexpr const char* kDatabaseCondition = "DatabaseReady";
 inline constexpr const char* kReplicationCondition = "ReplicationHealthy";
 inline constexpr int64_t kPostgresPort = 5432;
 inline constexpr int64_t kPatroniPort = 8008;
 
 // Who may order Patroni about, with the password of the same purpose.
 inline constexpr const char* kPatroniUser = "operator";
+
+// On a standby's pod while there is no primary: promote it although it may lack commits.
+inline constexpr const char* kPromoteAnnotation = "scalableapp.dev/promote";
+inline constexpr const char* kAcceptDataLoss = "accept-data-loss";
+
+inline constexpr const char* kPostgresContainer = "postgres";
+inline constexpr const char* kInstallContainer = "patroni";  // the init container
 
 // On the members and on what Patroni writes down about them. The latter has no other label of ours:
 // Patroni writes every second, and the operator would wake up for it.

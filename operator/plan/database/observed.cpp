@@ -25,7 +25,9 @@ std::vector<Place> places(const Observed& observed) {
     std::vector<Place> out;
     for (const auto* child : childrenOf(observed, kDatabaseTier)) {
         auto address = base::textAt(*child, "/status/podIP");
+        // The address of a terminating pod may already belong to another team's pod.
         if (base::textAt(*child, "/kind") == "Pod" && !address.empty() &&
+            base::at(*child, "/metadata/deletionTimestamp") == nullptr &&
             base::textAt(*child, "/status/phase") == "Running") {
             const auto& labels = child->at("metadata").at("labels");
             out.push_back({.member = base::textAt(*child, "/metadata/name"),

@@ -91,12 +91,27 @@ std::string numberRemedy(const DatabaseParameter& parameter, const std::string& 
     return "";
 }
 
+std::string wordRemedy(const DatabaseParameter& parameter, const std::string& value) {
+    std::string all;
+    for (const auto& word : parameter.words) {
+        if (word == base::lowerCase(value)) {
+            return "";
+        }
+        all += (all.empty() ? "\"" : ", \"") + word + "\"";
+    }
+    return "write one of " + all;
+}
+
 }  // namespace
 
 std::string parameterRemedy(const api::NameValue& parameter) {
     const auto* known = described(parameter.name);
     if (known == nullptr) {
         return "leave it out";
+    }
+    // An earlier CRD let them through, and a NUL byte stops Patroni at each start.
+    if (std::ranges::any_of(parameter.value, [](unsigned char c) { return c < 0x20; })) {
+        return "remove the control characters";
     }
     switch (known->kind) {
         case DatabaseParameter::Kind::Number:
@@ -106,7 +121,11 @@ std::string parameterRemedy(const api::NameValue& parameter) {
         case DatabaseParameter::Kind::Compression:
             return isCompression(parameter.value) ? "" : R"(write "on", "off", pglz, lz4 or zstd)";
         case DatabaseParameter::Kind::TimeZone:
-            break;
+            return api::looksLikeTimeZone(parameter.value)
+                       ? ""
+                       : "write a time zone, such as UTC or Europe/Berlin";
+        case DatabaseParameter::Kind::Word:
+            return wordRemedy(*known, parameter.value);
     }
     return "";
 }

@@ -12,7 +12,7 @@
 
 namespace plan {
 
-// What to write instead; empty when the value is valid. Only a member can judge a time zone.
+// What to write instead; empty when the value is valid. Only a member knows the time zones.
 std::string parameterRemedy(const api::NameValue& parameter);
 
 Cause invalidParameter(const api::NameValue& parameter, const std::string& remedy);

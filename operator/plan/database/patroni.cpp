@@ -14,6 +14,8 @@ using api::Durability;
 using api::ScalableApp;
 using base::Json;
 
+constexpr int64_t kMostFailoverLagBytes = 1 << 20;
+
 std::string megabytes(int64_t count) {
     return std::to_string(count) + "MB";
 }
@@ -34,12 +36,16 @@ Json postgresParameters(const api::Database& database) {
              {"wal_sender_timeout", "5s"},
              {"wal_receiver_timeout", "5s"},
              {"wal_receiver_status_interval", "1s"},
-             {"tcp_keepalives_idle", "5"},
-             {"tcp_keepalives_interval", "1"},
-             {"tcp_keepalives_count", "3"},
-             {"tcp_user_timeout", "5s"},
+             // These reach every client. One on a lost node releases its locks after 30 s. There
+             // is no tcp_user_timeout, because Linux also applies it to a client that reads slowly.
+             {"tcp_keepalives_idle", "10"},
+             {"tcp_keepalives_interval", "5"},
+             {"tcp_keepalives_count", "4"},
              // With the default of 5 s commits wait that long when a standby asks too early.
              {"wal_retrieve_retry_interval", "200ms"}};
+    if (durabilityOf(database) == Durability::Asynchronous) {
+        out["synchronous_commit"] = "local";
+    }
     for (const auto& parameter : database.parameters) {
         out[parameter.name] = parameter.value;
     }
@@ -72,7 +78,7 @@ void addDifference(const Json& present, const Json& wanted, Json& patch) {
 // Patroni gives each pending parameter as {"old_value": "100", "new_value": "50"}.
 bool onlyLowersLimits(const Json& member) {
     static const std::set<std::string> kLimits{"max_connections", "max_locks_per_transaction",
-                                               "max_worker_processes"};
+                                               "max_prepared_transactions", "max_worker_processes"};
     const auto* pending = base::at(member, "/pending_restart_reason");
     if (pending == nullptr || pending->empty()) {
         return false;
@@ -85,6 +91,21 @@ bool onlyLowersLimits(const Json& member) {
         }
     }
     return true;
+}
+
+std::optional<DivergedWal> divergedWalOf(const Json& member) {
+    const auto* tag = base::at(member, "/tags/divergedWal");
+    if (tag == nullptr) {
+        return std::nullopt;
+    }
+    constexpr size_t kLongestPath = 253;  // that the CRD takes
+    auto count = [&](const char* field) {
+        return std::max<int64_t>(base::intAt(*tag, field).value_or(0), 0);
+    };
+    return DivergedWal{.path = base::textAt(*tag, "/path").substr(0, kLongestPath),
+                       .bytes = count("/bytes"),
+                       .keptBytes = count("/keptBytes"),
+                       .commits = base::intAt(*tag, "/commits").value_or(-1)};
 }
 
 }  // namespace
@@ -100,6 +121,7 @@ Durability durabilityOf(const api::Database& database) {
 
 Json patroniSettings(const api::Database& database) {
     auto durability = durabilityOf(database);
+    bool asynchronous = durability == Durability::Asynchronous;
     return {
         {"ttl", 10},  // without a sign of life for so long, the primary's place is free
         {"loop_wait", 1},
@@ -107,16 +129,19 @@ Json patroniSettings(const api::Database& database) {
         // Without an API server the primary goes on as long as it reaches every member.
         {"failsafe_mode", true},
         // One standby by name has every write, and it alone may take over: no quorum of several,
-        // one of which may confirm writes of a primary that has been replaced.
-        {"synchronous_mode", durability != Durability::Asynchronous},
+        // one of which may confirm writes of a primary that has been replaced. It is on even where
+        // commits do not wait (synchronous_commit): Patroni names only a standby that streams and
+        // has caught up, so a broken one is never promoted.
+        {"synchronous_mode", true},
         {"synchronous_mode_strict", durability == Durability::Synchronous},
         {"synchronous_node_count", 1},
         // A primary that crashed hands over instead of recovering first.
         {"primary_start_timeout", 0},
-        {"primary_stop_timeout", 10},
-        // Counted from the dead primary's last position, which no standby may have reached. What
-        // was acknowledged is guarded by the rule above.
-        {"maximum_lag_on_failover", 1073741824},
+        // Killing a primary that still sends its last WAL would lose asynchronous commits.
+        {"primary_stop_timeout", asynchronous ? 0 : 10},
+        // Counted from the position that the primary published last, at most a second before it
+        // died. Where commits wait, the named standby has all that was acknowledged at any lag.
+        {"maximum_lag_on_failover", asynchronous ? kMostFailoverLagBytes : 1073741824},
         {"check_timeline", true},
         {"member_slots_ttl", "30min"},
         {"postgresql",
@@ -129,7 +154,7 @@ Json patroniSettings(const api::Database& database) {
 Json patroniFile(const ScalableApp& app) {
     return {
         {"scope", databaseWriteName(app)},
-        {"log", {{"level", "INFO"}}},
+        {"log", {{"level", "INFO"}, {"deduplicate_heartbeat_logs", true}}},
         // The lock of the primary is the Endpoints object of the Service that writes go to: they
         // cannot disagree.
         {"kubernetes",
@@ -162,6 +187,10 @@ Json patroniFile(const ScalableApp& app) {
           {"parameters", {{"unix_socket_directories", "/var/run/postgresql"}}}}}};
 }
 
+bool commitsWait(const Json& settings) {
+    return base::textAt(settings, "/postgresql/parameters/synchronous_commit") != "local";
+}
+
 // A parameter that is asked for no longer gets its default again.
 Json settingsPatch(const Json& present, const Json& wanted) {
     Json out = Json::object();
@@ -192,6 +221,10 @@ const DatabaseMember* DatabaseCluster::primary() const {
     return found == members.end() ? nullptr : &*found;
 }
 
+bool DatabaseCluster::hasLeader() const {
+    return std::ranges::find(members, "leader", &DatabaseMember::role) != members.end();
+}
+
 const DatabaseMember* DatabaseCluster::synchronous() const {
     auto found = std::ranges::find_if(members, &DatabaseMember::isSynchronous);
     return found == members.end() ? nullptr : &*found;
@@ -213,7 +246,8 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .restartPending = base::boolAt(member, "/pending_restart").value_or(false),
              .onlyLowersLimits = onlyLowersLimits(member),
              .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false),
-             .unknownTimeZone = base::textAt(member, "/tags/unknownTimeZone")});
+             .unknownTimeZone = base::textAt(member, "/tags/unknownTimeZone"),
+             .divergedWal = divergedWalOf(member)});
     }
     return out;
 }

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,8 +26,19 @@ base::Json patroniFile(const api::ScalableApp& app);
 // What all members agree on.
 base::Json patroniSettings(const api::Database& database);
 
+// Whether these settings make a commit wait for the standby that Patroni calls synchronous.
+bool commitsWait(const base::Json& settings);
+
 // What to send so that the present settings become the wanted ones; empty: nothing.
 base::Json settingsPatch(const base::Json& present, const base::Json& wanted);
+
+// WAL of a former primary that its successor never got (operator/patroni/diverged_wal.py).
+struct DivergedWal {
+    std::string path;
+    int64_t bytes = 0;
+    int64_t keptBytes = 0;
+    int64_t commits = -1;  // in the part that was kept; negative: not counted
+};
 
 struct DatabaseMember {
     std::string name;   // of its pod
@@ -37,13 +49,14 @@ struct DatabaseMember {
     bool restartPending = false;
     // The pending restart only lowers limits that a standby may not have below the primary's.
     bool onlyLowersLimits = false;
-    // operator/patroni/member.py publishes these two as tags.
+    // operator/patroni/member.py publishes these as tags.
     bool diskFull = false;
     std::string unknownTimeZone = {};
+    std::optional<DivergedWal> divergedWal = {};
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }
-    // A standby that has every acknowledged write.
+    // A standby that may take over. If commits wait, it has every acknowledged write.
     bool isSynchronous() const { return role == "sync_standby" && streams(); }
 };
 
@@ -53,7 +66,9 @@ struct DatabaseCluster {
     // Null: there is none, or it does not run.
     const DatabaseMember* primary() const;
     const DatabaseMember* find(const std::string& name) const;
-    // The standby that has every acknowledged write; null: none.
+    // Also true while the leader starts or stops.
+    bool hasLeader() const;
+    // The standby that may take over; null: none.
     const DatabaseMember* synchronous() const;
 };
 

@@ -4,6 +4,7 @@
 #include "plan/database/names.h"
 #include "plan/database/patroni.h"
 #include "plan/workload/names.h"
+#include "plan/workload/notes.h"
 #include "plan/workload/pod_template.h"
 
 namespace plan {
@@ -13,11 +14,13 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kSettingsAnnotation = "scalableapp.dev/patroni.yml";
-constexpr const char* kInitContainer = "patroni";
+constexpr const char* kPasswdAnnotation = "scalableapp.dev/passwd";
+// On the StatefulSet, because a patch may replace the affinity of the template.
+constexpr const char* kZonesAnnotation = "scalableapp.dev/zones";
 const std::vector<std::string> kLeave{"/patroni/bin/python3", "-I", "/patroni/lib/leave.py"};
 
-// The user "postgres" of the images that people choose: PostgreSQL starts as a user that the image
-// knows only.
+// The user "postgres" of the official images. It owns the data, so this must never change for an
+// image. Any other image runs as this user too (passwdOf).
 int64_t userOf(const std::string& image) {
     auto name = image.substr(image.rfind('/') + 1);  // not that of a registry
     bool alpine =
@@ -89,8 +92,10 @@ Json postgresContainer(const ScalableApp& app) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
+    Json passwd = mount("settings", "/etc/passwd", true);
+    passwd["subPath"] = "passwd";
     return {
-        {"name", "postgres"},
+        {"name", kPostgresContainer},
         {"image", app.database->image},
         {"command", Json::array({"/patroni/bin/patroni", "/etc/patroni/patroni.yml"})},
         {"env", environment(app)},
@@ -104,13 +109,14 @@ Json postgresContainer(const ScalableApp& app) {
         {"volumeMounts",
          Json::array({mount("data", "/data"), mount("patroni", "/patroni", true),
                       mount("settings", "/etc/patroni", true), mount("tmp", "/tmp"),
-                      mount("run", "/var/run/postgresql"), mount("shared", "/dev/shm")})}};
+                      mount("run", "/var/run/postgresql"), mount("shared", "/dev/shm"), passwd})}};
 }
 
 Json settingsVolume() {
     return {{"name", "settings"},
             {"downwardAPI",
-             {{"items", Json::array({annotationFile("patroni.yml", kSettingsAnnotation)})}}}};
+             {{"items", Json::array({annotationFile("patroni.yml", kSettingsAnnotation),
+                                     annotationFile("passwd", kPasswdAnnotation)})}}}};
 }
 
 Json volumes() {
@@ -123,21 +129,101 @@ Json volumes() {
                         empty("shared", true), settingsVolume()});
 }
 
-Json bringPatroni(const std::string& image) {
-    return {{"name", kInitContainer},
-            {"image", image},
+// With the server's resources it adds nothing to those of the pod, and `database.resources` is
+// enough for any ResourceQuota or LimitRange.
+Json bringPatroni(const ScalableApp& app, const Observed& observed) {
+    const auto& image = observed.around.patroniImage;
+    return {{"name", kInstallContainer},
+            {"image", image.empty() ? "scalableapp-patroni:" + base::version() : image},
             {"args", Json::array({"/patroni-volume"})},
-            {"resources", {{"requests", {{"cpu", "10m"}, {"memory", "32Mi"}}}}},
+            {"resources", memberResources(app.database->resources)},
             {"securityContext", lockedContainer()},
             {"volumeMounts", Json::array({mount("patroni", "/patroni-volume")})}};
 }
 
-std::vector<std::string> zonesOf(const ScalableApp& app) {
+// Volumes stay in the zones that they were made in, and so must the pods.
+std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
     std::vector<std::string> out;
-    for (const auto& zone : app.zones) {
-        out.push_back(zone.name);
+    if (present == nullptr) {
+        for (const auto& zone : app.zones) {
+            out.push_back(zone.name);
+        }
+        return out;
+    }
+    // The first release had no annotation, and no patches either.
+    auto recorded = base::parseJson(noteOn(*present, kZonesAnnotation));
+    const auto* zones =
+        recorded ? &*recorded
+                 : base::at(*present,
+                            "/spec/template/spec/affinity/nodeAffinity/"
+                            "requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms/0/"
+                            "matchExpressions/0/values");
+    for (const auto& zone : zones == nullptr ? Json::array() : *zones) {
+        if (zone.is_string()) {
+            out.push_back(zone.get<std::string>());
+        }
     }
     return out;
+}
+
+// Only the first primary reads `bootstrap.dcs`, and later settings are sent to the running members.
+// So they must not change the template, which would report a pending restart.
+std::string settingsFile(const ScalableApp& app, const Json* running) {
+    Json file = patroniFile(app);
+    const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    auto before = base::parseJson(pod == nullptr ? "" : noteOn(*pod, kSettingsAnnotation));
+    if (const auto* first = before ? base::at(*before, "/bootstrap/dcs") : nullptr) {
+        file["bootstrap"]["dcs"] = *first;
+    }
+    return base::dumpJson(file);
+}
+
+const Json* named(const Json& pod, const char* list, const std::string& name) {
+    for (const auto& item : base::arrayAt(pod, list)) {
+        if (base::textAt(item, "/name") == name) {
+            return &item;
+        }
+    }
+    return nullptr;
+}
+
+// initdb and peer authentication look up the user's name, and images differ in the ID of `postgres`.
+std::string passwdOf(const Json& pod, const Json& server) {
+    auto id = [&](const std::string& field) {
+        auto own = base::intAt(server, "/securityContext/" + field);
+        return own ? own : base::intAt(pod, "/spec/securityContext/" + field);
+    };
+    return "root:x:0:0::/root:/bin/sh\npostgres:x:" +
+           std::to_string(id("runAsUser").value_or(999)) + ":" +
+           std::to_string(id("runAsGroup").value_or(0)) + "::/var/lib/postgresql:/bin/sh\n";
+}
+
+// Empty if Patroni can work in the patched pod.
+std::string patchProblem(const ScalableApp& app, const Json& pod) {
+    if (named(pod, "/spec/containers", kPostgresContainer) == nullptr ||
+        named(pod, "/spec/initContainers", kInstallContainer) == nullptr) {
+        return "must keep the container `postgres` and the init container `patroni`";
+    }
+    if (base::textAt(pod, "/spec/serviceAccountName") != databaseName(app) ||
+        !base::boolAt(pod, "/spec/automountServiceAccountToken").value_or(true)) {
+        return "must keep the ServiceAccount and its token, which Patroni needs";
+    }
+    return "";
+}
+
+base::Result<Json> withUsersOverrides(const ScalableApp& app, const Json& plain) {
+    auto pod = withOverrides(plain, app.database->overrides, plain["metadata"]["labels"]);
+    if (!pod) {
+        return pod;
+    }
+    if (auto problem = patchProblem(app, *pod); !problem.empty()) {
+        return base::fail("`overrides.podTemplatePatch` " + problem);
+    }
+    auto& annotations = (*pod)["metadata"]["annotations"];
+    annotations[kSettingsAnnotation] = plain["metadata"]["annotations"][kSettingsAnnotation];
+    annotations[kPasswdAnnotation] =
+        passwdOf(*pod, *named(*pod, "/spec/containers", kPostgresContainer));
+    return pod;
 }
 
 }  // namespace
@@ -161,26 +247,13 @@ Json memberResources(const api::Resources& given) {
     return out;
 }
 
-PatroniPart newestPatroni(const ScalableApp& app, const Observed& observed) {
-    const auto& image = observed.around.patroniImage;
-    return {.image = image.empty() ? "scalableapp-patroni:" + base::version() : image,
-            .settings = base::dumpJson(patroniFile(app))};
+void recordZones(const ScalableApp& app, const Json* present, Json& statefulSet) {
+    statefulSet["metadata"]["annotations"][kZonesAnnotation] =
+        base::dumpJson(zonesOf(app, present));
 }
 
-PatroniPart patroniIn(const Json& statefulSet) {
-    PatroniPart out;
-    for (const auto& container : base::arrayAt(statefulSet, "/spec/template/spec/initContainers")) {
-        if (base::textAt(container, "/name") == kInitContainer) {
-            out.image = base::textAt(container, "/image");
-        }
-    }
-    if (const auto* notes = base::at(statefulSet, "/spec/template/metadata/annotations")) {
-        out.settings = notes->value(kSettingsAnnotation, "");
-    }
-    return out;
-}
-
-Json databasePod(const ScalableApp& app, const PatroniPart& patroni) {
+base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
+                               const Json* present, bool hasRun) {
     Json labels = labelsFor(app, kDatabaseTier);
     labels[kPatroniLabel] = databaseWriteName(app);
     int64_t user = userOf(app.database->image);
@@ -197,16 +270,17 @@ Json databasePod(const ScalableApp& app, const PatroniPart& patroni) {
                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
               {"topologySpreadConstraints",
                spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, kDatabaseTier))},
-              {"initContainers", Json::array({bringPatroni(patroni.image)})},
+              {"initContainers", Json::array({bringPatroni(app, observed)})},
               {"containers", Json::array({postgresContainer(app)})},
               {"volumes", volumes()}};
-    if (!app.zones.empty()) {
-        spec["affinity"] = zoneAffinity(zonesOf(app));
+    if (auto zones = zonesOf(app, present); !zones.empty()) {
+        spec["affinity"] = zoneAffinity(zones);
     }
-    return {{"metadata",
-             {{"labels", std::move(labels)},
-              {"annotations", {{kSettingsAnnotation, patroni.settings}}}}},
-            {"spec", std::move(spec)}};
+    Json annotations{{kSettingsAnnotation, settingsFile(app, hasRun ? present : nullptr)}};
+    return withUsersOverrides(
+        app,
+        {{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
+         {"spec", std::move(spec)}});
 }
 
 }  // namespace plan

@@ -35,6 +35,7 @@ struct Database {
     int64_t streaming = 0;  // standbys
     int64_t lagMiB = 0;     // of the slowest of them
     size_t silent = 0;
+    bool commitsWait = false;  // by the settings in force
 };
 
 // In steps, so that a status does not change with every write of the application.
@@ -60,7 +61,15 @@ Database look(const ScalableApp& app, const Observed& observed) {
         out.lagMiB = std::max(out.lagMiB, coarse(member.streams() ? member.lagBytes : 0));
     }
     out.silent = silentMembers(app, observed);
+    const auto* primary = out.cluster.primary();
+    auto settings = primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
+    out.commitsWait = commitsWait(settings.value_or(patroniSettings(*app.database)));
     return out;
+}
+
+// The standby that has every acknowledged write; null: none.
+const DatabaseMember* synchronousStandby(const Database& database) {
+    return database.commitsWait ? database.cluster.synchronous() : nullptr;
 }
 
 const Json* podNamed(const Database& database, const std::string& name) {
@@ -79,7 +88,7 @@ std::string zoneOf(const Json* pod) {
 bool takesWrites(const ScalableApp& app, const Database& database) {
     return database.cluster.primary() != nullptr &&
            (durabilityOf(*app.database) != Durability::Synchronous ||
-            database.cluster.synchronous() != nullptr);
+            synchronousStandby(database) != nullptr);
 }
 
 std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, base::WallTime now) {
@@ -88,11 +97,18 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
         return full;
     }
     auto ofPods = rootCause(database.workload);
+    auto waiting = noSafeStandby(app, database.cluster, now);
     if (ofPods && !ofPods->starting) {
+        if (waiting) {
+            ofPods->detail += (ofPods->detail.empty() ? "" : "; ") + waiting->detail;
+        }
         return ofPods;
     }
     if (auto down = stoppedServer(database.cluster)) {
         return down;
+    }
+    if (waiting) {
+        return waiting;
     }
     if (auto stuck = stuckStandby(app, database.cluster, database.workload.readyPods, now)) {
         return stuck;
@@ -149,7 +165,8 @@ ExtraCondition replication(const ScalableApp& app, const Database& database) {
         out.message += ", one is more than " + std::to_string(database.lagMiB) + " MiB behind";
     }
     if (const auto* standby = database.cluster.synchronous()) {
-        out.message += "; " + standby->name + " has every acknowledged write";
+        out.message += "; " + standby->name +
+                       (database.commitsWait ? " has every acknowledged write" : " may take over");
     } else if (durabilityOf(*app.database) == Durability::Synchronous) {
         out.message += "; writes wait for one";
     }
@@ -163,9 +180,9 @@ ExtraCondition replication(const ScalableApp& app, const Database& database) {
 
 Json memberStatus(const Database& database, const DatabaseMember& member) {
     Json out{{"name", member.name},
-             {"role", member.role == "leader"         ? "Primary"
-                      : member.role == "sync_standby" ? "SynchronousStandby"
-                                                      : "Standby"},
+             {"role", member.role == "leader"                                 ? "Primary"
+                      : member.role == "sync_standby" && database.commitsWait ? "SynchronousStandby"
+                                                                              : "Standby"},
              {"state", member.state.substr(0, kLongestState)}};
     if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
         out["zone"] = zone;
@@ -175,6 +192,13 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
     }
     if (member.lagBytes >= 0) {
         out["lagMiB"] = coarse(member.lagBytes);
+    }
+    if (const auto& wal = member.divergedWal) {
+        out["divergedWal"] = {
+            {"path", wal->path}, {"bytes", wal->bytes}, {"keptBytes", wal->keptBytes}};
+        if (wal->commits >= 0) {
+            out["divergedWal"]["commits"] = wal->commits;
+        }
     }
     return out;
 }
@@ -191,7 +215,7 @@ Json summaryOf(const Database& database) {
             out["primaryZone"] = zone;
         }
     }
-    if (const auto* standby = database.cluster.synchronous()) {
+    if (const auto* standby = synchronousStandby(database)) {
         out["synchronousStandby"] = standby->name;
     }
     for (const auto& member : database.cluster.members) {
@@ -221,6 +245,31 @@ void followTimeline(const ScalableApp& app, const Database& database, TierState&
     }
 }
 
+// After most failovers the saved WAL holds only a checkpoint, which is no reason for a warning.
+void reportDivergedWal(const ScalableApp& app, const Database& database, TierState& out) {
+    const auto& before = base::arrayAt(app.lastStatus, "/database/members");
+    for (const auto& member : database.cluster.members) {
+        const auto& wal = member.divergedWal;
+        if (!wal || (wal->commits == 0 && wal->keptBytes == wal->bytes)) {
+            continue;
+        }
+        // A member that was not listed may only have restarted.
+        bool isNew = std::ranges::any_of(before, [&](const Json& one) {
+            return base::textAt(one, "/name") == member.name &&
+                   base::textAt(one, "/divergedWal/path") != wal->path;
+        });
+        if (isNew) {
+            out.events.push_back(
+                {.warning = true,
+                 .reason = "DivergedWalSaved",
+                 .action = "Observe",
+                 .note = "database: " + member.name + " had " + std::to_string(wal->bytes) +
+                         " bytes of WAL that the new primary never received; " +
+                         std::to_string(wal->keptBytes) + " bytes are saved in " + wal->path});
+        }
+    }
+}
+
 const char* nameOf(Durability durability) {
     return durability == Durability::Synchronous         ? "Synchronous"
            : durability == Durability::PreferSynchronous ? "PreferSynchronous"
@@ -247,6 +296,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.settled = out.doing.empty();
     out.summary = summaryOf(database);
     followTimeline(app, database, out);
+    reportDivergedWal(app, database, out);
     if (!app.database->durability) {
         out.effective["durability"] = nameOf(durabilityOf(*app.database));
     }

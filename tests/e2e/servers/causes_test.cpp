@@ -60,13 +60,12 @@ spec:
 };
 
 TEST_F(ServerCauses, AnImageWithoutThePrograms) {
-    for (const auto& [tier, image, more] : {std::tuple<std::string, std::string, std::string>(
-                                                "database", "postgres:15", "replicas: 0"),
-                                            {"cache", "redis:7", "memoryMiB: 64"},
-                                            {"queue", "rabbitmq:3", "queues: [{name: orders}]"}}) {
+    for (const auto& [tier, more] : {std::pair<std::string, std::string>("database", "replicas: 0"),
+                                     {"cache", "memoryMiB: 64"},
+                                     {"queue", "queues: [{name: orders}]"}}) {
         apply(shop("  " + tier + ": {image: \"tools:1\", " + more + "}\n"));
         ASSERT_TRUE(readySays(tier + ": ImageLacksPrograms \"tools:1\""));
-        becomes(base::dumpJson({{"spec", {{tier, {{"image", image}}}}}}));
+        becomes(base::dumpJson({{"spec", {{tier, {{"image", nullptr}}}}}}));
     }
 }
 
@@ -74,8 +73,7 @@ TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
     if (!havePower()) {
         GTEST_SKIP() << "needs the nodes of the local cluster";
     }
-    apply(shop("  database: {image: \"postgres:15\", replicas: 0, storage: {storageClassName: " +
-               ns() + "}}\n"));
+    apply(shop("  database: {replicas: 0, storage: {storageClassName: " + ns() + "}}\n"));
     ASSERT_TRUE(readySays("database: ClaimPending \"data-shop-pg-0\""));
     provideSmallVolume();
     ASSERT_TRUE(becomesReady("shop", 240s));

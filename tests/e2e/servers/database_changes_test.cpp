@@ -131,7 +131,7 @@ TEST_F(DatabaseChanges, GrowVolumesWhereTheirClassCan) {
           "}\nprovisioner: disk.scalableapp.dev\nparameters: {scope: node}\n"
           "volumeBindingMode: WaitForFirstConsumer\nallowVolumeExpansion: true\n");
     auto database = [&](const std::string& size, const std::string& storageClass) {
-        return shop("  database: {image: \"postgres:15\", replicas: 0, storage: {sizeGiB: " + size +
+        return shop("  database: {replicas: 0, storage: {sizeGiB: " + size +
                     ", storageClassName: " + storageClass +
                     "},\n    resources: {requests: {cpu: 50m, memory: 64Mi}}}\n");
     };

@@ -12,7 +12,7 @@ std::string DatabaseTest::shop(const std::string& more) {
 }
 
 std::string DatabaseTest::withDatabase(const std::string& more) {
-    return shop("  database: {image: \"postgres:15\", storage: {sizeGiB: 1}" +
+    return shop("  database: {storage: {sizeGiB: 1}" +
                 (more.empty() ? std::string(", resources: {requests: {cpu: 50m, memory: 64Mi}, "
                                             "limits: {memory: 512Mi}}")
                               : ", " + more) +
@@ -29,7 +29,7 @@ spec:
   securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: writer
-    image: postgres:15
+    image: postgres:17
     imagePullPolicy: IfNotPresent
     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
     env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-database, key: uri}}}]

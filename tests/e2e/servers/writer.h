@@ -23,7 +23,7 @@ class DatabaseTest : public ClusterTest {
     };
 
     static std::string shop(const std::string& more);
-    // `more` is YAML flow content beside the image.
+    // `more` is YAML flow content beside the storage.
     static std::string withDatabase(const std::string& more = "");
 
     // Writes a number every tenth of a second, each by a connection of its own, and logs those that

@@ -1,8 +1,13 @@
-sa_test(database_test SOURCES causes_test.cpp database_test.cpp members.cpp LINK sa_plan)
+sa_test(database_test SOURCES causes_test.cpp database_test.cpp members.cpp pods_test.cpp safety_test.cpp LINK sa_plan)
 add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/operator/patroni)
 set_tests_properties(unit.DatabaseMembers.OneOfThemMakesTheFirstData PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/leave_test.py)
 add_test(NAME unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/time_zone_test.py)
+add_test(NAME unit.DatabaseMembers.StartOnWhatACrashLeft COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/data_directory_test.py)
+add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/handover_test.py)
+add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
 set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne
+                     unit.DatabaseMembers.StartOnWhatACrashLeft unit.DatabaseMembers.HandOverOnlyToACompleteStandby
+                     unit.DatabaseMembers.SaveTheirWalPastAFork
                      PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)

@@ -98,6 +98,7 @@ TEST(DatabaseCauses, AValueThatPatroniWouldClampOrDropIsRefused) {
           {"work_mem", "64 8kB", "write a number, with a unit of PostgreSQL (kB, MB"},
           {"lock_timeout", "5m", "write a number, with a unit of PostgreSQL (ms, s, min"},
           {"lock_timeout", "s", "write a number"},
+          {"huge_pages", "yes please", R"(write one of "on", "off", "try")"},
           {"jit", "enabled", R"(write "on" or "off")"},
           {"wal_compression", "gzip", R"(write "on", "off", pglz)"}}) {
         Json database{{"parameters", Json::array({{{"name", name}, {"value", value}}})}};
@@ -115,10 +116,25 @@ TEST(DatabaseCauses, ATimeZoneThatAMemberDoesNotKnowIsNamedUntilItIsCorrected) {
     EXPECT_THAT(readyMessage(spec, seen), Not(HasSubstr("InvalidParameter")));
 }
 
+// An earlier CRD accepted these.
+TEST(DatabaseCauses, AStoredPlaceholderOrControlCharacterReachesNoMember) {
+    auto seen = running(app(), {{"leader"}, {"sync_standby"}, {"replica"}});
+    for (const api::NameValue& parameter : {api::NameValue{"timezone", "${password:superuser}"},
+                                            {"work_mem", std::string("64\0x", 4)}}) {
+        auto spec = app();
+        spec.database->parameters = {parameter};
+        auto plan = plan::planApp(spec, seen);
+        EXPECT_THAT(plan.refusals, testing::ElementsAre(HasSubstr(parameter.name)));
+        EXPECT_THAT(plan.orders, IsEmpty());
+    }
+}
+
 TEST(DatabaseCauses, ValuesAsPostgresqlWritesThemPass) {
     auto spec = app(R"({"resources":{"limits":{"memory":"256Mi"}},"parameters":[
         {"name":"shared_buffers","value":"16384"},{"name":"work_mem","value":"4 MB"},
         {"name":"random_page_cost","value":"1.1"},{"name":"log_temp_files","value":"-1"},
+        {"name":"hot_standby_feedback","value":"on"},{"name":"huge_pages","value":"try"},
+        {"name":"max_standby_streaming_delay","value":"5min"},
         {"name":"jit","value":"OFF"},{"name":"wal_compression","value":"lz4"},
         {"name":"max_connections","value":"25"},{"name":"checkpoint_timeout","value":"1d"},
         {"name":"lock_timeout","value":"2min"},{"name":"timezone","value":"Europe/Berlin"}]})");

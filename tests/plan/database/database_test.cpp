@@ -117,7 +117,7 @@ TEST(Database, DurabilityFollowsTheStandbysWhenItIsNotAskedFor) {
             textAt(*find(plan, "StatefulSet", "shop-pg"),
                    "/spec/template/metadata/annotations/scalableapp.dev~1patroni.yml"));
         const auto& dcs = file["bootstrap"]["dcs"];
-        return std::pair(dcs["synchronous_mode"].get<bool>(),
+        return std::pair(!dcs["postgresql"]["parameters"].contains("synchronous_commit"),
                          dcs["synchronous_mode_strict"].get<bool>());
     };
     EXPECT_EQ(settings("{}"), std::pair(true, true));
@@ -199,7 +199,7 @@ TEST(Database, ThePrimaryStaysUntilAStandbyMayTakeOver) {
     EXPECT_FALSE(goes(R"({"replicas":1})", {primary, {"replica"}}));
     EXPECT_FALSE(goes(R"({"replicas":2})", {primary, {"replica"}, {"replica"}}));
     EXPECT_TRUE(goes(R"({"replicas":1})", {primary, {"sync_standby"}}));
-    EXPECT_TRUE(goes(R"({"replicas":1,"durability":"Asynchronous"})", {primary, {"replica"}}));
+    EXPECT_FALSE(goes(R"({"replicas":1,"durability":"Asynchronous"})", {primary, {"replica"}}));
     EXPECT_TRUE(goes(R"({"replicas":0})", {primary}));
 }
 
@@ -231,7 +231,8 @@ TEST(Database, StandbysGoOneByOne) {
     EXPECT_EQ(count(kThree), 2);
     // Its place would go to a member that leaves as well.
     EXPECT_EQ(count({{"replica"}, {"replica", {.state = "starting"}}, {"leader"}}), 3);
-    EXPECT_EQ(count({{"replica"}, {"leader"}}), 1);
+    EXPECT_EQ(count({{"replica"}, {"leader"}}), 2);
+    EXPECT_EQ(count({{"sync_standby"}, {"leader"}}), 1);
 }
 
 TEST(Database, SettingsAreSentToThePrimary) {
@@ -257,7 +258,8 @@ TEST(Database, WritesWaitForNoStandbyThatIsStillBeingMade) {
     auto seen = running(alone, {{"leader"}});
     auto plan = plan::planApp(spec, seen);
     ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].body, R"({"synchronous_mode":true})");
+    EXPECT_THAT(plan.orders[0].body, HasSubstr(R"("synchronous_commit":null)"));
+    EXPECT_THAT(plan.orders[0].body, Not(HasSubstr("synchronous_mode_strict")));
 }
 
 TEST(Database, WhatNeedsARestartGetsOneStandbysFirst) {

@@ -1,0 +1,117 @@
+"""Makes a data directory usable after a kill or a power loss. Patroni does not recover from a copy, a rewind or a removal that
+was cut off, and PostgreSQL does not start on a torn lock file."""
+import contextlib
+import functools
+import glob
+import os
+import shutil
+import sys
+from collections.abc import Callable, Iterator
+from typing import Any
+
+# In the data directory, from the end of the bootstrap on. A copy of it proves nothing, because it may arrive before other files.
+COMPLETE = "complete"
+# Suffixes of the data directory's path.
+CHANGING = ".changing"  # a file that exists while the directory is inconsistent
+DISCARDED = ".discarded"  # an inconsistent directory, kept until there is a primary to copy
+UNKNOWN = ".incomplete"  # a directory that no member of this cluster made
+CONTROL_FILE_BYTES = 8192
+
+
+def sync(path: str) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def create_marker(path: str) -> None:
+    with open(path, "w", encoding="ascii"):
+        pass
+    sync(path)
+    sync(os.path.dirname(path))
+
+
+def remove_marker(path: str) -> None:
+    with contextlib.suppress(FileNotFoundError):
+        os.remove(path)
+        sync(os.path.dirname(path))
+
+
+def system_identifier(data: str) -> str | None:
+    """None without a whole control file, which pg_basebackup writes last."""
+    try:
+        with open(os.path.join(data, "global", "pg_control"), "rb") as file:
+            content = file.read()
+    except FileNotFoundError:
+        return None
+    identifier = int.from_bytes(content[:8], sys.byteorder)
+    return str(identifier) if identifier and len(content) >= CONTROL_FILE_BYTES else None
+
+
+def set_aside(data: str, suffix: str) -> None:
+    shutil.rmtree(data + suffix, ignore_errors=True)
+    os.rename(data, data + suffix)
+    sync(os.path.dirname(data))
+    print(f"{data} is incomplete: moved it to {data}{suffix}", flush=True)
+
+
+def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
+    """Leaves a consistent data directory or none. cluster_identifier returns the system identifier that Patroni recorded at the
+    end of the bootstrap: empty during the bootstrap, None before it."""
+    if os.path.isdir(data) and os.listdir(data):
+        identifier = None if os.path.exists(data + CHANGING) else system_identifier(data)
+        if identifier is None or not os.path.exists(os.path.join(data, COMPLETE)):
+            recorded = cluster_identifier()
+            if recorded is None:
+                set_aside(data, UNKNOWN)
+            elif recorded == identifier and not os.path.exists(os.path.join(data, "backup_label")):
+                create_marker(os.path.join(data, COMPLETE))  # a power loss took only the marker
+            else:
+                set_aside(data, DISCARDED)
+            if recorded == "":  # the bootstrap was cut off, so no client has ever written
+                shutil.rmtree(data + DISCARDED)
+    remove_marker(data + CHANGING)
+
+
+def remove_lock_files(data: str, socket_directory: str) -> None:
+    """No server runs in a container that has just started, but the process ID in a lock file may be in use again."""
+    for path in (os.path.join(data, "postmaster.pid"), *glob.glob(os.path.join(socket_directory, ".s.PGSQL.*.lock"))):
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(path)
+
+
+@contextlib.contextmanager
+def changing(data: str) -> Iterator[None]:
+    """The marker stays only if the process dies. Patroni handles the failures that it lives to see."""
+    if os.path.exists(data + CHANGING):  # a copy removes what its failed attempt left
+        yield
+        return
+    with contextlib.suppress(OSError):  # a full disk must not prevent the removal that frees it
+        create_marker(data + CHANGING)
+    try:
+        yield
+    finally:
+        remove_marker(data + CHANGING)
+
+
+def guard(bootstrap: Any, rewind: Any, postgresql: Any, data: str) -> None:
+    """bootstrap, rewind, postgresql: Patroni's classes."""
+    def marked(method: Callable[..., Any]) -> Callable[..., Any]:
+        @functools.wraps(method)
+        def call(*arguments: Any) -> Any:
+            with changing(data):
+                return method(*arguments)
+        return call
+
+    copy = marked(bootstrap.basebackup)
+
+    def basebackup(self: Any, url: str, environment: dict[str, str], options: Any) -> Any:
+        shutil.rmtree(data + DISCARDED, ignore_errors=True)
+        # The server's timeout of 5 s is for failover. A copy to a slow disk pauses for longer.
+        return copy(self, url, {**environment, "PGOPTIONS": "-c wal_sender_timeout=5min"}, options)
+
+    bootstrap.basebackup = basebackup
+    rewind.pg_rewind = marked(rewind.pg_rewind)
+    postgresql.remove_data_directory = marked(postgresql.remove_data_directory)

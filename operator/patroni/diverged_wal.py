@@ -1,0 +1,176 @@
+"""Saves the WAL that a former primary wrote past the point where its successor's timeline forked off. pg_rewind overwrites
+it, and Patroni removes the data directory if the rewind fails."""
+import glob
+import json
+import logging
+import os
+import re
+import shutil
+import struct
+import subprocess
+from typing import Any, NamedTuple
+
+import data_directory
+
+TAG = "divergedWal"
+SUMMARY = "summary.json"
+MOST_BYTES = 256 << 20  # of all saved WAL together, and never more than a tenth of the volume
+RESERVED_BYTES = 128 << 20  # stay free for the rewind
+PAGE_BYTES = 8192
+OPEN_END = 1 << 64
+
+logger = logging.getLogger(__name__)
+
+# Each timeline with the position where it ends, oldest first.
+History = list[tuple[int, int]]
+
+
+class Segment(NamedTuple):
+    path: str
+    start: int
+    end: int  # of the part that was written
+
+
+def parse_history(text: str, timeline: int) -> History:
+    """text: the history file of that timeline."""
+    lines = re.findall(r"^(\d+)\t([0-9A-F]+)/([0-9A-F]+)", text, re.MULTILINE)
+    return [*((int(parent), int(high, 16) << 32 | int(low, 16)) for parent, high, low in lines), (timeline, OPEN_END)]
+
+
+def local_history(wal: str, timeline: int) -> History:
+    try:
+        with open(os.path.join(wal, f"{timeline:08X}.history"), encoding="utf-8", errors="replace") as file:
+            return parse_history(file.read(), timeline)
+    except FileNotFoundError:
+        return parse_history("", timeline)
+
+
+def find_fork(local: History, remote: History) -> tuple[int, int]:
+    """The last common timeline, and the position where the first of the two servers left it."""
+    fork = (local[0][0], 0)
+    for ours, theirs in zip(local, remote):
+        if ours[0] != theirs[0]:
+            break
+        fork = (ours[0], min(ours[1], theirs[1]))
+        if ours[1] != theirs[1]:
+            break
+    return fork
+
+
+def read_segment(path: str) -> Segment:
+    """A recycled segment has the name of a future one and old pages. Each page's header has its position."""
+    name = os.path.basename(path)
+    start = (int(name[8:16], 16) << 32) + int(name[16:], 16) * os.path.getsize(path)
+    position = end = start
+    with open(path, "rb") as file:
+        while len(page := file.read(PAGE_BYTES)) == PAGE_BYTES and struct.unpack_from("=Q", page, 8)[0] == position:
+            end = position + len(page.rstrip(b"\0"))
+            position += PAGE_BYTES
+    return Segment(path, start, end)
+
+
+def segments_past(wal: str, timelines: set[int], position: int) -> list[Segment]:
+    paths = [path for timeline in sorted(timelines) for path in sorted(glob.glob(os.path.join(wal, f"{timeline:08X}" + "?" * 16)))]
+    return [segment for segment in map(read_segment, paths) if segment.end > max(segment.start, position)]
+
+
+def bytes_past(segments: list[Segment], position: int) -> int:
+    return segments[-1].end - max(segments[0].start, position) if segments else 0
+
+
+def lsn_text(position: int) -> str:
+    return f"{position >> 32:X}/{position & 0xFFFFFFFF:X}"
+
+
+def count_commits(directory: str, timeline: int, position: int) -> int | None:
+    if shutil.which("pg_waldump") is None:
+        return None
+    # It always ends with an error, at the end of the WAL.
+    command = ["pg_waldump", "--path", directory, "--timeline", str(timeline), "--start", lsn_text(position), "--rmgr", "Transaction"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as dump:
+        return sum(b"desc: COMMIT" in line for line in dump.stdout or ())
+
+
+def saved_sets(root: str) -> list[str]:
+    """Oldest first: the names begin with the position of the fork."""
+    return sorted(os.path.dirname(path) for path in glob.glob(os.path.join(root, "*", SUMMARY)))
+
+
+def make_room(root: str, wanted: int, limit: int) -> int:
+    """Removes older sets as far as the limit demands, and returns how many bytes may be saved."""
+    volume = shutil.disk_usage(root)
+    limit = min(limit, volume.total // 10)
+    sizes = {path: sum(map(os.path.getsize, glob.glob(os.path.join(path, "?" * 24)))) for path in saved_sets(root)}
+    for path in list(sizes):
+        if sum(sizes.values()) + min(wanted, limit) > limit:
+            shutil.rmtree(path)
+            del sizes[path]
+    return min(limit, shutil.disk_usage(root).free - RESERVED_BYTES)
+
+
+def save(wal: str, root: str, local: History, remote: History, limit: int = MOST_BYTES) -> None:
+    """Keeps the segments from the fork on, because WAL can only be read without a gap."""
+    timeline, position = find_fork(local, remote)
+    target = os.path.join(root, f"{position:016X}-{timeline}")
+    if os.path.exists(target):  # an earlier attempt to rewind may have overwritten the originals
+        return
+    segments = segments_past(wal, {number for number, _ in local if number >= timeline}, position)
+    if not segments:
+        return
+    partial = os.path.join(root, ".partial")
+    shutil.rmtree(partial, ignore_errors=True)
+    os.makedirs(partial)
+    size = os.path.getsize(segments[0].path)
+    kept = segments[:max(0, make_room(root, size * len(segments), limit)) // size]
+    for segment in kept:
+        data_directory.sync(shutil.copy(segment.path, partial))
+    summary = {"path": target, "timeline": timeline, "forkLsn": lsn_text(position),
+               "bytes": segments[-1].end - position, "keptBytes": bytes_past(kept, position)}
+    # pg_waldump reads one timeline. Checkpoints may have removed the segment with the fork.
+    if timeline == local[-1][0] and (commits := count_commits(partial, timeline, max(position, segments[0].start))) is not None:
+        summary["commits"] = commits
+    with open(os.path.join(partial, SUMMARY), "w", encoding="utf-8") as file:
+        json.dump(summary, file)
+    data_directory.sync(file.name)
+    data_directory.sync(partial)
+    os.rename(partial, target)
+    data_directory.sync(root)
+    logger.warning("saved WAL that the new primary does not have: %s", summary)
+
+
+def tags(root: str) -> dict[str, Any]:
+    """Describes the latest set to the operator, until somebody removes it."""
+    try:
+        with open(os.path.join(saved_sets(root)[-1], SUMMARY), encoding="utf-8") as file:
+            return {TAG: json.load(file)}
+    except (IndexError, OSError, ValueError):
+        return {}
+
+
+def remote_history(postgresql: Any, address: dict[str, Any]) -> History:
+    with postgresql.get_replication_connection_cursor(**address) as cursor:
+        cursor.execute("IDENTIFY_SYSTEM")
+        timeline = int(cursor.fetchone()[1])
+        if timeline == 1:
+            return parse_history("", timeline)
+        cursor.execute(f"TIMELINE_HISTORY {timeline}")
+        text = cursor.fetchone()[1]
+        return parse_history(text if isinstance(text, str) else bytes(text).decode(errors="replace"), timeline)
+
+
+def guard(rewind_class: Any, data: str, root: str) -> None:
+    """rewind_class: Patroni's. If the new primary cannot be asked, the exception makes Patroni try again later."""
+    pg_rewind = rewind_class.pg_rewind
+    wal = os.path.join(data, "pg_wal")
+
+    def save_and_rewind(rewind: Any, address: dict[str, Any]) -> Any:
+        control = rewind._postgresql.controldata()
+        timeline = max(int(control[field]) for field in ("Latest checkpoint's TimeLineID", "Min recovery ending loc's timeline"))
+        remote = remote_history(rewind._postgresql, address)
+        try:
+            save(wal, root, local_history(wal, timeline), remote)
+        except OSError:  # a member on a full disk has to become a standby again all the same
+            logger.exception("could not save the WAL past the fork")
+        return pg_rewind(rewind, address)
+
+    rewind_class.pg_rewind = save_and_rewind

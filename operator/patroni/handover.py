@@ -1,0 +1,61 @@
+"""Keeps a planned stop of an asynchronous primary from losing commits. Patroni promotes only the standbys that its sync key
+names, but it accepts some lag, and in a switchover any lag. So a primary that stops cleanly leaves in that key only standbys
+that have all of its WAL. If there is none, the cluster waits for this member to return."""
+import logging
+from typing import Any
+
+logger = logging.getLogger(__name__)
+
+
+def is_asynchronous(ha: Any) -> bool:
+    parameters = ha.patroni.config.dynamic_configuration.get("postgresql", {}).get("parameters", {})
+    return bool(ha.is_synchronous_mode() and parameters.get("synchronous_commit") == "local")
+
+
+def name_successors(ha: Any, cluster: Any, names: list[str]) -> None:
+    if cluster.sync.leader_matches(ha.state_handler.name):
+        if not ha.dcs.write_sync_state(ha.state_handler.name, names, 0, version=cluster.sync.version):
+            logger.error("could not record which standbys may take over")
+
+
+def keep_complete_successors(ha: Any, last_lsn: int) -> None:
+    cluster = ha.dcs.get_cluster()
+    others = [member for member in cluster.members if member.name != ha.state_handler.name and member.api_url]
+    complete = [status.member.name for status in ha.fetch_nodes_statuses(others) if status.wal_position >= last_lsn]
+    if cluster.sync.voters and set(cluster.sync.voters) <= set(complete):
+        return
+    name_successors(ha, cluster, complete)
+    if cluster.failover:  # every member would wait for a candidate that may no longer take over
+        ha.dcs.manual_failover("", "", version=cluster.failover.version)
+    if others and not complete:
+        logger.warning("no standby has all WAL of this primary: none may take over until this member is back")
+
+
+def guard(ha_class: Any) -> None:
+    """ha_class: Patroni's. An error is logged and does not keep the server from stopping."""
+    initialize, shutdown = ha_class.__init__, ha_class.shutdown
+
+    def guarded_initialize(ha: Any, patroni: Any) -> None:
+        initialize(ha, patroni)
+        release = ha.dcs.delete_leader
+
+        def guarded_release(leader: Any, last_lsn: int | None = None) -> Any:
+            try:
+                if last_lsn and is_asynchronous(ha):  # Patroni passes a position only after a clean stop
+                    keep_complete_successors(ha, last_lsn)
+            except Exception:
+                logger.exception("could not check the standbys")
+            return release(leader, last_lsn)
+
+        ha.dcs.delete_leader = guarded_release
+
+    def guarded_shutdown(ha: Any) -> None:
+        # Nobody renews the leader lock from here on, so it may expire before the standbys are checked.
+        try:
+            if ha.is_leader() and is_asynchronous(ha):
+                name_successors(ha, ha.dcs.get_cluster(), [])
+        except Exception:
+            logger.exception("could not record that no standby may take over yet")
+        shutdown(ha)
+
+    ha_class.__init__, ha_class.shutdown = guarded_initialize, guarded_shutdown
