@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/lookup.h"
+#include "plan/workload/kept_template.h"
 
 namespace cli {
 namespace {
@@ -14,18 +15,28 @@ namespace {
 using base::Json;
 
 const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
+const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
 
 // What `kubectl rollout restart` sets too. The operator asks for no such annotation, and leaves it.
 constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
 
-// Those whose pods run the application's own programs.
-std::string selectorOf(const std::string& app) {
-    return std::string(api::kAppLabel) + "=" + app + "," + api::kTierLabel + " in (web,workers)";
+bool holdsData(const std::string& tier) {
+    return !tier.empty() && tier != "web" && tier != "workers";
 }
 
-Json restartPatch() {
-    Json notes{{kRestarted, base::formatTime(base::systemClock().wall())}};
-    return {{"spec", {{"template", {{"metadata", {{"annotations", std::move(notes)}}}}}}}};
+// Without a tier: those whose pods run the application's own programs.
+std::string selectorOf(const std::string& app, const std::string& tier) {
+    return std::string(api::kAppLabel) + "=" + app + "," + api::kTierLabel + " in (" +
+           (tier.empty() ? "web,workers" : tier) + ")";
+}
+
+// Servers are restarted by the operator, which knows the safe order and the current template.
+Json restartPatch(const std::string& tier) {
+    const auto now = base::formatTime(base::systemClock().wall());
+    if (holdsData(tier)) {
+        return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
+    }
+    return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
 }
 
 }  // namespace
@@ -34,23 +45,26 @@ int restartCommand(const Globals& globals, const RestartFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         kube::ListOptions options;
         options.namespace_ = app.key.namespace_;
-        options.labelSelector = selectorOf(app.key.name);
-        auto found = app.client.list(kDeployments, options, {});
+        options.labelSelector = selectorOf(app.key.name, flags.tier);
+        const auto& type = holdsData(flags.tier) ? kStatefulSets : kDeployments;
+        auto found = app.client.list(type, options, {});
         if (!found) {
             return complain(found.error().str(), kFailed);
         }
         if (found->items.empty()) {
-            return complain(app.key.name + " has no pods yet: see `kubectl scalableapp status " +
-                                app.key.name + "`",
+            return complain(app.key.name + " has no " +
+                                (flags.tier.empty() ? "" : flags.tier + " ") +
+                                "pods yet: see `kubectl scalableapp status " + app.key.name + "`",
                             kFailed);
         }
-        const Json patch = restartPatch();
+        const Json patch = restartPatch(flags.tier);
         auto names = Json::array();
-        for (const auto& deployment : found->items) {
-            const auto& key = deployment->meta().key;
-            auto done = app.client.patch(kDeployments, key, kube::PatchType::MergePatch, patch, {});
+        for (const auto& workload : found->items) {
+            const auto& key = workload->meta().key;
+            auto done = app.client.patch(type, key, kube::PatchType::MergePatch, patch, {});
             if (!done) {
-                return complain("Deployment \"" + key.name + "\": " + done.error().str(), kFailed);
+                return complain(type.kind + " \"" + key.name + "\": " + done.error().str(),
+                                kFailed);
             }
             names.push_back(key.name);
         }

@@ -1,5 +1,6 @@
 // `kubectl scalableapp restart NAME`: new pods of the same release, for the web tier and the
-// workers, a quarter at a time as in every rollout.
+// workers, a quarter at a time as in every rollout. With `--tier database|cache|queue` the operator
+// replaces that tier's servers one at a time, with its current pod template.
 #pragma once
 
 #include <string>
@@ -10,6 +11,7 @@ namespace cli {
 
 struct RestartFlags {
     std::string name;
+    std::string tier;  // empty: web and workers
 };
 
 // Answers the exit code. It does not wait until the pods are there.

@@ -7,6 +7,7 @@
 #include "plan/status.h"
 #include "plan/tier.h"
 #include "plan/workload/children.h"
+#include "plan/workload/kept_template.h"
 #include "plan/workload/load_count.h"
 #include "plan/workload/names.h"
 #include "plan/workload/requeue.h"
@@ -170,6 +171,8 @@ class Planner {
             keep_.push_back(tier.name);
             return report;
         }
+        report.restartPending =
+            std::any_of(wanted.objects.begin(), wanted.objects.end(), restartPending);
         for (auto& object : wanted.objects) {
             object = hashed(std::move(object));
         }

@@ -326,6 +326,36 @@ void tellOfChaos(api::Conditions& conditions, const ScalableApp& app,
                       now);
 }
 
+void tellOfPendingRestarts(api::Conditions& conditions, const ScalableApp& app,
+                           const std::vector<TierReport>& reports, base::WallTime now) {
+    constexpr const char* kRestartPending = "RestartPending";
+    std::string tiers;
+    std::string commands;
+    for (const auto& report : reports) {
+        if (report.restartPending) {
+            tiers += (tiers.empty() ? "" : ", ") + std::string(report.tier->name);
+            commands += (commands.empty() ? "" : "; ") +
+                        ("kubectl scalableapp restart " + app.name) + " -n " + app.namespace_ +
+                        " --tier " + report.tier->name;
+        }
+    }
+    if (tiers.empty()) {
+        api::removeCondition(conditions, kRestartPending);
+        return;
+    }
+    api::setCondition(conditions,
+                      {.type = kRestartPending,
+                       .status = api::kTrue,
+                       .reason = "PodTemplateOutdated",
+                       .message = tiers +
+                                  ": the operator has a newer pod template, which takes effect "
+                                  "with the next change that restarts these pods, or with: " +
+                                  commands,
+                       .observedGeneration = app.generation,
+                       .lastTransitionTime = ""},
+                      now);
+}
+
 }  // namespace
 
 Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
@@ -335,6 +365,7 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
     auto conditions = judge.conditions();
     dropOldTiers(conditions, reports);
     tellOfChaos(conditions, app, chaos, now);
+    tellOfPendingRestarts(conditions, app, reports, now);
     sortConditions(conditions);
     Verdict out;
     out.status = {{"observedGeneration", app.generation},

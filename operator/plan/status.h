@@ -13,6 +13,8 @@
 //                for then stays so: Ready is False for it, whatever serves, and neither Reconciling
 //                (nothing is under way) nor Stalled (nothing is wrong) is there.
 //   ChaosRunning True while a chaos run puts the app to the test; else absent.
+//   RestartPending True while servers run with the pod template of an earlier operator version;
+//                else absent. It does not affect Ready.
 // Thread safety: pure functions.
 #pragma once
 
@@ -31,6 +33,7 @@ namespace plan {
 struct TierReport {
     const Tier* tier = nullptr;
     TierState state;
+    bool restartPending = false;
 };
 
 struct Verdict {

@@ -22,7 +22,7 @@ Json statefulSet(const ScalableApp& app, StatefulSetSpec spec) {
         out["spec"]["persistentVolumeClaimRetentionPolicy"] = {{"whenDeleted", claims},
                                                                {"whenScaled", "Retain"}};
     }
-    return out;
+    return withKeptTemplate(std::move(out), spec.running, spec.inputs);
 }
 
 Json claim(const std::string& name, int64_t sizeGiB, const std::string& storageClass) {

@@ -14,6 +14,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/workload/kept_template.h"
 
 namespace plan {
 
@@ -23,6 +24,12 @@ struct StatefulSetSpec {
     int64_t members = 0;
     base::Json pod;  // the template; its labels hold those of selectorFor(app, tier)
     std::vector<base::Json> claims = {};
+    // The StatefulSet in the cluster, whose pod template is kept (kept_template.h). Null: there is
+    // none, or its template may be replaced because its pods have never worked.
+    const base::Json* running = nullptr;
+    // Every value that shapes `pod` and does not come from the operator's code: templateInputs(),
+    // and what the tier adds to it.
+    base::Json inputs = base::Json::object();
 };
 
 // Claims stay or go with the StatefulSet as `deletionPolicy` says.
