@@ -58,18 +58,23 @@ struct PodRequest {
     int64_t port = 0;
     std::string path;
     std::string method = "GET";
-    std::string body = {};  // JSON; "${password:PURPOSE}" stands for that password
+    std::string body = {};  // JSON
+    // A JSON pointer to the one string of the body in which "${password:PURPOSE}" is replaced. The
+    // rest may hold text from the spec, which must never expand to a password.
+    std::string passwordAt = {};
     std::optional<Login> login = {};
     std::chrono::milliseconds within{2000};
     // What every answer of such a pod has in it. Without it something else answered in the pod's
     // place, such as the proxy of a mesh, and the pod counts as silent.
     std::string expects = {};
-    std::string tier = {};  // of an order; the planner fills it in
+    std::string tier = {};     // of an order; the planner fills it in
+    size_t mostBytes = 65536;  // of the answer's body
 };
 
 struct PodAnswer {
     int status = 0;
     std::string body;
+    bool tooLong = false;  // the body is incomplete: it had more than `mostBytes`
 };
 
 // What a pod has counted since it started, by the name of the counter.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/json.h"
 #include "base/log.h"
 #include "reconcile/ask.h"
 
@@ -17,7 +18,25 @@ constexpr auto kWholeTime = 5s;  // at the beginning of each round: every pod is
 constexpr std::chrono::milliseconds kMoment = 200ms;
 
 bool needsPassword(const plan::PodRequest& request) {
-    return request.login || request.body.find("${password:") != std::string::npos;
+    return request.login || !request.passwordAt.empty();
+}
+
+kube::ApiResult<std::string> bodyOf(const plan::PodRequest& request, const kube::ObjectKey& app,
+                                    Passwords& passwords, const std::stop_token& stop) {
+    if (request.passwordAt.empty()) {
+        return request.body;
+    }
+    auto body = base::parseJson(request.body);
+    auto placeholder = body ? base::stringAt(*body, request.passwordAt) : std::nullopt;
+    if (!placeholder) {
+        return request.body;
+    }
+    auto password = passwords.fill(*placeholder, app, stop);
+    if (!password) {
+        return password;
+    }
+    (*body)[base::Json::json_pointer(request.passwordAt)] = std::move(password).value();
+    return base::dumpJson(*body);
 }
 
 kube::ApiResult<Question> questionOf(const plan::PodRequest& request, const kube::ObjectKey& app,
@@ -26,8 +45,9 @@ kube::ApiResult<Question> questionOf(const plan::PodRequest& request, const kube
                  .port = static_cast<uint16_t>(request.port),
                  .path = request.path,
                  .method = request.method,
-                 .within = request.within};
-    auto body = passwords.fill(request.body, app, stop);
+                 .within = request.within,
+                 .mostBytes = request.mostBytes};
+    auto body = bodyOf(request, app, passwords, stop);
     if (!body) {
         return base::failWith(body.error());
     }
@@ -68,8 +88,9 @@ AskPods askPods(Passwords& passwords) {
         auto answers = askAll(questions, stop);
         for (size_t i = 0; i < asked.size(); ++i) {
             const auto& answer = answers[i];
-            if (answer && answer->body.find(asked[i]->expects) != std::string::npos) {
-                out[asked[i]->id] = {answer->status, answer->body};
+            if (answer &&
+                (answer->tooLong || answer->body.find(asked[i]->expects) != std::string::npos)) {
+                out[asked[i]->id] = {answer->status, answer->body, answer->tooLong};
             }
         }
         return out;

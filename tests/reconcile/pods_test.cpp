@@ -49,6 +49,23 @@ TEST(AskPods, AnswersHaveTheIdOfTheirQuestion) {
     EXPECT_EQ(answers["ill"].status, 503);
 }
 
+TEST(AskPods, APasswordIsFilledInOnlyWhereTheRequestAsksForIt) {
+    HttpStub echo(
+        [](const StubRequest& request, StubReply& reply) { reply.send(200, request.body); });
+    const std::string body = R"({"password":"${password:a}","timezone":"${password:a}"})";
+    std::vector<PodRequest> orders{to(echo, "plain"), to(echo, "login")};
+    for (auto& order : orders) {
+        order.method = "PUT";
+        order.body = body;
+    }
+    orders[1].passwordAt = "/password";
+    reconcile::Passwords passwords([](const std::stop_token&) { return std::string("key"); });
+    auto answers = reconcile::askPods(passwords)(kAsked, orders, {});
+    EXPECT_EQ(answers["plain"].body, body);
+    EXPECT_EQ(answers["login"].body, R"({"password":")" + *passwords.password(kAsked, "a", {}) +
+                                         R"(","timezone":"${password:a}"})");
+}
+
 TEST(AskPods, WhatAnswersInThePodsPlaceIsNoAnswer) {
     HttpStub pod(saying("# all\nstate 1\n"));
     HttpStub mesh(saying("no healthy upstream", 503));
@@ -157,6 +174,15 @@ TEST(Ask, AnAnswerThatIsTooLongIsAnAnswer) {
     ASSERT_TRUE(answers[1]);
     EXPECT_EQ(answers[1]->status, 404);
     EXPECT_FALSE(answers[2]);
+    EXPECT_TRUE(answers[0]->tooLong);
+    EXPECT_TRUE(answers[1]->tooLong);
+
+    auto patient = at(announced);
+    patient.mostBytes = page.size();
+    auto whole = reconcile::askAll({patient}, {}).at(0);
+    ASSERT_TRUE(whole);
+    EXPECT_FALSE(whole->tooLong);
+    EXPECT_EQ(whole->body, page);
 }
 
 // Whoever stops does not wait for pods that say nothing.
