@@ -50,6 +50,9 @@ JsonOutline::JsonOutline(std::initializer_list<std::string_view> leftOut)
 
 JsonOutline::~JsonOutline() = default;
 
+// Comparing, copying and printing a tree recurse, and pods choose what they answer.
+constexpr size_t kMaxDepth = 100;
+
 // Values wait on one stack until the object or list around them ends: that then has exactly the
 // room it needs, and nothing is moved twice.
 class JsonBuilder {
@@ -61,6 +64,8 @@ class JsonBuilder {
     }
 
     Json take() { return waiting_.empty() ? Json() : std::move(waiting_.front().second); }
+
+    bool tooDeep() const { return open_.size() == kMaxDepth; }
 
     bool Null() { return scalar(nullptr); }
     bool Bool(bool value) { return scalar(value); }
@@ -138,6 +143,9 @@ class JsonBuilder {
             ++skipping_;
             return true;
         }
+        if (open_.size() == kMaxDepth) {
+            return false;
+        }
         const Node* outline = outline_;
         if (!open_.empty()) {
             outline = open_.back().list ? open_.back().outline : open_.back().below;
@@ -196,6 +204,9 @@ namespace {
 constexpr unsigned kAlways = rapidjson::kParseIterativeFlag | rapidjson::kParseNumbersAsStringsFlag;
 
 Result<Json> outcome(const rapidjson::ParseResult& parsed, JsonBuilder& builder) {
+    if (parsed.Code() == rapidjson::kParseErrorTermination && builder.tooDeep()) {
+        return fail("JSON is nested more than " + std::to_string(kMaxDepth) + " levels deep");
+    }
     if (parsed.IsError()) {
         return fail("not valid JSON: at byte " + std::to_string(parsed.Offset()) + ": " +
                     rapidjson::GetParseError_En(parsed.Code()));

@@ -53,9 +53,17 @@ TEST(ParseJson, OfTwoMembersWithOneNameTheLastCounts) {
     EXPECT_EQ(base::dumpJson(*tree), R"({"a":{"c":3},"b":2})");
 }
 
+TEST(ParseJson, RefusesMoreThanAHundredLevels) {
+    const std::string deep = std::string(101, '[') + std::string(101, ']');
+    for (const auto& tree : {base::parseJson(deep), base::parseCheckedJson(deep)}) {
+        ASSERT_FALSE(tree.ok());
+        EXPECT_EQ(tree.error().message, "JSON is nested more than 100 levels deep");
+    }
+}
+
 TEST(ParseJson, ReadsWhatTheTreesOwnParserReads) {
-    std::string deep(1000, '[');
-    deep += std::string(1000, ']');
+    std::string deep(100, '[');
+    deep += std::string(100, ']');
     for (
         const std::string& text :
         {std::string(
