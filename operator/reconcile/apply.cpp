@@ -141,6 +141,19 @@ bool fail(const std::string& what, const kube::ApiError& error, Applied& applied
     return true;
 }
 
+// When such an object is somebody else's or cannot be written, the tier must not bind that Role, run
+// under that account, or serve without its NetworkPolicy.
+bool isGuard(const base::Json& intent) {
+    const auto kind = base::viewAt(intent, "/kind");
+    return kind == "ServiceAccount" || kind == "Role" || kind == "RoleBinding" ||
+           kind == "NetworkPolicy";
+}
+
+bool needsGuards(const base::Json& intent) {
+    const auto kind = base::viewAt(intent, "/kind");
+    return kind == "RoleBinding" || kind == "StatefulSet";
+}
+
 // True, as `fail` answers: the other objects can still be tried.
 bool waitFor(const base::Json& intent, Applied& applied) {
     applied.waiting = true;
@@ -159,13 +172,20 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
             return applied;
         }
     }
+    std::set<std::string> unguarded;  // tiers
     for (const auto& intent : plan.intents) {
+        if (unguarded.contains(plan::tierOf(intent.object)) && needsGuards(intent.object)) {
+            continue;
+        }
         size_t before = applied.problems.size();
         if (!applyOne(app, plan, intent.object, seen, context, applied)) {
             return applied;
         }
         if (applied.problems.size() > before) {
             applied.blockedTiers.insert(plan::tierOf(intent.object));
+            if (isGuard(intent.object)) {
+                unguarded.insert(plan::tierOf(intent.object));
+            }
         }
     }
     // A patch may build on a note or a count, and those name no tier: their problems stop all.

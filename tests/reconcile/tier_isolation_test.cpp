@@ -90,4 +90,43 @@ TEST_F(TierIsolation, OrdersGoOutBesideARefusedObjectAndARefusedLoginIsAnEvent) 
     EXPECT_EQ(refusedLogins(), 1);
 }
 
+struct Guard {
+    const char* apiVersion;
+    const char* kind;
+    const char* name;
+    const char* statefulSet;
+};
+
+TEST(ForeignGuard, KeepsTheServersThatDependOnItFromBeingMade) {
+    constexpr const char* kRbac = "rbac.authorization.k8s.io/v1";
+    constexpr const char* kNetworking = "networking.k8s.io/v1";
+    for (const auto& guard :
+         {Guard{"v1", "ServiceAccount", "shop-pg", "shop-pg"},
+          Guard{kRbac, "Role", "shop-pg", "shop-pg"},
+          Guard{kRbac, "RoleBinding", "shop-pg", "shop-pg"},
+          Guard{kNetworking, "NetworkPolicy", "shop-pg", "shop-pg"},
+          Guard{kNetworking, "NetworkPolicy", "shop-cache", "shop-redis"},
+          Guard{kNetworking, "NetworkPolicy", "shop-rabbitmq", "shop-rabbitmq"}}) {
+        SCOPED_TRACE(std::string(guard.kind) + " " + guard.name);
+        test::World world;
+        world.put({{"apiVersion", guard.apiVersion},
+                   {"kind", guard.kind},
+                   {"metadata", {{"name", guard.name}, {"namespace", "ns"}}}});
+        auto app = test::app();
+        app["spec"]["database"] = {{"replicas", 0}};
+        app["spec"]["cache"] = {{"highlyAvailable", false}};
+        app["spec"]["queue"] = {{"queues", Json::array({{{"name", "orders"}}})}};
+        world.put(app);
+        world.pass();
+        world.pass();
+        EXPECT_EQ(base::textAt(world.condition("Ready"), "/reason"), "ObjectConflict");
+        for (const std::string set : {"shop-pg", "shop-redis", "shop-rabbitmq"}) {
+            EXPECT_EQ(bool(world.find("StatefulSet", set)), set != guard.statefulSet) << set;
+        }
+        if (guard.kind == std::string("Role")) {
+            EXPECT_FALSE(world.find("RoleBinding", "shop-pg"));
+        }
+    }
+}
+
 }  // namespace
