@@ -8,6 +8,7 @@
 
 #include "base/json.h"
 #include "chaos/sweep_loop.h"
+#include "plan/default_images.h"
 #include "reconcile/operator.h"
 #include "runtime/process.h"
 
@@ -63,6 +64,16 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
             return good ? std::string() : "\"" + text + "\" is not HOST or HOST/PATH";
         })
         ->type_name("HOST/PATH");
+    for (const auto& server : plan::kServers) {
+        app.add_option_function<std::string>(
+               std::string("--") + server.name + "-image",
+               [&exposure, tier = server.tier](const std::string& image) {
+                   exposure.defaultImages[tier] = image;
+               },
+               std::string("image of applications that set no `") + server.tier +
+                   ".image`; default: " + server.image)
+            ->type_name("IMAGE");
+    }
     app.add_option_function<std::string>(
            "--proxy-policies",
            [&exposure](const std::string& peers) {

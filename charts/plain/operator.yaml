@@ -185,6 +185,9 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]  # a changed one reaches the pods that use it; only the metadata is asked for
     verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [configmaps]  # the random part of an application's passwords
+    verbs: [get, create]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]  # for databases, which write down who leads them
     verbs: [get, list, watch, create, patch, delete]
@@ -677,7 +680,10 @@ spec:
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
     - name: overrides
       expression: >-
-        [object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides]
+        ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
+        object.spec.?database.?overrides, object.spec.?cache.?overrides, object.spec.?queue.?overrides,
+        object.spec.?migration.?overrides]
+        + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
   validations:
     - expression: >-
@@ -702,6 +708,34 @@ spec:
         "`loadBalancer.host` " + variables.hosts.join(", ") + " is not among the hosts of the namespace: "
         + (size(variables.domains) == 0 ? "it has none" : variables.domains.join(", "))
         + " (its annotation scalableapp.dev/hosts)"
+---
+# RBAC cannot limit a create to a name, so the account of a database could create the Endpoints of any Service in its namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: scalableapp-databases
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [endpoints]}
+  matchConditions:
+    - name: account-of-a-database
+      expression: "request.userInfo.username.startsWith('system:serviceaccount:') && request.userInfo.username.endsWith('-pg')"
+  variables:
+    - name: scope
+      expression: "request.userInfo.username.split(':')[3] + '-rw'"
+  validations:  # another account with such a name has no Role for Patroni's records, or may change any Endpoints
+    - expression: >-
+        authorizer.group('').resource('endpoints').namespace(request.namespace).name(object.metadata.name).check('patch').allowed()
+        || !authorizer.group('').resource('endpoints').namespace(request.namespace).name(variables.scope + '-failover').check('patch').allowed()
+      message: "the account of a ScalableApp's database may create only the Endpoints that Patroni keeps its state in"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -754,6 +788,20 @@ metadata:
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: scalableapp-databases
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  policyName: scalableapp-databases
   validationActions: [Deny]
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -9,6 +9,12 @@ image:
   digest: ""           # "sha256:...": wins over the tag
   pullPolicy: IfNotPresent
 imageRegistry: ""      # HOST/PATH of a mirror: images come from there that neither these values nor an application name in full
+defaultImages:         # for applications that name no image; empty: the operator's own default. A change restarts their servers
+  postgres: ""
+  redis: ""
+  rabbitmq: ""
+  haproxy: ""
+  nginx: ""
 imagePullSecrets: []   # [{name: registry-key}]
 
 crds:

@@ -21,7 +21,7 @@ spec:
     replicasPerZone: 2
     cacheSizeMiB: 64
     paths: [{match: "/static/*", ttlSeconds: 3600}]
-  database: {image: postgres:15}
+  database: {}
   cache: {memoryMiB: 64}
   queue:
     queues: [{name: orders}]

@@ -22,5 +22,4 @@ spec:
       requests: {cpu: 100m, memory: 32Mi}
       limits: {memory: 128Mi}
   database:
-    image: postgres:15     # stay with this major version: another one cannot read the data
     replicas: 0            # standbys beside the primary

@@ -23,5 +23,4 @@ spec:
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5                       # a pod that is to go serves this long while traffic is led away
   database:
-    image: postgres:15
     replicas: 0

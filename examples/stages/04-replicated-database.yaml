@@ -24,5 +24,4 @@ spec:
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
   database:
-    image: postgres:15
     replicas: 2                           # beside the primary, each with a volume of its own

@@ -22,7 +22,6 @@ spec:
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
   database:
-    image: postgres:15
     replicas: 2
   cache:                                  # the shop finds it in CACHE_URL
     memoryMiB: 128

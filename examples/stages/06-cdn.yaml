@@ -25,7 +25,6 @@ spec:
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
   database:                               # as in stage 4
-    image: postgres:15
     replicas: 2
   cache:                                  # as in stage 5
     memoryMiB: 128

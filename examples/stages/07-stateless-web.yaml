@@ -45,7 +45,6 @@ spec:
     degradation:
       staticResponse: {statusCode: 503, body: "The shop is busy, please come back in a moment.", retryAfterSeconds: 5}
   database:                               # as in stage 4
-    image: postgres:15
     replicas: 2
   cache:
     purpose: CacheAndSession              # sessions too, in SESSION_URL: on disk, and never dropped for want of memory

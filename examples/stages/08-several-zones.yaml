@@ -44,7 +44,6 @@ spec:
     degradation:
       staticResponse: {body: "The shop is busy, please come back in a moment."}
   database:                               # its members stand in different zones
-    image: postgres:15
     replicas: 2
   cache:                                  # as in stage 7
     purpose: CacheAndSession

@@ -40,7 +40,6 @@ spec:
     degradation:
       staticResponse: {body: "The shop is busy, please come back in a moment."}
   database:
-    image: postgres:15
     replicas: 2
   cache:
     purpose: CacheAndSession

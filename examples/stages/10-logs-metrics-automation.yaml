@@ -46,7 +46,6 @@ spec:
     degradation:
       staticResponse: {body: "The shop is busy, please come back in a moment."}
   database:
-    image: postgres:15
     replicas: 2
     parameters:                           # slow statements and lock waits go to the members' logs
       - {name: log_min_duration_statement, value: 250ms}

@@ -1,12 +1,14 @@
-// Where the images come from that nobody named. An image that differs from its tier's default is
-// people's own, and stays as they wrote it.
+// The images of tiers whose `image` the application does not set: built in, or chosen when the
+// operator was installed, and optionally from a mirror.
 //
-//   plan::useRegistry(app, "registry.example/mirror");   // HAProxy and the others are pulled from there
-//   plan::registrySeen(app, children);                   // "registry.example/mirror"
+//   plan::useDefaultImages(app, object, {.registry = "registry.example/mirror"});
+//   plan::imagesSeen(liveObject, children);   // what a running operator uses
 //
 // Thread safety: pure functions.
 #pragma once
 
+#include <array>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,14 +17,31 @@
 
 namespace plan {
 
-// Empty: as the node's container runtime finds them.
-void useRegistry(api::ScalableApp& app, const std::string& registry);
+struct Server {
+    const char* name;  // in the operator's flags and the chart's values
+    const char* tier;
+    const char* image;
+};
 
-// HAProxy beside other programs, whose configuration is written for the default: where the load
-// balancers get that version from, these do too.
+inline constexpr std::array<Server, 5> kServers{{{"postgres", "database", api::kPostgresImage},
+                                                 {"redis", "cache", api::kRedisImage},
+                                                 {"rabbitmq", "queue", api::kRabbitmqImage},
+                                                 {"haproxy", "loadBalancer", api::kHaproxyImage},
+                                                 {"nginx", "cdn", api::kNginxImage}}};
+
+struct DefaultImages {
+    std::string registry = {};  // for names without one; empty: the container runtime's default
+    std::map<std::string, std::string> byTier = {};  // instead of the built-in images
+};
+
+// `object`: the resource that `app` was parsed from. It tells a version that the user pinned from the
+// built-in default of the same name.
+void useDefaultImages(api::ScalableApp& app, const base::Json& object, const DefaultImages& images);
+
+// HAProxy beside other programs, whose configuration is written for the default version.
 std::string proxyImage(const api::ScalableApp& app);
 
-// What the operator was told, by the pods that it made of the app; empty where no pod tells it.
-std::string registrySeen(const api::ScalableApp& app, const std::vector<base::Json>& children);
+// The defaults that the operator gave the workloads of this resource.
+DefaultImages imagesSeen(const base::Json& object, const std::vector<base::Json>& children);
 
 }  // namespace plan

@@ -4,6 +4,7 @@
 
 #include "api/labels.h"
 #include "reconcile/heartbeats.h"
+#include "reconcile/password_salt.h"
 #include "reconcile/resources.h"
 #include "runtime/relations.h"
 
@@ -48,7 +49,8 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
               [this, &manager](const kube::ResourceType& type, const ConfigWatch::Users& users) {
                   return watchConfig(manager, type, users);
               }),
-      passwords_(keyInSecret(manager.client(), manager.homeNamespace())),
+      passwords_(keyInSecret(manager.client(), manager.homeNamespace()),
+                 saltInConfigMap(manager.client())),
       reconciler_(
           manager.client(), observer_,
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
@@ -56,7 +58,8 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
           [this](const api::ScalableApp& app, const base::Json& object, std::stop_token stop) {
               return look(app, object, std::move(stop));
           },
-          &passwords_, askPods(passwords_), options.exposure.imageRegistry),
+          &passwords_, askPods(passwords_),
+          {.registry = options.exposure.imageRegistry, .byTier = options.exposure.defaultImages}),
       controller_(makeController(manager, options.workers, reconciler_, observer_)) {
     if (namespaces_.empty()) {
         namespaces_.emplace_back();

@@ -42,9 +42,49 @@ kube::ApiResult<std::string> keyIn(const base::Json& secret) {
 
 }  // namespace
 
+kube::ApiResult<std::string> randomText() {
+    std::array<unsigned char, kKeyBytes> random{};
+    if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1) {
+        return base::failWith(trouble("OpenSSL has no random bytes"));
+    }
+    return asText(random.data(), random.size());
+}
+
+void Passwords::track(const kube::ObjectKey& app, const std::string& uid) {
+    const std::lock_guard lock(mutex_);
+    if (uid.empty()) {
+        salts_.erase(app);
+    } else if (auto& salt = salts_[app]; salt.uid != uid) {
+        salt = {.uid = uid, .value = std::nullopt};
+    }
+}
+
+kube::ApiResult<std::string> Passwords::saltOf(const kube::ObjectKey& app,
+                                               const std::stop_token& stop) {
+    if (!loadSalt_) {
+        return std::string();
+    }
+    {
+        const std::lock_guard lock(mutex_);
+        if (const auto& cached = salts_[app].value) {
+            return *cached;
+        }
+    }
+    auto salt = loadSalt_(app, stop);
+    if (salt) {
+        const std::lock_guard lock(mutex_);
+        salts_[app].value = *salt;
+    }
+    return salt;
+}
+
 kube::ApiResult<std::string> Passwords::password(const kube::ObjectKey& app,
                                                  const std::string& purpose,
                                                  const std::stop_token& stop) {
+    auto salt = saltOf(app, stop);
+    if (!salt) {
+        return salt;
+    }
     const std::lock_guard lock(mutex_);
     if (key_.empty()) {
         auto key = load_(stop);
@@ -54,6 +94,9 @@ kube::ApiResult<std::string> Passwords::password(const kube::ObjectKey& app,
         key_ = std::move(key).value();
     }
     std::string about = app.namespace_ + "/" + app.name + "/" + purpose;
+    if (!salt->empty()) {
+        about += "/" + *salt;
+    }
     std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
     unsigned int length = 0;
     HMAC(EVP_sha256(), key_.data(), static_cast<int>(key_.size()),
@@ -91,14 +134,14 @@ Passwords::LoadKey keyInSecret(kube::Client& client, const std::string& namespac
         if (!there.error().is(kube::ErrorKind::NotFound)) {
             return base::failWith(there.error());
         }
-        std::array<unsigned char, kKeyBytes> random{};
-        if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1) {
-            return base::failWith(trouble("no random bytes for a key"));
+        auto key = randomText();
+        if (!key) {
+            return key;
         }
         base::Json secret{{"apiVersion", "v1"},
                           {"kind", "Secret"},
                           {"metadata", {{"name", kKeySecret}, {"namespace", namespace_}}},
-                          {"stringData", {{kField, asText(random.data(), random.size())}}}};
+                          {"stringData", {{kField, *key}}}};
         auto made = client.create(kSecrets, secret, stop);
         if (!made && !made.error().is(kube::ErrorKind::AlreadyExists)) {
             return base::failWith(made.error());

@@ -4,14 +4,16 @@
 //   Passwords passwords(keyInSecret(client, "scalableapp-system"));
 //   auto text = passwords.fill("${password:database}", {"shop-ns", "shop"}, stop);
 //
-// HMAC-SHA256 over namespace, name and purpose, as 32 letters and digits: they stand in URLs, SQL
-// and configuration files without quoting. Without the key nothing can be derived; whoever loses it
-// keeps the Secrets that there are. Thread safety: all members from any thread. Blocking: fill, for
-// the one request that fetches the key.
+// HMAC-SHA256 over namespace, name, purpose and the app's salt (password_salt.h), as 32 letters and
+// digits: they stand in URLs, SQL and configuration files without quoting. Without the key nothing
+// can be derived; whoever loses it keeps the Secrets that there are. Thread safety: all members from
+// any thread. Blocking: password and fill, for the requests that fetch the key and a salt.
 #pragma once
 
 #include <functional>
+#include <map>
 #include <mutex>
+#include <optional>
 #include <stop_token>
 #include <string>
 
@@ -26,7 +28,15 @@ class Passwords {
   public:
     using LoadKey = std::function<kube::ApiResult<std::string>(const std::stop_token&)>;
 
-    explicit Passwords(LoadKey load) : load_(std::move(load)) {}
+    // Empty: the app's passwords have no salt.
+    using LoadSalt =
+        std::function<kube::ApiResult<std::string>(const kube::ObjectKey&, const std::stop_token&)>;
+
+    explicit Passwords(LoadKey load, LoadSalt loadSalt = {})
+        : load_(std::move(load)), loadSalt_(std::move(loadSalt)) {}
+
+    // Drops the cached salt when the name belongs to another object now. Empty `uid`: to none.
+    void track(const kube::ObjectKey& app, const std::string& uid);
 
     kube::ApiResult<std::string> password(const kube::ObjectKey& app, const std::string& purpose,
                                           const std::stop_token& stop);
@@ -36,10 +46,22 @@ class Passwords {
                                       const std::stop_token& stop);
 
   private:
+    struct Salt {
+        std::string uid;
+        std::optional<std::string> value;
+    };
+
+    kube::ApiResult<std::string> saltOf(const kube::ObjectKey& app, const std::stop_token& stop);
+
     LoadKey load_;
+    LoadSalt loadSalt_;
     std::mutex mutex_;
     std::string key_;  // empty: not loaded yet
+    std::map<kube::ObjectKey, Salt> salts_;
 };
+
+// 32 random letters and digits.
+kube::ApiResult<std::string> randomText();
 
 // Reads the key from the Secret kKeySecret in the operator's namespace, and makes one where there
 // is none. That Secret is the only one that the operator may read.

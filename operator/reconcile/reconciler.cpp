@@ -79,7 +79,7 @@ runtime::Outcome outcomeOf(const Applied& applied, const plan::Plan& plan) {
 
 Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink events,
                        runtime::Metrics& metrics, const base::Clock& clock, LookAround lookAround,
-                       Passwords* passwords, AskPods pods, std::string imageRegistry)
+                       Passwords* passwords, AskPods pods, plan::DefaultImages images)
     : client_(client),
       observer_(observer),
       applier_(client, observer, passwords),
@@ -88,7 +88,8 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       clock_(clock),
       lookAround_(std::move(lookAround)),
       askPods_(std::move(pods)),
-      imageRegistry_(std::move(imageRegistry)),
+      images_(std::move(images)),
+      passwords_(passwords),
       counts_(metrics),
       podEvents_(client) {
     metrics_.define("scalableapp_ready", "gauge",
@@ -133,7 +134,10 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         return refuse(object, inOneLine(app.error().message), context);
     }
     forgetProblems(app->conditions);
-    plan::useRegistry(*app, imageRegistry_);
+    plan::useDefaultImages(*app, before, images_);
+    if (passwords_ != nullptr) {
+        passwords_->track(key, object->meta().uid);
+    }
     // First: it may be what makes further kinds of children seen.
     Around around = lookAround_ ? lookAround_(*app, before, context.stop) : plan::Surroundings{};
     if (auto* ended = std::get_if<runtime::Outcome>(&around)) {
@@ -326,6 +330,9 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
 }
 
 void Reconciler::forget(const kube::ObjectKey& key) {
+    if (passwords_ != nullptr) {
+        passwords_->track(key, "");
+    }
     silence_.forget(key);
     counts_.forget(key);
     podEvents_.forget(key);

@@ -19,6 +19,7 @@
 
 #include "base/clock.h"
 #include "kube/client.h"
+#include "plan/default_images.h"
 #include "plan/plan.h"
 #include "reconcile/apply.h"
 #include "reconcile/counts.h"
@@ -44,7 +45,7 @@ class Reconciler {
 
     Reconciler(kube::Client& client, const Observer& observer, EventSink events,
                runtime::Metrics& metrics, const base::Clock& clock, LookAround lookAround = {},
-               Passwords* passwords = nullptr, AskPods pods = {}, std::string imageRegistry = {});
+               Passwords* passwords = nullptr, AskPods pods = {}, plan::DefaultImages images = {});
 
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
@@ -85,7 +86,8 @@ class Reconciler {
     RestBook rests_;
     LookAround lookAround_;
     AskPods askPods_;
-    std::string imageRegistry_;
+    plan::DefaultImages images_;
+    Passwords* passwords_;
     Silence silence_;
     CountBook counts_;
     PodEvents podEvents_;

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <stop_token>
@@ -32,8 +33,9 @@ struct ExposureSettings {
     int64_t operatorReplicas = 0;
     std::string operatorNamespace = {};
     std::string patroniImage = {};
-    std::string imageRegistry = {};       // of images that nobody named; empty: the nodes know
-    base::Json metricsReaders = nullptr;  // as plan::Surroundings
+    std::string imageRegistry = {};  // of images that nobody named; empty: the nodes know
+    std::map<std::string, std::string> defaultImages = {};  // by tier: instead of the built-in ones
+    base::Json metricsReaders = nullptr;                    // as plan::Surroundings
 };
 
 // Whether what the cluster has or lacks decides about the app as it is; `object` as in look().

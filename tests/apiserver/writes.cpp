@@ -195,6 +195,9 @@ HttpResponse ApiServer::create(const Target& target, Json object) {
     if (!is(Defect::StatusThroughMain)) {
         object.erase("status");
     }
+    if (!target.option("dryRun").empty()) {
+        return okResponse(object, 201);
+    }
     return finish(named, std::move(object), 201);
 }
 

@@ -79,13 +79,18 @@ loadImages() {
     done
 }
 
+# The chart values that point the default images at those of the local cluster, one argument a line.
+localImageValues() {
+    [ -n "${kubeconfig:-}" ] || "$cluster" images | awk '{ print "--set-string=defaultImages." $1 "=" $2 }'
+}
+
 # installOperator ID: with Helm, or brings it to this build. The ID makes pods start anew when only the image changed. The
 # limits of the chart are for a release build: one for tests needs several times the processor.
 installOperator() {
     # shellcheck disable=SC2046  # a command of several words
     $(helmCommand) upgrade --install scalableapp charts/scalableapp --namespace "$system" --create-namespace \
         --set-string "image.repository=${operatorImage%:*}" --set-string "image.tag=${operatorImage##*:}" \
-        --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true \
+        $(localImageValues) --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true \
         --set resources.limits.cpu=null,chaos.resources.limits.cpu=null \
         --set-string "podAnnotations.build=$1" --wait --timeout 180s
 }

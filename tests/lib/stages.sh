@@ -168,6 +168,7 @@ testEnvironment() {
     echo "CLUSTER=$([ -n "$kubeconfig" ] || echo "$PWD/$cluster")"
     echo "SHOP_IMAGE=$shopImage"
     echo "OPERATOR_IMAGE=$operatorImage"
+    [ -n "$kubeconfig" ] || "$cluster" images 2>/dev/null | awk '{ print toupper($1) "_IMAGE=" $2 }'
     echo "E2E_LOGS=$LOGS/e2e"
     # What libraries do that are not ours and built without sanitizers; each file says whose and what.
     echo "LSAN_OPTIONS=suppressions=$PWD/tests/support/lsan.supp:print_suppressions=0"

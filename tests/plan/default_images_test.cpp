@@ -1,4 +1,4 @@
-// An operator that is told a registry takes from it what nobody named, and nothing else.
+// The operator's registry and default images apply where an application names no image.
 #include "plan/default_images.h"
 
 #include <gmock/gmock.h>
@@ -16,14 +16,21 @@ using testing::UnorderedElementsAre;
 
 constexpr const char* kRegistry = "registry.example/mirror";
 
-api::ScalableApp appWith(const char* spec) {
-    Json object{{"apiVersion", api::kApiVersion},
-                {"kind", api::kKind},
-                {"metadata", {{"name", "shop"}, {"namespace", "ns"}, {"uid", "app-uid"}}},
-                {"spec", *base::parseJson(spec)}};
-    auto app = api::parseScalableApp(object);
-    EXPECT_TRUE(app.ok()) << (app ? "" : app.error().message);
-    return app.ok() ? *app : api::ScalableApp{};
+Json objectWith(const std::string& spec) {
+    return {{"apiVersion", api::kApiVersion},
+            {"kind", api::kKind},
+            {"metadata", {{"name", "shop"}, {"namespace", "ns"}, {"uid", "app-uid"}}},
+            {"spec", *base::parseJson(spec)}};
+}
+
+api::ScalableApp appWith(const std::string& spec, const plan::DefaultImages& images) {
+    auto app = api::parseScalableApp(objectWith(spec));
+    if (!app) {
+        ADD_FAILURE() << app.error().message;
+        return {};
+    }
+    plan::useDefaultImages(*app, objectWith(spec), images);
+    return *app;
 }
 
 // The workloads of a first plan, as the API server keeps them.
@@ -48,8 +55,8 @@ std::set<std::string> imagesOf(const api::ScalableApp& app) {
 TEST(ImageRegistry, GivesWhatNobodyNamed) {
     auto app = appWith(R"({"web":{"image":"nginx:1"},"loadBalancer":{"algorithm":"RoundRobin"},
         "cdn":{"paths":[{"match":"/static/*","ttlSeconds":60}]},"database":{},"queue":{"queues":[{"name":"a"}]},
-        "cache":{"purpose":"CacheAndSession","highlyAvailable":true}})");
-    plan::useRegistry(app, kRegistry);
+        "cache":{"purpose":"CacheAndSession","highlyAvailable":true}})",
+                       {.registry = kRegistry});
     std::set<std::string> expected{"nginx:1"};
     for (const auto& image : {api::LoadBalancer().image, api::Cdn().image, api::Database().image,
                               api::Cache().image, api::Queue().image}) {
@@ -60,33 +67,54 @@ TEST(ImageRegistry, GivesWhatNobodyNamed) {
 
 TEST(ImageRegistry, LeavesWhatPeopleNamed) {
     auto app = appWith(R"({"web":{"image":"shop:1"},"database":{"image":"postgres:15"},
-        "loadBalancer":{"algorithm":"RoundRobin","image":"images.example/haproxy:3.2"}})");
-    plan::useRegistry(app, kRegistry);
+        "loadBalancer":{"algorithm":"RoundRobin","image":"images.example/haproxy:3.2"}})",
+                       {.registry = kRegistry});
     EXPECT_THAT(imagesOf(app),
                 UnorderedElementsAre("shop:1", "postgres:15", "images.example/haproxy:3.2"));
 }
 
 TEST(ImageRegistry, NoneChangesNothing) {
-    auto app = appWith(
-        R"({"web":{"image":"shop:1"},"cache":{"purpose":"Session","highlyAvailable":true}})");
-    auto before = imagesOf(app);
-    plan::useRegistry(app, "");
-    EXPECT_EQ(imagesOf(app), before);
-    EXPECT_THAT(before, IsSupersetOf({api::Cache().image, api::LoadBalancer().image}));
+    auto app = appWith(R"({"web":{"image":"shop:1"},"cache":{"purpose":"Session"}})", {});
+    EXPECT_THAT(imagesOf(app),
+                UnorderedElementsAre("shop:1", api::Cache().image, api::LoadBalancer().image));
 }
 
-TEST(ImageRegistry, IsToldByWhatTheOperatorMade) {
-    const auto asked = appWith(R"({"web":{"image":"nginx:1"},"cdn":{"paths":
-        [{"match":"/static/*","ttlSeconds":60}]},"cache":{"purpose":"Cache","highlyAvailable":true}})");
-    EXPECT_EQ(plan::registrySeen(asked, {}), "");
-    EXPECT_EQ(plan::registrySeen(asked, childrenOf(asked)), "");
-    auto app = asked;
-    plan::useRegistry(app, kRegistry);
-    EXPECT_EQ(plan::registrySeen(asked, childrenOf(app)), kRegistry);
-    // Another's image of the same name says nothing.
-    app = asked;
-    app.web.image = "images.example/nginx:1";
-    EXPECT_EQ(plan::registrySeen(asked, childrenOf(app)), "");
+TEST(ImageRegistry, ServesTheCachesProxyWhateverTheLoadBalancerNames) {
+    auto app = appWith(R"({"web":{"image":"shop:1"},"cache":{},
+        "loadBalancer":{"image":"images.example/haproxy:3.2"}})",
+                       {.registry = kRegistry});
+    EXPECT_THAT(imagesOf(app), IsSupersetOf({std::string(kRegistry) + "/" + api::kHaproxyImage}));
+}
+
+TEST(DefaultImages, ReplaceTheBuiltInOnesAndComeFromTheRegistryUnlessTheyNameOne) {
+    auto app = appWith(R"({"web":{"image":"shop:1"},"database":{},"cache":{}})",
+                       {.registry = "mirror.example",
+                        .byTier = {{"database", "team/postgres:17.2"},
+                                   {"cache", "images.example/redis:8"},
+                                   {"loadBalancer", "haproxy:3.2"}}});
+    EXPECT_THAT(imagesOf(app),
+                UnorderedElementsAre("shop:1", "mirror.example/team/postgres:17.2",
+                                     "images.example/redis:8", "mirror.example/haproxy:3.2"));
+}
+
+TEST(DefaultImages, LeaveAVersionThatWasPinnedToTheBuiltInOne) {
+    auto app = appWith(R"({"web":{"image":"shop:1"},"database":{"image":")" +
+                           std::string(api::kPostgresImage) + R"("}})",
+                       {.byTier = {{"database", "postgres:18.1"}}});
+    EXPECT_EQ(app.database->image, api::kPostgresImage);
+}
+
+TEST(DefaultImages, AreToldByWhatTheOperatorMade) {
+    const std::string spec = R"({"web":{"image":"images.example/nginx:1"},"cdn":{"paths":
+        [{"match":"/static/*","ttlSeconds":60}]},"cache":{"highlyAvailable":false}})";
+    for (const auto& images : std::vector<plan::DefaultImages>{
+             {},
+             {.registry = kRegistry},
+             {.byTier = {{"cache", "redis:8"}, {"cdn", "nginx:1.29"}}}}) {
+        auto seen = plan::imagesSeen(objectWith(spec), childrenOf(appWith(spec, images)));
+        EXPECT_EQ(seen.registry, images.registry);
+        EXPECT_EQ(seen.byTier, images.byTier);
+    }
 }
 
 }  // namespace

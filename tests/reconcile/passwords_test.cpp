@@ -12,4 +12,12 @@ TEST(Passwords, KeepTheirDerivation) {
               "operator:c2mzz5xTZ7lEZpa3Ez7nA2PmGCjKHm2m@");
 }
 
+TEST(Passwords, KeepTheirDerivationWithASalt) {
+    reconcile::Passwords passwords(
+        [](const std::stop_token&) { return std::string("a2V5"); },
+        [](const kube::ObjectKey&, const std::stop_token&) { return std::string("salt"); });
+    EXPECT_EQ(*passwords.password({"ns", "shop"}, "patroni", {}),
+              "KaegRxCPEp85zvLg6gvlU49heHTSiycB");
+}
+
 }  // namespace

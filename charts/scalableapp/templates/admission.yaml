@@ -38,7 +38,10 @@ spec:
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
     - name: overrides
       expression: >-
-        [object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides]
+        ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
+        object.spec.?database.?overrides, object.spec.?cache.?overrides, object.spec.?queue.?overrides,
+        object.spec.?migration.?overrides]
+        + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
   validations:
     - expression: >-
@@ -82,6 +85,40 @@ metadata:
     {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
 spec:
   policyName: {{ $name }}-applications
+  validationActions: [Deny]
+---
+# RBAC cannot limit a create to a name, so the account of a database could create the Endpoints of any Service in its namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-databases
+  labels:
+    {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [endpoints]}
+  matchConditions:
+    - name: account-of-a-database
+      expression: "request.userInfo.username.startsWith('system:serviceaccount:') && request.userInfo.username.endsWith('-pg')"
+  variables:
+    - name: scope
+      expression: "request.userInfo.username.split(':')[3] + '-rw'"
+  validations:  # another account with such a name has no Role for Patroni's records, or may change any Endpoints
+    - expression: >-
+        authorizer.group('').resource('endpoints').namespace(request.namespace).name(object.metadata.name).check('patch').allowed()
+        || !authorizer.group('').resource('endpoints').namespace(request.namespace).name(variables.scope + '-failover').check('patch').allowed()
+      message: "the account of a ScalableApp's database may create only the Endpoints that Patroni keeps its state in"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-databases
+  labels:
+    {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
+spec:
+  policyName: {{ $name }}-databases
   validationActions: [Deny]
 {{- if .Values.chaos.enabled }}
 ---

@@ -4,6 +4,7 @@
 {{- with (.Values.exposure).gateway }}{{ $args = append $args (printf "--gateway=%s" .) }}{{ end -}}
 {{- $args = append $args (printf "--patroni-image=%s" (include "scalableapp.patroniImage" .)) -}}
 {{- with .Values.imageRegistry }}{{ $args = append $args (printf "--image-registry=%s" (trimSuffix "/" .)) }}{{ end -}}
+{{- range $server, $image := .Values.defaultImages }}{{ if $image }}{{ $args = append $args (printf "--%s-image=%s" $server $image) }}{{ end }}{{ end -}}
 {{- $policy := .Values.networkPolicy | default dict -}}
 {{- if $policy.applications }}{{ $args = append $args (printf "--proxy-policies=%s" (toJson ($policy.from | default list)) | quote) }}{{ end -}}
 {{- if .Values.watchSecrets }}{{ $args = append $args "--watch-secrets" }}{{ end -}}
@@ -122,6 +123,9 @@ spec:
 - apiGroups: [""]
   resources: [configmaps]  # a changed one reaches the pods that use it; only the metadata is asked for
   verbs: [list, watch]
+- apiGroups: [""]
+  resources: [configmaps]  # the random part of an application's passwords
+  verbs: [get, create]
 {{- if .Values.watchSecrets }}
 - apiGroups: [""]
   resources: [secrets]  # likewise

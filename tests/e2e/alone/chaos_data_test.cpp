@@ -14,7 +14,7 @@ class DataChaos : public FaultTest {
 };
 
 TEST_F(DataChaos, ALostStandbyOfTheDatabaseIsNoFailover) {
-    shopWith("  database: {image: \"postgres:15\"}\n");
+    shopWith("  database: {}\n");
     EXPECT_EQ(base::boolAt(survives("database-standby"), "/status/prediction/failover"), false);
 }
 
@@ -27,7 +27,7 @@ TEST_F(DataChaos, TheCacheFailsOverAndEachSetHasItsBudget) {
 
 TEST_F(DataChaos, TheQueueLosesItsLeaderAndAWorker) {
     shopWith(
-        "  database: {image: \"postgres:15\", replicas: 0}\n"
+        "  database: {replicas: 0}\n"
         "  queue: {queues: [{name: orders}]}\n"
         "  workers: [{name: orders, queue: orders, args: [worker], scaling: {minReplicas: 2}}]\n");
     auto primary = [&] { return field("scalableapp", "shop", "/status/queue/primary"); };

@@ -109,7 +109,7 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
         appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]",
                 "{scalableapp.dev/chaos: allowed}") +
         "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 60}]}\n"
-        "  database: {replicas: 2, image: \"postgres:15\"}\n"
+        "  database: {replicas: 2}\n"
         "  cache: {purpose: CacheAndSession, memoryMiB: 64}\n"
         "  queue: {queues: [{name: orders}]}\n"
         "  workers: [{name: orders, queue: orders, args: [worker], scaling: {minReplicas: 1}}]\n");

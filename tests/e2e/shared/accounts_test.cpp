@@ -34,8 +34,8 @@ rules:
     void TearDown() override {
         cluster({"delete", "clusterrolebinding", ns(), "--ignore-not-found"});
         for (const char* kind : {"validatingadmissionpolicybinding", "validatingadmissionpolicy"}) {
-            cluster(
-                {"delete", kind, ns() + "-applications", ns() + "-chaos", "--ignore-not-found"});
+            cluster({"delete", kind, ns() + "-applications", ns() + "-databases", ns() + "-chaos",
+                     "--ignore-not-found"});
         }
         ClusterTest::TearDown();
     }
@@ -67,7 +67,7 @@ rules:
             made.out.insert(at, here);
             at += here.size() + all.size();
         }
-        ASSERT_EQ(bound, 2U) << made.out;
+        ASSERT_EQ(bound, 3U) << made.out;
         auto applied = cluster({"apply", "-f", "-"}, made.out);
         ASSERT_TRUE(applied.ok()) << applied.err;
     }
@@ -197,6 +197,25 @@ TEST_F(Accounts, HaveTheHostsOfTheirNamespace) {
                     "not among the hosts of the namespace"));
 }
 
+TEST_F(Accounts, OfADatabaseCreateOnlyPatronisEndpoints) {
+    // The pods stay Pending: only the account and its Role are needed.
+    apply(appYaml("shop", "replicas: 0") +
+          "  database: {replicas: 0, overrides: {nodeSelector: {disk: none}}}\n");
+    auto endpoints = [](const std::string& name) {
+        return "apiVersion: v1\nkind: Endpoints\nmetadata: {name: " + name + "}\n";
+    };
+    EXPECT_TRUE(eventually(30s, "it may write Patroni's state", [&] {
+        return refusal("shop-pg", endpoints("shop-pg-rw-failover")).empty();
+    }));
+    EXPECT_TRUE(has(refusal("shop-pg", endpoints("payments")), "may create only the Endpoints"));
+    // Somebody else's account whose name ends the same way.
+    kubectl({"create", "role", "other", "--verb=create", "--resource=endpoints"});
+    kubectl({"create", "rolebinding", "other", "--role=other",
+             "--serviceaccount=" + ns() + ":other-pg"});
+    EXPECT_TRUE(eventually(30s, "another account is not concerned",
+                           [&] { return refusal("other-pg", endpoints("payments")).empty(); }));
+}
+
 // Its own rights say nothing about who wrote the file.
 TEST_F(Accounts, OfGitOpsPassOnlyWhatTheClusterAllows) {
     install({"admission.hosts=Listed", "admission.podTemplatePatch=false",
@@ -218,6 +237,15 @@ TEST_F(Accounts, OfGitOpsPassOnlyWhatTheClusterAllows) {
                                               "replicas: 1, overrides: {podTemplatePatch: "
                                               "{spec: {hostNetwork: true}}}")),
                     "is not allowed on this cluster"));
+    for (const char* part : {"database: {$}", "cache: {$}", "queue: {queues: [{name: a}], $}",
+                             "migration: {command: [a], $}", "workers: [{name: a, replicas: 1, $}]",
+                             "jobs: [{name: a, schedule: '0 3 * * *', command: [a], $}]"}) {
+        std::string patched = part;
+        patched.replace(patched.find('$'), 1, "overrides: {podTemplatePatch: {spec: {}}}");
+        EXPECT_TRUE(
+            has(refusal("gitops", app() + "  " + patched + "\n"), "not allowed on this cluster"))
+            << part;
+    }
     EXPECT_EQ(refusal("gitops", app()), "");
     for (const char* fault : {"ZoneOutage", "OperatorKill"}) {
         EXPECT_TRUE(has(refusal("gitops", experiment(fault)), "scalableapp.dev/node-faults"));

@@ -1,0 +1,97 @@
+#include "reconcile/password_salt.h"
+
+#include <string>
+
+#include "api/labels.h"
+#include "base/json.h"
+
+namespace reconcile {
+namespace {
+
+using base::Json;
+using kube::ApiResult;
+
+kube::ResourceType coreType(const char* plural, const char* kind) {
+    return {"", "v1", plural, kind, true};
+}
+
+Json objectNamed(const char* kind, const kube::ObjectKey& key) {
+    return {{"apiVersion", "v1"},
+            {"kind", kind},
+            {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}}};
+}
+
+ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey& app,
+                                    const std::stop_token& stop) {
+    kube::ListOptions ofApp;
+    ofApp.namespace_ = app.namespace_;
+    ofApp.labelSelector = std::string(api::kAppLabel) + "=" + app.name;
+    for (const auto& type : {kube::ResourceType{"apps", "v1", "statefulsets", "StatefulSet", true},
+                             coreType("persistentvolumeclaims", "PersistentVolumeClaim")}) {
+        auto found = client.list(type, ofApp, stop);
+        if (!found) {
+            return base::failWith(found.error());
+        }
+        if (!found->items.empty()) {
+            return true;
+        }
+    }
+    // Every Secret that the first release could make. The operator may not read them, but a dry run
+    // tells whether a name is taken.
+    for (const char* suffix :
+         {"-database", "-pg", "-cache", "-sessions", "-queue", "-rabbitmq", "-edge-key"}) {
+        auto tried =
+            client.tryCreate(coreType("secrets", "Secret"),
+                             objectNamed("Secret", {app.namespace_, app.name + suffix}), stop);
+        if (!tried) {
+            if (tried.error().is(kube::ErrorKind::AlreadyExists)) {
+                return true;
+            }
+            return base::failWith(tried.error());
+        }
+    }
+    return false;
+}
+
+ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app,
+                                const std::stop_token& stop) {
+    const auto configMaps = coreType("configmaps", "ConfigMap");
+    const kube::ObjectKey key{app.namespace_, app.name + "-password-salt"};
+    auto there = client.get(configMaps, key, stop);
+    if (there) {
+        return base::textAt((*there)->json(), "/data/salt");
+    }
+    if (!there.error().is(kube::ErrorKind::NotFound)) {
+        return base::failWith(there.error());
+    }
+    auto unsalted = hasPasswordsAlready(client, app, stop);
+    if (!unsalted) {
+        return base::failWith(unsalted.error());
+    }
+    if (*unsalted) {
+        return std::string();
+    }
+    auto salt = randomText();
+    if (!salt) {
+        return salt;
+    }
+    Json configMap = objectNamed("ConfigMap", key);
+    configMap["metadata"]["labels"][api::kAppLabel] = app.name;
+    configMap["immutable"] = true;
+    configMap["data"]["salt"] = *salt;
+    auto made = client.create(configMaps, configMap, stop);
+    if (!made) {
+        return base::failWith(made.error());
+    }
+    return salt;
+}
+
+}  // namespace
+
+Passwords::LoadSalt saltInConfigMap(kube::Client& client) {
+    return [&client](const kube::ObjectKey& app, const std::stop_token& stop) {
+        return loadSalt(client, app, stop);
+    };
+}
+
+}  // namespace reconcile
