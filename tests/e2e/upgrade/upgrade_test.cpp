@@ -1,0 +1,191 @@
+// The promise to users of the first release: an upgrade restarts nothing, and their data opens.
+#include <gmock/gmock.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "e2e/support/cluster.h"
+
+namespace {
+
+using namespace e2e;
+using testing::HasSubstr;
+
+const std::string kRelease = "914f9d6";
+
+// It logs in with the Secrets that the first release made.
+constexpr const char* kClients = R"(apiVersion: v1
+kind: Pod
+metadata: {name: clients}
+spec:
+  terminationGracePeriodSeconds: 1
+  securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+  containers:
+  - name: database
+    image: postgres:17
+    command: [sleep, infinity]
+    securityContext: &locked {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+    envFrom: [{secretRef: {name: shop-database}}]
+  - name: sessions
+    image: redis:7.0
+    command: [sleep, infinity]
+    securityContext: *locked
+    envFrom: [{secretRef: {name: shop-sessions}}]
+  - name: queue
+    image: base:1
+    command: [sleep, infinity]
+    securityContext: *locked
+    envFrom: [{secretRef: {name: shop-queue}}]
+)";
+
+class FirstRelease : public ClusterTest {
+  protected:
+    void SetUp() override {
+        if (!havePower()) {
+            GTEST_SKIP() << "loads images into the nodes: on the local cluster only";
+        }
+        ClusterTest::SetUp();
+        auto values = helm({"-n", kSystemNamespace, "get", "values", "scalableapp", "-o", "yaml"});
+        ASSERT_TRUE(values.ok()) << values.err;
+        std::ofstream(values_) << values.out;
+    }
+    void TearDown() override {
+        if (releaseInstalled_) {
+            upgradeToCheckout();
+        }
+        std::filesystem::remove(values_);
+        ClusterTest::TearDown();
+    }
+
+    void installRelease() {
+        auto built = run({E2E_BUILD_RELEASE, kRelease}, "", 1500s);
+        ASSERT_TRUE(built.ok()) << built.err;
+        const std::string folder = built.out.substr(0, built.out.find('\n'));
+        for (const char* archive : {"/operator.tar", "/patroni.tar"}) {
+            auto loaded = power({"load-image", folder + archive}, 180s);
+            ASSERT_TRUE(loaded.ok()) << loaded.err;
+        }
+        releaseInstalled_ = true;
+        auto installed = helm(
+            {"-n", kSystemNamespace, "upgrade", "scalableapp",
+             folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
+             "image.tag=" + kRelease + ",database.patroniImage=scalableapp-patroni:" + kRelease,
+             "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
+        ASSERT_TRUE(installed.ok()) << installed.err;
+    }
+
+    void upgradeToCheckout() {
+        releaseInstalled_ = false;
+        auto upgraded = helm({"-n", kSystemNamespace, "upgrade", "scalableapp", E2E_CHART,
+                              "--reset-values", "-f", values_, "--wait"});
+        ASSERT_TRUE(upgraded.ok()) << upgraded.err;
+    }
+
+    // With the restarts of their containers.
+    std::set<std::string> podsOf(const std::string& selector) const {
+        std::set<std::string> out;
+        for (const auto& pod : list("pods", selector)) {
+            auto line =
+                base::textAt(pod, "/metadata/name") + " " + base::textAt(pod, "/metadata/uid");
+            for (const auto& status : base::arrayAt(pod, "/status/containerStatuses")) {
+                line += " " + std::to_string(base::intAt(status, "/restartCount").value_or(-1));
+            }
+            out.insert(line);
+        }
+        return out;
+    }
+
+    std::string in(const std::string& client, const std::string& script) const {
+        auto done = kubectl({"exec", "clients", "-c", client, "--", "bash", "-ec", script});
+        EXPECT_TRUE(done.ok()) << client << ": " << done.err;
+        return done.out;
+    }
+
+    static std::string post(const std::string& path, const std::string& body) {
+        return R"(curl -fsS -u "$username:$password" -H content-type:application/json )"
+               "\"http://$host:15672/api/" +
+               path + "\" -d '" + body + "'";
+    }
+
+    void fill() const {
+        in("database",
+           R"sh(psql "$uri" -c "create table kept as select generate_series(1, 1000) n")sh");
+        in("sessions", R"(seq -f 'set session:%g kept' 100 | redis-cli -u "$uri")");
+        in("queue", "for _ in $(seq 20); do " +
+                        post("exchanges/%2F/amq.default/publish",
+                             R"({"routing_key":"kept","payload":"order","payload_encoding":)"
+                             R"("string","properties":{"delivery_mode":2}})") +
+                        "; done");
+    }
+
+    void expectAllData() const {
+        EXPECT_EQ(in("database", R"(psql "$uri" -Atc "select count(*), sum(n) from kept")"),
+                  "1000|500500\n");
+        EXPECT_EQ(
+            in("sessions", R"(seq -f 'get session:%g' 100 | redis-cli -u "$uri" | grep -c kept)"),
+            "100\n");
+        auto messages = base::parseJson(
+            in("queue", post("queues/%2F/kept/get",
+                             R"({"count":50,"ackmode":"ack_requeue_false","encoding":"auto"})")));
+        ASSERT_TRUE(messages.ok());
+        EXPECT_EQ(messages->size(), 20U);
+    }
+
+    void restart(const std::string& tier) const {
+        const auto selector = "scalableapp.dev/tier=" + tier;
+        const auto before = list("pods", selector);
+        auto asked = plugin({"restart", "shop", "--tier", tier});
+        ASSERT_TRUE(asked.ok()) << asked.err;
+        ASSERT_TRUE(eventually(420s, "every pod of " + tier + " is new", [&] {
+            const auto now = readyPods("shop", tier);
+            return now.size() == before.size() &&
+                   std::none_of(before.begin(), before.end(), [&](const base::Json& old) {
+                       return std::any_of(now.begin(), now.end(), [&](const base::Json& pod) {
+                           return pod["metadata"]["uid"] == old["metadata"]["uid"];
+                       });
+                   });
+        }));
+        ASSERT_TRUE(becomesReady("shop", 180s));
+    }
+
+  private:
+    const std::string values_ = "/tmp/checkout-values-" + std::to_string(getpid()) + ".yaml";
+    bool releaseInstalled_ = false;
+};
+
+TEST_F(FirstRelease, IsUpgradedWithoutARestartAndItsDataSurvivesOne) {
+    ASSERT_NO_FATAL_FAILURE(installRelease());
+    apply(
+        appYaml("shop", "replicas: 1") +
+        "  database: {replicas: 1, storage: {sizeGiB: 1}}\n"
+        "  cache: {purpose: Session}\n"
+        "  queue: {queues: [{name: orders}, {name: kept}]}\n"
+        "  migration: {command: [/usr/bin/shop, --help]}\n"
+        "  workers: [{name: orders, queue: orders, args: [worker], scaling: {minReplicas: 1}}]\n");
+    ASSERT_TRUE(becomesReady("shop", 420s));
+    apply(kClients);
+    ASSERT_TRUE(kubectl({"wait", "--for=condition=Ready", "pod/clients"}).ok());
+    fill();
+    const auto pods = podsOf("scalableapp.dev/app=shop");
+
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+    ASSERT_TRUE(eventually(120s, "the new operator reports the pending restarts",
+                           [&] { return conditionIs("shop", "RestartPending", "True"); }));
+    ASSERT_TRUE(becomesReady("shop", 120s));
+    EXPECT_TRUE(throughout(15s, "every pod stays",
+                           [&] { return podsOf("scalableapp.dev/app=shop") == pods; }));
+    EXPECT_EQ(podsOf("scalableapp.dev/app=shop"), pods);
+
+    for (const std::string tier : {"database", "cache", "queue"}) {
+        EXPECT_THAT(base::textAt(condition("shop", "RestartPending"), "/message"),
+                    HasSubstr("--tier " + tier));
+        ASSERT_NO_FATAL_FAILURE(restart(tier));
+    }
+    EXPECT_FALSE(conditionIs("shop", "RestartPending", "True"));
+    expectAllData();
+}
+
+}  // namespace
