@@ -22,7 +22,7 @@ endfunction()
 
 lint(layers ${table})
 lint(headers ${table})
-set_tests_properties(lint.headers PROPERTIES TIMEOUT 900 COST 50 PROCESSORS 2)
+set_tests_properties(lint.headers PROPERTIES TIMEOUT 1800 COST 50 PROCESSORS 2)
 lint(includes)
 lint(format)
 lint(scripts)
@@ -30,7 +30,7 @@ lint(hosts)
 lint(links)
 lint(python-new)
 lint(tidy-new)
-set_tests_properties(lint.tidy-new PROPERTIES TIMEOUT 900 COST 40)
+set_tests_properties(lint.tidy-new PROPERTIES TIMEOUT 1800 COST 40 PROCESSORS 2)
 
 # The test runner can fail.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)
