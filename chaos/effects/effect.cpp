@@ -4,6 +4,7 @@
 
 #include "chaos/effects/isolation.h"
 #include "chaos/effects/node_mark.h"
+#include "chaos/probes/places.h"
 
 namespace chaos::effects {
 namespace {
@@ -117,6 +118,7 @@ MaybeAction startLoad(const Effect& effect, const Scene& scene) {
     pod.runName = run.name;
     pod.runUid = run.uid;
     pod.url = probes::urlOf(run.spec.app, run.namespace_, run.spec.load.path);
+    pod.headers = probes::headersOf(scene.seen.app.value_or(topology::App{}), run.spec.load);
     pod.requestsPerSecond = static_cast<int>(run.spec.fault.requestsPerSecond.value_or(0));
     pod.lifetime = std::chrono::seconds(run.spec.fault.lasts());
     return run::CreateProbe{std::move(pod)};

@@ -77,6 +77,9 @@ struct Load::Impl {
                                            ? options.host
                                            : options.host + ":" + std::to_string(options.port));
         message.set(http::field::user_agent, "scalableapp-probe");
+        for (const auto& [name, value] : options.headers) {
+            message.set(name, value);
+        }
     }
 
     Micros since(Steady::time_point time) const {

@@ -27,6 +27,7 @@
 #include <string>
 
 #include "base/clock.h"
+#include "chaos/probe/headers.h"
 #include "chaos/probe/recorder.h"
 
 namespace chaos::probe {
@@ -35,6 +36,7 @@ struct LoadOptions {
     std::string host = "localhost";
     uint16_t port = 80;
     std::string path = "/";
+    Headers headers{};  // these replace the default Host and User-Agent
     int requestsPerSecond = 100;
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};

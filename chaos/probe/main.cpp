@@ -15,6 +15,7 @@ namespace {
 
 struct Flags {
     std::string url;
+    std::vector<std::string> headers;
     int requestsPerSecond = 100;
     int durationSeconds = 60;
     int timeoutMilliseconds = 2000;
@@ -28,6 +29,7 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
                  "scalableapp-probe");
     app.set_version_flag("--version", "scalableapp-probe " + std::string(base::version()));
     app.add_option("--url", flags.url, "http://HOST[:PORT][/PATH] to load")->required();
+    app.add_option("--header", flags.headers, "NAME: VALUE, sent with every request; repeatable");
     app.add_option("--requests-per-second", flags.requestsPerSecond, "how many")
         ->check(CLI::Range(1, 10000))
         ->capture_default_str();
@@ -66,6 +68,11 @@ base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
         return base::fail("--url " + url.error().message);
     }
     out.url = *url;
+    auto headers = chaos::probe::parseHeaders(flags.headers);
+    if (!headers) {
+        return base::fail("--header " + headers.error().message);
+    }
+    out.headers = std::move(*headers);
     for (const auto& text : flags.views) {
         auto view = chaos::probe::parseNamedUrl(text);
         if (!view) {

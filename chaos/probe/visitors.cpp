@@ -23,6 +23,7 @@ struct Visitors::Impl {
               load({.host = url.host,
                     .port = url.port,
                     .path = url.path,
+                    .headers = owner.options.headers,
                     .requestsPerSecond = rate,
                     .timeout = owner.options.timeout,
                     .duration = owner.options.duration},

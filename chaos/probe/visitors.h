@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "chaos/probe/headers.h"
 #include "chaos/probe/url.h"
 
 namespace chaos::probe {
@@ -28,6 +29,7 @@ struct NamedUrl {
 
 struct VisitorOptions {
     Url url{};
+    Headers headers{};  // also of the requests to the views
     int requestsPerSecond = 100;
     std::vector<NamedUrl> views{};
     int viewRequestsPerSecond = 5;  // at each

@@ -67,6 +67,14 @@ std::vector<Place> placesOf(const topology::App& app, const std::vector<topology
     return out;
 }
 
+std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load) {
+    auto out = load.headers;
+    if (auto host = load.host.value_or(app.healthHost); !host.empty()) {
+        out["Host"] = host;
+    }
+    return out;
+}
+
 int rateOf(int load) {
     return std::min(load, std::max(5, load / 10));
 }

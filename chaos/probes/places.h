@@ -13,9 +13,11 @@
 // Thread safety: pure.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
+#include "api/chaos.h"
 #include "chaos/probes/pod.h"
 #include "chaos/topology/topology.h"
 
@@ -28,6 +30,10 @@ inline constexpr size_t kMostPlaces = 12;
 // zone, so one web pod there is asked itself where no other place leads there.
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff = "");
+
+// The headers of requests to the public Service and to every place. An application that names a
+// Host for its health check probably rejects other names, so that Host is the default.
+std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load);
 
 // Requests a second for each place beside `load` of visitors: enough to see an outage of a second,
 // too little to be one.

@@ -12,6 +12,8 @@ constexpr int64_t kUser = 65532;
 // Visits end at once; a ledger reads its records back, and removes them.
 constexpr int64_t kGrace = 5;
 constexpr int64_t kLedgerGrace = 20;
+// Above this rate the views' threads get a CPU of their own: a throttled probe sees nothing.
+constexpr int kRateOfOneCpu = 2000;
 
 base::Json isOneOf(const char* label, const char* operation, const std::set<std::string>& values) {
     return {{"key", label}, {"operator", operation}, {"values", values}};
@@ -49,13 +51,25 @@ base::Json affinityOf(const PodRequest& request) {
     return out;
 }
 
+// The kubelet expands $(NAME) in arguments, and turns $$ into $.
+std::string literal(const std::string& text) {
+    std::string out;
+    for (const char c : text) {
+        out.append(c == '$' ? 2 : 1, c);
+    }
+    return out;
+}
+
 base::Json visitorArgs(const PodRequest& request) {
     auto args =
-        base::Json::array({"--url=" + request.url,
+        base::Json::array({"--url=" + literal(request.url),
                            "--requests-per-second=" + std::to_string(request.requestsPerSecond),
                            "--duration-seconds=" + std::to_string(request.lifetime.count())});
+    for (const auto& [name, value] : request.headers) {
+        args.push_back("--header=" + name + ": " + literal(value));
+    }
     for (const auto& place : request.places) {
-        args.push_back("--view=" + place.name + "=" + place.url);
+        args.push_back("--view=" + place.name + "=" + literal(place.url));
     }
     if (!request.places.empty()) {
         args.push_back("--view-requests-per-second=" +
@@ -98,8 +112,9 @@ base::Json container(const PodRequest& request) {
     if (ledger) {
         out["env"] = logIns(*request.ledger);
     }
+    const char* cpus = !ledger && request.requestsPerSecond > kRateOfOneCpu ? "2" : "1";
     out["resources"] = {{"requests", {{"cpu", "50m"}, {"memory", "24Mi"}}},
-                        {"limits", {{"memory", "128Mi"}}}};
+                        {"limits", {{"cpu", cpus}, {"memory", "128Mi"}}}};
     out["securityContext"] = {{"allowPrivilegeEscalation", false},
                               {"readOnlyRootFilesystem", true},
                               {"capabilities", {{"drop", base::Json::array({"ALL"})}}}};

@@ -17,6 +17,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -50,6 +51,7 @@ struct PodRequest {
     std::string runUid{};
     std::string image{};
     std::string url{};
+    std::map<std::string, std::string> headers{};
     int requestsPerSecond = 100;
     std::vector<Place> places{};
     int placeRequestsPerSecond = 5;  // at each of them

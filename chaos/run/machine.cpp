@@ -238,6 +238,7 @@ probes::PodRequest Turn::probeRequest() const {
     pod.runName = run_.name;
     pod.runUid = run_.uid;
     pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
+    pod.headers = probes::headersOf(*seen_.app, spec_.load);
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
     const bool cutsOff = fault_->takesZone() && !fault_->kills();
     pod.places =

@@ -137,10 +137,22 @@ SteadyLook ledger(const api::ChaosExperimentSpec& spec, base::WallTime wellSince
     return {true, "", ""};
 }
 
-}  // namespace
+// Waiting never cures an application that rejects every request, so this is reported first.
+std::string rejection(const api::ChaosExperimentSpec& spec, const Seen& seen) {
+    if (!seen.series || !seen.series->header || seen.series->seconds.empty()) {
+        return "";
+    }
+    auto latest = latestOf(*seen.series, spec.steadyState.holdSeconds);
+    auto rejected = latest.outcomes.at(static_cast<size_t>(probe::Outcome::Status4xx));
+    if (rejected == 0 || rejected < latest.sent) {
+        return "";
+    }
+    return "the application answers every request with a 4xx status: check spec.load.path, "
+           "spec.load.host and spec.load.headers; ";
+}
 
-SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status,
-                       const Seen& seen) {
+SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& status,
+                         const Seen& seen) {
     if (auto problem = unwell(spec, seen); !problem.empty()) {
         return {false, kNotMet, problem};
     }
@@ -154,6 +166,17 @@ SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& statu
     auto look = traffic(spec, since, *seen.series, seen.now);
     for (const auto& view : ledgersOf(spec)) {
         look = look.problem.empty() ? ledger(spec, since, seen, view) : look;
+    }
+    return look;
+}
+
+}  // namespace
+
+SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status,
+                       const Seen& seen) {
+    auto look = firstObstacle(spec, status, seen);
+    if (!look.problem.empty()) {
+        look.problem.insert(0, rejection(spec, seen));
     }
     return look;
 }

@@ -10,6 +10,7 @@
 #include "api/queue.h"
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "base/lower_case.h"
 
 namespace chaos::topology {
 namespace {
@@ -66,6 +67,15 @@ int64_t floorOf(int64_t wanted, std::optional<int64_t> budgetDesiredHealthy) {
     return std::max<int64_t>(1, budgetDesiredHealthy.value_or(wanted - 1));
 }
 
+std::string healthHostOf(const base::Json& app) {
+    for (const auto& header : base::arrayAt(app, "/spec/web/health/headers")) {
+        if (base::lowerCase(base::textAt(header, "/name")) == "host") {
+            return base::textAt(header, "/value");
+        }
+    }
+    return "";
+}
+
 void readTiers(const base::Json& app, App& out) {
     auto number = [&](const char* pointer, int64_t otherwise) {
         return base::intAt(app, pointer).value_or(otherwise);
@@ -74,6 +84,7 @@ void readTiers(const base::Json& app, App& out) {
     out.wantedReplicas = number("/spec/web/autoscaling/minReplicas", wanted);
     out.startupSeconds = number("/spec/web/health/startupSeconds", out.startupSeconds);
     out.webPort = number("/spec/web/port", out.webPort);
+    out.healthHost = healthHostOf(app);
     for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
         if (base::intAt(zone, "/weight") != 0) {
             out.zones.push_back(base::textAt(zone, "/name"));

@@ -99,6 +99,7 @@ struct App {
         1;  // what the web tier may not fall below by itself: replicas or minReplicas
     int64_t startupSeconds = 60;  // how long one of its pods may take to start
     int64_t webPort = 8080;
+    std::string healthHost;          // the Host header of its health check; empty: it sets none
     std::vector<std::string> zones;  // by name, without drained ones; empty: it names none
     int64_t balancers = 0;           // pods of the load balancer that are asked for
     int64_t edges = 0;               // pods of the CDN, over all zones

@@ -6,6 +6,7 @@ namespace api {
 namespace {
 
 constexpr int64_t kHour = 3600;
+constexpr size_t kMostHeaders = 16;
 
 void readTarget(Fields& spec, ChaosTarget& out) {
     spec.object(
@@ -85,6 +86,27 @@ void readSteadyState(Fields& spec, ChaosSteadyState& out) {
         Absent::AllDefaults);
 }
 
+void readLoadHeader(Fields& item, ChaosLoad& out) {
+    std::string name;
+    std::string value;
+    item.requiredText("name", name, {1, 128}, "name the header", "The name of the header.");
+    item.serverRule("`name` may only contain letters, digits, '-' and '_'",
+                    {"self.matches('^[A-Za-z0-9_-]+$')", "name"});
+    item.serverRule("`name` may not be `Host`: set `load.host` instead",
+                    {"self.lowerAscii() != 'host'", "name"});
+    item.serverRule(
+        "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load "
+        "generator manages: remove the header",
+        {"!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])", "name"});
+    item.requiredText("value", value, {1, 1024}, "give the header a value",
+                      "Its value, sent as written. Anyone who may read the experiment sees it.");
+    item.serverRule("`value` may not contain line breaks or other control characters",
+                    {"!self.matches('[[:cntrl:]]')", "value"});
+    if (!name.empty()) {
+        out.headers[name] = value;
+    }
+}
+
 void readLoad(Fields& spec, ChaosLoad& out) {
     spec.object(
         "load",
@@ -103,6 +125,15 @@ void readLoad(Fields& spec, ChaosLoad& out) {
                 "out again, in a queue of its own that it removes. Not set: none.");
             from.text("path", out.path, {1, 1024}, "The path that is asked for.");
             from.serverRule("`path` must begin with '/'", {"self.startsWith('/')", "path"});
+            from.text("host", out.host, {1, 260},
+                      "The `Host` header of the requests. Not set: the `Host` in the application's "
+                      "`web.health.headers`, or else the name of its Service.");
+            from.serverRule(
+                "`host` must be a host name with an optional port, such as `shop.example.com`",
+                {"self.matches('^[][A-Za-z0-9_.:-]+$')", "host"});
+            from.list("headers", {.most = kMostHeaders, .key = "name"},
+                      "Further headers of every request.",
+                      [&](Fields& item) { readLoadHeader(item, out); });
         },
         Absent::AllDefaults);
 }

@@ -12,6 +12,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -59,6 +60,8 @@ struct ChaosSteadyState {
 struct ChaosLoad {
     int64_t requestsPerSecond = 50;
     std::string path = "/";
+    std::optional<std::string> host;  // empty: that of the application's health check
+    std::map<std::string, std::string> headers;
     std::optional<int64_t> writesPerSecond;    // of a ledger in the database; empty: there is none
     std::optional<int64_t> messagesPerSecond;  // the same through the queue
     bool operator==(const ChaosLoad&) const = default;

@@ -89,6 +89,19 @@ TEST(Places, GetATenthOfTheLoadAndNeverMoreThanIt) {
     EXPECT_EQ(probes::rateOf(2), 2);
 }
 
+TEST(Places, GetTheHostOfTheHealthCheckUnlessTheExperimentNamesOne) {
+    using Headers = std::map<std::string, std::string>;
+    auto app = topology::parseApp(*base::parseJson(R"({"spec": {"web": {"health": {"headers": [
+        {"name": "X-Probe", "value": "1"}, {"name": "host", "value": "shop.example.com"}]}}}})"));
+    EXPECT_EQ(probes::headersOf(app, {}), (Headers{{"Host", "shop.example.com"}}));
+    EXPECT_EQ(probes::headersOf(topology::App{}, {}), Headers{});
+    auto spec = api::parseChaosSpec(*base::parseJson(R"({"spec": {"app": "shop", "load": {
+        "host": "www.example.com", "headers": [{"name": "Accept", "value": "text/html"}]}}})"));
+    ASSERT_TRUE(spec) << spec.error().message;
+    EXPECT_EQ(probes::headersOf(app, spec->load),
+              (Headers{{"Accept", "text/html"}, {"Host", "www.example.com"}}));
+}
+
 TEST(Places, AreGivenToTheProbeOfARun) {
     run::Run run;
     run.namespace_ = "ns";
@@ -100,6 +113,7 @@ TEST(Places, AreGivenToTheProbeOfARun) {
     run::Seen seen;
     seen.now = fake::kStart;
     seen.app = fake::usualApp();
+    seen.app->healthHost = "shop.example.com";
     seen.pods = fake::pods(3);
     seen.pods.push_back(podOf("loadBalancer", 7));
     std::optional<probes::PodRequest> asked;
@@ -111,8 +125,8 @@ TEST(Places, AreGivenToTheProbeOfARun) {
     ASSERT_TRUE(asked);
     EXPECT_EQ(asked->places, probes::placesOf(*seen.app, seen.pods, "/"));
     auto text = base::dumpJson(probes::probePod(*asked));
-    for (const char* flag :
-         {"--view=web=http://shop-web.ns.svc:8080/", "--view-requests-per-second=5"}) {
+    for (const char* flag : {"--view=web=http://shop-web.ns.svc:8080/",
+                             "--view-requests-per-second=5", "--header=Host: shop.example.com"}) {
         EXPECT_NE(text.find(flag), std::string::npos) << flag;
     }
 }

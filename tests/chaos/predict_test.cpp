@@ -76,6 +76,21 @@ TEST(Prediction, OtherTiersThanWebAreHitAndCountedByThemselves) {
     EXPECT_TRUE(podKill(spec, app, pods, std::nullopt, 7).refusal);
 }
 
+TEST(Prediction, ASingletonWorkerWithoutAQueueCanBeKilled) {
+    auto pods = fake::pods(3);
+    pods.push_back(fake::pod(10));
+    pods.back().tier = "workers";
+    auto app = fake::usualApp(3);
+    app.hasQueue = false;
+    auto spec = fake::usualSpec();
+    spec.target.tier = "Workers";
+    spec.safety.maxTargetsPercent = 100;
+    auto outcome = podKill(spec, app, pods, std::nullopt, 7);
+    ASSERT_FALSE(outcome.refusal) << outcome.refusal->message;
+    EXPECT_EQ(outcome.targets.at(0).name, pods.back().name);
+    EXPECT_EQ(outcome.prediction.minimum, 0);
+}
+
 // Six web pods in three zones, each on a node of its own.
 faults::Plan lostBy(const char* fault, const std::string& zone, const char* method = "") {
     run::Run run;

@@ -86,6 +86,18 @@ TEST_F(Steady, OneErrorInTheHoldTimeStartsItAnew) {
     EXPECT_EQ(look().problem, "") << "it is eleven seconds ago";
 }
 
+TEST_F(Steady, RejectedRequestsAreNamedBeforeAnyOtherObstacle) {
+    probed(fake::series(4, 50, kStart, [](probe::Second& second) {
+        fake::fail(second, 50, probe::Outcome::Status4xx);
+    }));
+    for (const bool reconciling : {false, true}) {
+        seen.app->reconciling = reconciling;
+        EXPECT_TRUE(look().problem.starts_with("the application answers every request with a 4xx"))
+            << look().problem;
+        EXPECT_NE(look().problem.find("spec.load.host"), std::string::npos);
+    }
+}
+
 TEST_F(Steady, ARolloutStopsTheClock) {
     seen.app->reconciling = true;
     EXPECT_FALSE(look().well);

@@ -127,6 +127,28 @@ TEST(ProbePod, IsRestrictedOwnedAndEndsByItself) {
     EXPECT_EQ(base::stringAt(preferred[0], "/preference/matchExpressions/0/operator"), "NotIn");
 }
 
+TEST(ProbePod, HasRequestsAndLimitsForCpuAndMemory) {
+    for (const probes::PodRequest& request :
+         {probes::PodRequest{}, probes::PodRequest{.ledger = probes::Ledger{"shop", 10}}}) {
+        auto resources = probes::probePod(request)["spec"]["containers"][0]["resources"];
+        for (const char* field :
+             {"/requests/cpu", "/requests/memory", "/limits/cpu", "/limits/memory"}) {
+            EXPECT_TRUE(base::stringAt(resources, field)) << field;
+        }
+    }
+}
+
+TEST(ProbePod, TheKubeletExpandsNothingInPathsAndHeaders) {
+    auto pod = probes::probePod({.url = "http://shop/$(A)",
+                                 .headers = {{"X-Price", "$$5 $(B)"}},
+                                 .places = {{"web", "http://shop-web/$(A)"}}});
+    auto args = base::dumpJson(pod["spec"]["containers"][0]["args"]);
+    for (const char* flag : {"--url=http://shop/$$(A)", "--header=X-Price: $$$$5 $$(B)",
+                             "--view=web=http://shop-web/$$(A)"}) {
+        EXPECT_NE(args.find(flag), std::string::npos) << args;
+    }
+}
+
 // Its node affinity, as "weight operator label values", "must" where it is no wish.
 std::vector<std::string> placing(const probes::PodRequest& request) {
     auto pod = probes::probePod(request);

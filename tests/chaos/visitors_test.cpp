@@ -61,6 +61,35 @@ TEST(Visitors, WhatIsSeenElsewhereIsToldApart) {
     }
 }
 
+TEST(Visitors, SendTheirHeadersToEveryPlace) {
+    FlakyServer front([](int64_t) { return Answer::Ok; });
+    FlakyServer behind([](int64_t) { return Answer::Ok; });
+    auto headers = parseHeaders({"Host: shop.example.com", "X-Note:  a: b, \"$(c)\" é"});
+    ASSERT_TRUE(headers) << headers.error().message;
+    Visitors visitors(
+        {.url = urlOf(front.port()),
+         .headers = *headers,
+         .requestsPerSecond = 5,
+         .views = {{"web", urlOf(behind.port())}},
+         .duration = 1s},
+        [](const std::string&) {}, base::systemClock());
+    visitors.run();
+    for (const auto& request : {front.lastRequest(), behind.lastRequest()}) {
+        EXPECT_NE(request.find("\r\nHost: shop.example.com\r\n"), std::string::npos) << request;
+        EXPECT_NE(request.find("\r\nX-Note: a: b, \"$(c)\" é\r\n"), std::string::npos) << request;
+        EXPECT_EQ(request.find("127.0.0.1"), std::string::npos) << request;
+    }
+}
+
+TEST(Visitors, AHeaderCannotChangeTheFramingOfARequest) {
+    for (const char* wrong : {"Host", ": a", "A b: c", "A: b\r\nC: d", "A: b\n", "A\n: b",
+                              "Content-Length: 5", "transfer-encoding: chunked"}) {
+        auto parsed = parseHeaders({wrong});
+        ASSERT_FALSE(parsed) << wrong;
+        EXPECT_EQ(parsed.error().message.find('\n'), std::string::npos) << wrong;
+    }
+}
+
 TEST(Visitors, StopEndsThemAll) {
     FlakyServer front([](int64_t) { return Answer::Ok; });
     std::string lines;

@@ -7,7 +7,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
+#include <mutex>
 #include <optional>
+#include <sstream>
 #include <thread>
 
 namespace chaos::fake {
@@ -51,6 +53,7 @@ struct FlakyServer::Impl {
         }
 
         void answer() {
+            server.remember(request);
             switch (server.choose(server.requests++)) {
                 case Answer::Silence:
                     // Holds the connection until the other side lets go.
@@ -132,6 +135,11 @@ struct FlakyServer::Impl {
         char silence[64]{};
     };
 
+    void remember(const http::request<http::empty_body>& request) {
+        const std::lock_guard lock(mutex);
+        last = request;
+    }
+
     void accept() {
         acceptor.async_accept([this](beast::error_code error, tcp::socket socket) {
             if (error) {
@@ -144,6 +152,8 @@ struct FlakyServer::Impl {
     }
 
     std::function<Answer(int64_t)> choose;
+    std::mutex mutex;
+    http::request<http::empty_body> last;
     std::atomic<int64_t> open = 0;  // sessions end with the context
     asio::io_context io{1};
     tcp::acceptor acceptor;
@@ -167,6 +177,12 @@ int64_t FlakyServer::open() const {
 }
 int64_t FlakyServer::requests() const {
     return impl_->requests;
+}
+std::string FlakyServer::lastRequest() const {
+    const std::lock_guard lock(impl_->mutex);
+    std::ostringstream text;
+    text << impl_->last.base();
+    return text.str();
 }
 
 uint16_t closedPort() {

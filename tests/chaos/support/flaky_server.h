@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 
 namespace chaos::fake {
 
@@ -35,6 +36,8 @@ class FlakyServer {
     int64_t connections() const;
     int64_t open() const;  // connections, now
     int64_t requests() const;
+    // The request line and headers of the latest request.
+    std::string lastRequest() const;
 
   private:
     struct Impl;
