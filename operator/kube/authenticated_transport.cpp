@@ -99,6 +99,8 @@ ApiResult<AuthenticatedTransport::Headers> AuthenticatedTransport::headersOf(
                 {"User-Agent", userAgent(config_)}};
     if (!token.empty()) {
         out.emplace_back("Authorization", "Bearer " + token);
+    } else if (!config_.basicAuth.empty()) {
+        out.emplace_back("Authorization", "Basic " + base64Encode(config_.basicAuth));
     }
     const auto& other = config_.impersonate;
     if (!other.user.empty()) {

@@ -23,6 +23,7 @@
 #include "kube/encoding.h"
 #include "kube/environment.h"
 #include "kube/server_url.h"
+#include "kube/socks.h"
 
 namespace kube {
 namespace {
@@ -177,30 +178,45 @@ struct Route {
 
     bool secure() const { return server.starts_with("https://"); }
     // A plain server behind a proxy: the proxy reads the request.
-    bool forwarded() const { return !proxy.empty() && !secure(); }
+    bool forwarded() const { return !proxy.empty() && !secure() && !isSocksProxy(proxy); }
     std::string proxyCredentials() const {
         const std::string user = userOf(proxy);
         return user.empty() ? "" : "Basic " + base64Encode(user);
     }
 };
 
+// As in kubectl, an https:// proxy has to be signed by the cluster's authority where one is given.
+std::shared_ptr<TlsSetup> tlsOfProxy(ClusterConfig config, const std::string& proxy) {
+    if (!proxy.starts_with("https://")) {
+        return nullptr;
+    }
+    config.server = proxy;
+    config.tlsServerName.clear();
+    return std::make_shared<TlsSetup>(config,
+                                      std::make_shared<Credentials>(config, base::systemClock()));
+}
+
 class Dialer {
   public:
-    Dialer(Route route, std::shared_ptr<TlsSetup> tls)
-        : route_(std::move(route)), tls_(std::move(tls)) {}
+    Dialer(const ClusterConfig& config, std::shared_ptr<TlsSetup> tls)
+        : route_{config.server, proxyFor(config, originalEnvironment())},
+          tls_(std::move(tls)),
+          proxyTls_(tlsOfProxy(config, route_.proxy)) {}
 
     const Route& route() const { return route_; }
 
     ApiResult<std::unique_ptr<Connection>> dial(const Limits& limits) const {
         const std::string& first = route_.proxy.empty() ? route_.server : route_.proxy;
         auto connection = Connection::open(hostOf(first), portOf(first), limits);
-        if (!connection || !route_.secure()) {
-            return connection;
+        if (!connection) {
+            return base::failWith(route_.proxy.empty() ? connection.error()
+                                                       : ofProxy(connection.error()));
         }
-        if (!route_.proxy.empty()) {
-            if (auto tunnel = askForTunnel(**connection, limits); !tunnel) {
-                return base::failWith(tunnel.error());
-            }
+        if (auto passed = passProxy(**connection, limits); !passed) {
+            return base::failWith(passed.error());
+        }
+        if (!route_.secure()) {
+            return connection;
         }
         if (auto secured = (*connection)->secure(*tls_, limits); !secured) {
             return base::failWith(secured.error());
@@ -209,6 +225,27 @@ class Dialer {
     }
 
   private:
+    ApiError ofProxy(ApiError error) const {
+        const std::string found = proxyTls_ ? proxyTls_->takeError() : "";
+        error.message = "proxy " + authorityOf(route_.proxy) + ": " + error.message +
+                        (found.empty() ? "" : ": " + found);
+        return error;
+    }
+
+    ApiResult<void> passProxy(Connection& connection, const Limits& limits) const {
+        if (isSocksProxy(route_.proxy)) {
+            auto tunnel = openSocksTunnel(connection, route_.proxy, route_.server, limits);
+            return tunnel ? tunnel : base::failWith(ofProxy(tunnel.error()));
+        }
+        if (proxyTls_) {
+            if (auto secured = connection.secure(*proxyTls_, limits); !secured) {
+                return base::failWith(ofProxy(secured.error()));
+            }
+        }
+        return route_.proxy.empty() || !route_.secure() ? ApiResult<void>()
+                                                        : askForTunnel(connection, limits);
+    }
+
     ApiResult<void> askForTunnel(Connection& connection, const Limits& limits) const {
         const std::string host = hostOf(route_.server);
         const std::string target = (host.find(':') == std::string::npos ? host : "[" + host + "]") +
@@ -244,6 +281,7 @@ class Dialer {
 
     Route route_;
     std::shared_ptr<TlsSetup> tls_;
+    std::shared_ptr<TlsSetup> proxyTls_;  // null unless the proxy is https://
 };
 
 using Request = http::request<http::span_body<const char>>;
@@ -396,8 +434,7 @@ class BeastExchange final : public AnswerSource {
 class BeastTransport final : public AuthenticatedTransport {
   public:
     explicit BeastTransport(const ClusterConfig& config)
-        : AuthenticatedTransport(config, base::systemClock()),
-          dialer_({config.server, proxyFor(config, originalEnvironment())}, tls()) {}
+        : AuthenticatedTransport(config, base::systemClock()), dialer_(config, tls()) {}
 
   private:
     ApiResult<HttpResponse> sendOnce(const HttpRequest& request, const Headers& headers,

@@ -246,6 +246,18 @@ struct Client::Impl {
         return query;
     }
 
+    ApiResult<ObjectPtr> post(const ResourceType& type, const base::Json& object, bool dryRun,
+                              const std::stop_token& stop) {
+        Query query = writeQuery(false);
+        query.add("dryRun", dryRun ? "All" : "");
+        Call call{"create", &type, {}};
+        call.request.method = "POST";
+        call.request.target = type.collectionPath(keyOf(type, object).namespace_) + query.str();
+        call.request.contentType = "application/json";
+        call.request.body = base::dumpJson(object);
+        return this->object(call, stop);
+    }
+
     ApiResult<ObjectPtr> applyTo(const ResourceType& type, const base::Json& object,
                                  const char* subresource, Conflicts conflicts,
                                  const std::stop_token& stop) {
@@ -317,13 +329,12 @@ ApiResult<std::string> Client::getRaw(const std::string& target, std::stop_token
 
 ApiResult<ObjectPtr> Client::create(const ResourceType& type, const base::Json& object,
                                     std::stop_token stop) {
-    Impl::Call call{"create", &type, {}};
-    call.request.method = "POST";
-    call.request.target =
-        type.collectionPath(keyOf(type, object).namespace_) + impl_->writeQuery(false).str();
-    call.request.contentType = "application/json";
-    call.request.body = base::dumpJson(object);
-    return impl_->object(call, stop);
+    return impl_->post(type, object, false, stop);
+}
+
+ApiResult<ObjectPtr> Client::tryCreate(const ResourceType& type, const base::Json& object,
+                                       std::stop_token stop) {
+    return impl_->post(type, object, true, stop);
 }
 
 ApiResult<ObjectPtr> Client::update(const ResourceType& type, const base::Json& object,

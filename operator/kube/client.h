@@ -106,6 +106,9 @@ class Client {
 
     ApiResult<ObjectPtr> create(const ResourceType& type, const base::Json& object,
                                 std::stop_token stop);
+    // A create with dryRun=All: every check, and nothing is stored.
+    ApiResult<ObjectPtr> tryCreate(const ResourceType& type, const base::Json& object,
+                                   std::stop_token stop);
     // Replaces the whole object; the resourceVersion in it is the optimistic lock.
     ApiResult<ObjectPtr> update(const ResourceType& type, const base::Json& object,
                                 std::stop_token stop);

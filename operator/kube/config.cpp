@@ -108,7 +108,8 @@ base::Result<ClusterConfig> withEnvironment(base::Result<ClusterConfig> config) 
     if (!proxy.empty() && !supportedProxy(proxy)) {
         return base::fail(
             "the proxy of the environment (HTTPS_PROXY or HTTP_PROXY) for " + config->server +
-            " is no http:// proxy: set http://HOST:PORT, or name the server in NO_PROXY");
+            " is not supported: use http://, https:// or socks5://, or name the server in "
+            "NO_PROXY");
     }
     return config;
 }
@@ -118,6 +119,7 @@ base::Result<ClusterConfig> withEnvironment(base::Result<ClusterConfig> config) 
 std::string ClusterConfig::str() const {
     std::string credential = !exec.command.empty()        ? "exec plug-in " + exec.command
                              : !token.empty()             ? "token"
+                             : !basicAuth.empty()         ? "password"
                              : !clientCertificate.empty() ? "client certificate"
                                                           : "no credential";
     std::string out = server + " (";

@@ -52,7 +52,8 @@ struct ClusterConfig {
     Material clientCertificate{};
     Material clientKey{};
     Material token{};
-    ExecPlugin exec{};  // command empty: none
+    std::string basicAuth{};  // "user:password"; empty: none
+    ExecPlugin exec{};        // command empty: none
     std::string
         execExtension{};  // JSON, what the cluster's entry holds for the plug-in; "": nothing
     Impersonation impersonate{};

@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstring>
+#include <utility>
 
 #include "kube/answer.h"
 #include "kube/keep_alive.h"
@@ -195,11 +196,16 @@ ApiResult<std::unique_ptr<Connection>> Connection::open(const std::string& host,
 ApiResult<void> Connection::secure(TlsSetup& tls, const Limits& limits) {
     SSL_CTX* context = SSL_CTX_new(TLS_client_method());
     tls.configure(context);
-    ssl_ = SSL_new(context);
+    SSL* toProxy = std::exchange(ssl_, SSL_new(context));
     SSL_CTX_free(context);
     SSL_set_mode(ssl_, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
-    BIO* bio = BIO_new(Bio::method());
-    BIO_set_data(bio, this);
+    BIO* bio = BIO_new(toProxy == nullptr ? Bio::method() : BIO_f_ssl());
+    if (toProxy == nullptr) {
+        BIO_set_data(bio, this);
+    } else {
+        // The server's TLS runs inside that of an https:// proxy, which the BIO now owns.
+        BIO_set_ssl(bio, toProxy, BIO_CLOSE);
+    }
     SSL_set_bio(ssl_, bio, bio);
     encrypted(limits, [this](size_t&) { return SSL_connect(ssl_); });
     if (state_ == State::Good) {

@@ -12,6 +12,7 @@
 #include "kube/encoding.h"
 #include "kube/exec_plugin.h"
 #include "kube/server_url.h"
+#include "kube/yaml_merge.h"
 
 namespace kube {
 namespace {
@@ -50,10 +51,12 @@ std::string listNames(const std::map<std::string, Named>& parts) {
 
 void collect(const YAML::Node& root, const char* list, const char* part, const Named& origin,
              std::map<std::string, Named>& out) {
-    for (const auto& entry : root[list]) {
+    for (const auto& written : root[list]) {
+        const YAML::Node entry = withMergedKeys(written);
         if (entry.IsMap() && entry["name"] && entry["name"].IsScalar()) {
             Named named = origin;
-            named.node = entry[part] ? entry[part] : YAML::Node(YAML::NodeType::Map);
+            named.node =
+                entry[part] ? withMergedKeys(entry[part]) : YAML::Node(YAML::NodeType::Map);
             out.emplace(entry["name"].Scalar(), named);  // the first file that names it wins
         }
     }
@@ -246,15 +249,16 @@ void readServer(Reader& cluster, ClusterConfig& out) {
     }
     if (out.server.empty()) {
         cluster.fail("server", "is missing: want a URL like https://10.0.0.1:6443");
-    } else if (!out.server.starts_with("https://") && !out.server.starts_with("http://")) {
-        cluster.fail("server", inQuotes(out.server) + " has no scheme: want https://HOST:PORT");
+    } else if (out.server.find("://") != std::string::npos && !out.server.starts_with("https://") &&
+               !out.server.starts_with("http://")) {
+        cluster.fail("server", inQuotes(out.server) + " is no HTTP URL: want https://HOST:PORT");
     }
 }
 
 void readProxy(Reader& cluster, ClusterConfig& out) {
     out.proxyUrl = cluster.string("proxy-url");
     if (!out.proxyUrl.empty() && !supportedProxy(out.proxyUrl)) {
-        cluster.fail("proxy-url", "only http:// proxies are supported: want http://HOST:PORT");
+        cluster.fail("proxy-url", "want http://, https:// or socks5:// and HOST:PORT");
     }
 }
 
@@ -293,7 +297,7 @@ void readCluster(Reader& cluster, ClusterConfig& out) {
 }
 
 void readExec(Reader& user, const Named& part, ClusterConfig& out) {
-    const YAML::Node exec = user.node("exec");
+    const YAML::Node exec = withMergedKeys(user.node("exec"));
     if (!exec || !exec.IsMap()) {
         return;
     }
@@ -339,6 +343,22 @@ void readImpersonation(Reader& user, Impersonation& out) {
     }
 }
 
+// kubectl still has the provider `oidc`, and writes each renewed token back into the file.
+void readAuthProvider(Reader& user, ClusterConfig& out) {
+    const YAML::Node provider = user.node("auth-provider");
+    if (!provider || provider.IsNull()) {
+        return;
+    }
+    if (text(provider, "name") != "oidc") {
+        user.fail("auth-provider", "is no longer supported by Kubernetes: use an exec plug-in");
+    } else if (out.token.empty()) {
+        out.token.data = provider["config"] ? text(provider["config"], "id-token") : "";
+        if (out.token.empty()) {
+            user.fail("auth-provider", "has no id-token: run `kubectl version` to get one");
+        }
+    }
+}
+
 void readUser(Reader& user, const Named& part, ClusterConfig& out) {
     out.clientCertificate = user.material("client-certificate");
     out.clientKey = user.material("client-key");
@@ -350,13 +370,20 @@ void readUser(Reader& user, const Named& part, ClusterConfig& out) {
     out.token.file = user.readable("tokenFile");
     readExec(user, part, out);
     readImpersonation(user, out.impersonate);
-    if (user.node("auth-provider")) {
-        user.fail("auth-provider", "is no longer supported by Kubernetes: use an exec plug-in");
-    }
+    readAuthProvider(user, out);
     if (!user.string("username").empty()) {
-        user.fail("username",
-                  "basic authentication is not supported by Kubernetes since 1.19: use "
-                  "a token, a client certificate or an exec plug-in");
+        out.basicAuth = user.string("username") + ":" + user.string("password");
+    }
+}
+
+// kubectl takes https if there is any TLS setting. A credential counts too: it is never sent in
+// clear text by guess.
+void addMissingScheme(ClusterConfig& out) {
+    const bool plain = out.certificateAuthority.empty() && !out.insecureSkipTlsVerify &&
+                       out.clientCertificate.empty() && out.token.empty() &&
+                       out.basicAuth.empty() && out.exec.command.empty();
+    if (out.server.find("://") == std::string::npos) {
+        out.server = (plain ? "http://" : "https://") + out.server;
     }
 }
 
@@ -397,6 +424,7 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
             return base::fail(*userReader.error());
         }
     }
+    addMissingScheme(out);
     if (!text(node, "namespace").empty()) {
         out.defaultNamespace = text(node, "namespace");
     }

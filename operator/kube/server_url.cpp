@@ -25,13 +25,13 @@ std::string_view authority(std::string_view url) {
     return user == std::string_view::npos ? url : url.substr(user + 1);
 }
 
-struct Address {
+struct IpAddress {
     std::array<unsigned char, 16> bytes{};
     size_t size = 0;  // 4 or 16
 };
 
-std::optional<Address> parseAddress(const std::string& text) {
-    Address out;
+std::optional<IpAddress> parseAddress(const std::string& text) {
+    IpAddress out;
     if (inet_pton(AF_INET, text.c_str(), out.bytes.data()) == 1) {
         out.size = 4;
         return out;
@@ -43,7 +43,7 @@ std::optional<Address> parseAddress(const std::string& text) {
     return std::nullopt;
 }
 
-bool inNetwork(const Address& address, std::string_view network) {
+bool inNetwork(const IpAddress& address, std::string_view network) {
     const size_t slash = network.find('/');
     auto start = parseAddress(std::string(network.substr(0, slash)));
     size_t bits = 0;
@@ -132,7 +132,7 @@ std::string hostOf(const std::string& url) {
 int portOf(const std::string& url) {
     const std::string_view text = authority(url);
     const size_t colon = text.find(':', text.starts_with('[') ? text.find(']') : 0);
-    int port = url.starts_with("http://") ? 80 : 443;
+    int port = url.starts_with("http://") ? 80 : isSocksProxy(url) ? 1080 : 443;
     if (colon != std::string_view::npos) {
         std::from_chars(text.data() + colon + 1, text.data() + text.size(), port);
     }
@@ -157,8 +157,13 @@ std::string userOf(const std::string& url) {
     return at == std::string::npos ? "" : percentDecode(whole.substr(0, at));
 }
 
+bool isSocksProxy(const std::string& url) {
+    return url.starts_with("socks5://") || url.starts_with("socks5h://");
+}
+
 bool supportedProxy(const std::string& url) {
-    return url.starts_with("http://") && !hostOf(url).empty();
+    return (url.starts_with("http://") || url.starts_with("https://") || isSocksProxy(url)) &&
+           !hostOf(url).empty();
 }
 
 std::string proxyFor(const ClusterConfig& config,

@@ -24,7 +24,9 @@ std::string pathOf(const std::string& url);
 // "user:password", decoded, or "".
 std::string userOf(const std::string& url);
 
-// A proxy is spoken to in plain HTTP; https:// and socks5:// proxies are not.
+// socks5:// or socks5h://, which are the same to kubectl.
+bool isSocksProxy(const std::string& url);
+// http://, https:// or SOCKS 5.
 bool supportedProxy(const std::string& url);
 
 // proxy-url of the kubeconfig, else HTTPS_PROXY (or HTTP_PROXY for a plain server) unless NO_PROXY

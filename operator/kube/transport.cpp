@@ -1,10 +1,16 @@
 #include "kube/transport.h"
 
+#include "kube/environment.h"
+#include "kube/server_url.h"
+
 namespace kube {
 
 std::shared_ptr<Transport> makeTransport(const ClusterConfig& config) {
-    return config.transport == TransportKind::Beast ? makeBeastTransport(config)
-                                                    : makeCpprestTransport(config);
+    // cpprestsdk knows only http:// proxies.
+    const std::string proxy = proxyFor(config, originalEnvironment());
+    const bool cpprestCan = proxy.empty() || proxy.starts_with("http://");
+    return config.transport == TransportKind::Cpprest && cpprestCan ? makeCpprestTransport(config)
+                                                                    : makeBeastTransport(config);
 }
 
 }  // namespace kube

@@ -1,6 +1,6 @@
 file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)
 # What tests/support/lsan.supp names is found in whole stacks only, which make everything else ten times as slow.
-sa_test(kube_test SOURCES ${sources} fake_names.cpp LINK sa_kube http_stub ZLIB::ZLIB ${CMAKE_DL_LIBS}
+sa_test(kube_test SOURCES ${sources} fake_names.cpp LINK sa_kube http_stub OpenSSL::SSL ZLIB::ZLIB ${CMAKE_DL_LIBS}
         PROPERTIES ENVIRONMENT ASAN_OPTIONS=fast_unwind_on_malloc=0)
 
 # A server in a process of its own, for what measures a transport's use of memory and processor.

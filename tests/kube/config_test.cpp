@@ -197,8 +197,8 @@ TEST_F(Config, EveryMistakeNamesFieldAndRemedy) {
                 "", "",
                 R"(kubeconfig: cluster "c": field server: is missing: want a URL like https://10.0.0.1:6443)"},
             Case{
-                "server: '10.0.0.1:6443'", "",
-                R"(kubeconfig: cluster "c": field server: "10.0.0.1:6443" has no scheme: want https://HOST:PORT)"},
+                "server: 'tcp://10.0.0.1:6443'", "",
+                R"(kubeconfig: cluster "c": field server: "tcp://10.0.0.1:6443" is no HTTP URL: want https://HOST:PORT)"},
             Case{server + ", certificate-authority-data: '%%%'", "",
                  R"(kubeconfig: cluster "c": field certificate-authority-data: is not base64)"},
             Case{
@@ -208,8 +208,8 @@ TEST_F(Config, EveryMistakeNamesFieldAndRemedy) {
                 server + ", insecure-skip-tls-verify: true, certificate-authority-data: QQ==", "",
                 R"(kubeconfig: cluster "c": field insecure-skip-tls-verify: contradicts certificate-authority: remove one of the two)"},
             Case{
-                server + ", proxy-url: 'socks5://p'", "",
-                R"(kubeconfig: cluster "c": field proxy-url: only http:// proxies are supported: want http://HOST:PORT)"},
+                server + ", proxy-url: 'socks4://p'", "",
+                R"(kubeconfig: cluster "c": field proxy-url: want http://, https:// or socks5:// and HOST:PORT)"},
             Case{
                 server, "client-certificate-data: QQ==",
                 R"(kubeconfig: user "u": field client-key: is missing: a client certificate needs both)"},
@@ -217,8 +217,8 @@ TEST_F(Config, EveryMistakeNamesFieldAndRemedy) {
                 server, "tokenFile: /nowhere/t",
                 R"(kubeconfig: user "u": field tokenFile: /nowhere/t cannot be read: No such file or directory)"},
             Case{
-                server, "username: a, password: b",
-                R"(kubeconfig: user "u": field username: basic authentication is not supported by Kubernetes since 1.19: use a token, a client certificate or an exec plug-in)"},
+                server, "auth-provider: {name: oidc, config: {client-id: x}}",
+                R"(kubeconfig: user "u": field auth-provider: has no id-token: run `kubectl version` to get one)"},
             Case{
                 server, "auth-provider: {name: gcp}",
                 R"(kubeconfig: user "u": field auth-provider: is no longer supported by Kubernetes: use an exec plug-in)"},
@@ -237,9 +237,6 @@ TEST_F(Config, EveryMistakeNamesFieldAndRemedy) {
                  R"(kubeconfig: user "u": field as-user-extra: want a map of lists)"},
             Case{server, "as: a, as-user-extra: {team: web}",
                  R"(kubeconfig: user "u": field as-user-extra.team: want a list)"},
-            Case{
-                server + ", proxy-url: 'https://p:3128'", "",
-                R"(kubeconfig: cluster "c": field proxy-url: only http:// proxies are supported: want http://HOST:PORT)"},
             Case{
                 server + ", insecure-skip-tls-verify: perhaps", "",
                 R"(kubeconfig: cluster "c": field insecure-skip-tls-verify: "perhaps": want true or false)"},
@@ -440,11 +437,11 @@ TEST_F(Config, TheTransportIsChosenByTheEnvironment) {
 
 TEST_F(Config, AProxyOfTheEnvironmentThatIsNotSpokenIsRefused) {
     const auto path = put("config", kubeconfig("server: 'https://api.example'", ""));
-    Variable proxy("HTTPS_PROXY", "https://user:hush@p:3128");
+    Variable proxy("HTTPS_PROXY", "socks4://user:hush@p:3128");
     Variable none("NO_PROXY", std::nullopt);
     EXPECT_EQ(errorOf(kube::loadConfig({.kubeconfigPath = path})),
               "the proxy of the environment (HTTPS_PROXY or HTTP_PROXY) for https://api.example is "
-              "no http:// proxy: set http://HOST:PORT, or name the server in NO_PROXY");
+              "not supported: use http://, https:// or socks5://, or name the server in NO_PROXY");
     Variable excepted("NO_PROXY", "api.example");
     EXPECT_TRUE(kube::loadConfig({.kubeconfigPath = path}).ok());
 }

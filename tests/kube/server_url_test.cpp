@@ -31,9 +31,13 @@ TEST(ServerUrl, AuthorityPathAndUser) {
     EXPECT_EQ(kube::userOf("http://proxy:1/x@y"), "");
 }
 
-TEST(Proxy, OnlyPlainOnesAreSpokenTo) {
-    EXPECT_TRUE(kube::supportedProxy("http://proxy:3128"));
-    for (const char* url : {"https://proxy:3128", "socks5://proxy", "proxy:3128", "http://", ""}) {
+TEST(Proxy, ThoseOfKubectlAreSupported) {
+    for (const char* url :
+         {"http://proxy:3128", "https://proxy", "socks5://proxy", "socks5h://p"}) {
+        EXPECT_TRUE(kube::supportedProxy(url)) << url;
+    }
+    EXPECT_EQ(kube::portOf("socks5://proxy"), 1080);
+    for (const char* url : {"socks4://proxy", "socks5://", "proxy:3128", "http://", ""}) {
         EXPECT_FALSE(kube::supportedProxy(url)) << url;
     }
 }
