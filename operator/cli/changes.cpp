@@ -123,7 +123,8 @@ std::string pods(int64_t count) {
 
 constexpr const char* kReplicas = "spec.replicas";
 constexpr const char* kMarks[] = {plan::kHashAnnotation, plan::kDigestAnnotation,
-                                  plan::kResizeAnnotation};
+                                  plan::kResizeAnnotation, "scalableapp.dev/template-hash",
+                                  "scalableapp.dev/template-inputs"};
 
 bool touches(const Change& change, const std::string& path) {
     return std::any_of(change.fields.begin(), change.fields.end(),
@@ -160,6 +161,11 @@ std::string effectOf(const Change& change, const base::Json& live) {
     if (change.action == Action::Remove &&
         (change.kind == "Ingress" || change.kind == "HTTPRoute")) {
         return "closes the way in from outside";
+    }
+    // A template that the operator keeps is the live one, so it is no change.
+    if (change.kind == "StatefulSet" && touches(change, "spec.template")) {
+        return "restarts " + pods(base::intAt(live, "/status/replicas").value_or(0)) +
+               ", one at a time";
     }
     if (change.kind != "Deployment") {
         return "";

@@ -23,8 +23,9 @@ base::Result<Session> connectAs(const Globals& globals, const char* fieldManager
     session.namespace_ = globals.namespace_.empty() ? config->defaultNamespace : globals.namespace_;
     kube::ClientOptions options;
     options.fieldManager = fieldManager;
-    session.client =
-        std::make_unique<kube::Client>(wrap(kube::makeTransport(*config)), std::move(options));
+    session.context = config->contextName;
+    session.transport = wrap(kube::makeTransport(*config));
+    session.client = std::make_unique<kube::Client>(session.transport, std::move(options));
     return session;
 }
 

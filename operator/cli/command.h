@@ -31,6 +31,8 @@ struct Globals {
 struct Session {
     std::unique_ptr<kube::Client> client;
     std::string namespace_;
+    std::string context;                         // empty: the pod's own service account
+    std::shared_ptr<kube::Transport> transport;  // the client's, for streams
 };
 
 // Error: which file or setting is wrong. Nothing is sent yet.

@@ -1,6 +1,7 @@
 #include "cli/completion.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <vector>
 
 #include "cli/command.h"
@@ -41,14 +42,44 @@ std::string namesOf(const std::vector<const CLI::App*>& commands) {
     return joined(names);
 }
 
-// What may follow each command, those within others included.
-std::string casesOf(const CLI::App& app) {
+// "a b c" for an option whose type name is "a|b|c"; empty for any other.
+std::string choicesOf(const CLI::Option& option) {
+    auto out = option.get_type_name();
+    if (out.find('|') == std::string::npos) {
+        return "";
+    }
+    std::ranges::replace(out, '|', ' ');
+    return out;
+}
+
+// What may follow each command, those within others included. `path` tells `run` from `chaos run`.
+std::string casesOf(const CLI::App& app, const std::string& path) {
     std::string out;
     for (const auto* command : commandsOf(app)) {
-        auto inner = namesOf(commandsOf(*command));
-        out += "            " + command->get_name() + ") words=\"" + inner +
-               (inner.empty() ? "" : " ") + joined(flagsOf(*command)) + "\" ;;\n" +
-               casesOf(*command);
+        auto words = flagsOf(*command);
+        words.insert(words.begin(), namesOf(commandsOf(*command)));
+        for (const auto* option : command->get_options()) {
+            words.push_back(option->get_positional() ? choicesOf(*option) : "");
+        }
+        std::erase(words, "");
+        const auto own = path + "/" + command->get_name();
+        out += "            " + own + ") verb=" + own + " words=\"" + joined(words) + "\" ;;\n" +
+               casesOf(*command, own);
+    }
+    return out;
+}
+
+// What may follow each option that has fixed values.
+std::string choiceCasesOf(const CLI::App& app, const std::string& path) {
+    std::string out;
+    for (const auto* option : app.get_options()) {
+        if (option->nonpositional() && !choicesOf(*option).empty() && !option->check_sname("o")) {
+            out += "        " + path + ":" + option->get_name() + ") words=\"" +
+                   choicesOf(*option) + "\" ;;\n";
+        }
+    }
+    for (const auto* command : commandsOf(app)) {
+        out += choiceCasesOf(*command, path + "/" + command->get_name());
     }
     return out;
 }
@@ -57,22 +88,24 @@ std::string casesOf(const CLI::App& app) {
 // typed, files after -f.
 std::string bashFunction(const CLI::App& app) {
     auto commands = commandsOf(app);
-    std::string cases = casesOf(app);
+    std::string cases = casesOf(app, "");
     return "_kubectl_scalableapp() {\n"
            "    local current=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}\n"
            "    local words=\"" +
            namesOf(commands) + " " + joined(flagsOf(app)) +
-           "\" word\n"
+           "\" word verb=\n"
            "    for word in \"${COMP_WORDS[@]:1:COMP_CWORD-1}\"; do\n"
-           "        case $word in\n" +
+           "        case $verb/$word in\n" +
            cases +
            "        esac\n"
            "    done\n"
-           "    case $previous in\n"
-           "        -f|--filename|--kubeconfig) COMPREPLY=($(compgen -f -- \"$current\")); return "
-           ";;\n"
-           "        -o|--output) words=\"text json yaml\" ;;\n"
-           "        completion) words=\"bash zsh fish kubectl\" ;;\n"
+           "    case $verb:$previous in\n" +
+           choiceCasesOf(app, "") +
+           "        /logs:-f) ;;\n"
+           "        *:-f|*:--filename|*:--kubeconfig)\n"
+           "            COMPREPLY=($(compgen -f -- \"$current\")); return ;;\n"
+           "        *:-o|*:--output) words=\"text json yaml\" ;;\n"
+           "        *:completion) words=\"bash zsh fish kubectl\" ;;\n"
            "    esac\n"
            "    COMPREPLY=($(compgen -W \"$words\" -- \"$current\"))\n"
            "}\n";
@@ -88,8 +121,9 @@ std::string kubectlScript(const CLI::App& app) {
            "COMP_CWORD=$#\n"
            "_kubectl_scalableapp\n"
            "[ ${#COMPREPLY[@]} = 0 ] || printf '%s\\n' \"${COMPREPLY[@]}\"\n"
-           "case ${COMP_WORDS[COMP_CWORD-1]} in\n"
-           "    -f|--filename|--kubeconfig) echo :0 ;;\n"
+           "case $1:${COMP_WORDS[COMP_CWORD-1]} in\n"
+           "    logs:-f) echo :4 ;;\n"
+           "    *:-f|*:--filename|*:--kubeconfig) echo :0 ;;\n"
            "    *) echo :4 ;;\n"
            "esac\n";
 }
@@ -119,7 +153,23 @@ std::string fishOptions(const CLI::App& command, const std::string& when) {
             names += " -l " + name;
             names += name == "filename" || name == "kubeconfig" ? " -r -F" : "";
         }
+        if (!choicesOf(*option).empty() && !option->check_sname("o")) {
+            names += (names.empty() ? " -a " : " -x -a ") + quoted(choicesOf(*option));
+        }
         out += names.empty() ? "" : fishLine(when, names);
+    }
+    return out;
+}
+
+// The word `run` is also seen in `chaos run`.
+std::string unlessNested(const CLI::App& app, const CLI::App& command) {
+    std::string out;
+    for (const auto* other : commandsOf(app)) {
+        for (const auto* inner : commandsOf(*other)) {
+            if (inner->get_name() == command.get_name()) {
+                out += "; and not __fish_seen_subcommand_from " + other->get_name();
+            }
+        }
     }
     return out;
 }
@@ -134,7 +184,8 @@ std::string fishCommands(const CLI::App& app, const std::string& when) {
         out +=
             fishLine(before + "not " + seen + namesOf(commands),
                      " -a " + command->get_name() + " -d " + quoted(command->get_description())) +
-            fishCommands(*command, before + seen + command->get_name());
+            fishCommands(*command,
+                         before + seen + command->get_name() + unlessNested(app, *command));
     }
     return out;
 }

@@ -67,7 +67,10 @@ int withApp(const Globals& globals, const std::string& name,
     if (!session) {
         return complain(session.error().message);
     }
-    NamedApp app{.client = *session->client, .key = {session->namespace_, name}, .json = {}};
+    NamedApp app{.client = *session->client,
+                 .key = {session->namespace_, name},
+                 .json = {},
+                 .session = *session};
     auto found = app.again();
     if (!found) {
         return complainOfApp(app.key, found.error());

@@ -30,6 +30,7 @@ struct NamedApp {
     kube::Client& client;
     kube::ObjectKey key;
     base::Json json;
+    const Session& session;
 
     kube::ApiResult<kube::ObjectPtr> merge(const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> again() const;

@@ -63,6 +63,7 @@ int main(int argc, char** argv) {
     cli::ShownText output(std::cout);
     cli::ShownText errors(std::cerr);
     cli::CommandLine line;
+    line.arguments.assign(argv, argv + argc);
     CLI::App app(kAbout, "kubectl scalableapp");
     try {
         declare(app, line);

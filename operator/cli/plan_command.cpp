@@ -12,7 +12,7 @@
 #include "cli/manifest.h"
 #include "cli/steps.h"
 #include "plan/adoption.h"
-#include "plan/database/pods.h"
+#include "plan/database/names.h"
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
@@ -60,6 +60,15 @@ int printObjects(const std::vector<Manifest>& apps, const std::string& output) {
 
 // --- the difference to a cluster
 
+std::string patroniImageIn(const base::Json& statefulSet) {
+    for (const auto& container : base::arrayAt(statefulSet, "/spec/template/spec/initContainers")) {
+        if (base::textAt(container, "/name") == plan::kInstallContainer) {
+            return base::textAt(container, "/image");
+        }
+    }
+    return "";
+}
+
 // How the operator was started is not known here: what it made tells.
 reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children) {
     reconcile::ExposureSettings out;
@@ -73,8 +82,8 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
             out.ingressClass = text("/spec/ingressClassName");
         } else if (kind == "Gateway") {
             out.gatewayClass = text("/spec/gatewayClassName");
-        } else if (kind == "StatefulSet" && !plan::patroniIn(child).image.empty()) {
-            out.patroniImage = plan::patroniIn(child).image;
+        } else if (kind == "StatefulSet" && !patroniImageIn(child).empty()) {
+            out.patroniImage = patroniImageIn(child);
         } else if (kind == "NetworkPolicy" && !plan::operatorNamespaceIn(child).empty()) {
             out.operatorNamespace = plan::operatorNamespaceIn(child);
         } else if (kind == "HTTPRoute" && !text("/spec/parentRefs/0/namespace").empty()) {
@@ -222,7 +231,7 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         }
         seen.children = std::move(*found);
     }
-    plan::useRegistry(manifest.app, plan::registrySeen(manifest.app, seen.children));
+    plan::useDefaultImages(manifest.app, manifest.object, plan::imagesSeen(before, seen.children));
     reconcile::SurroundingsReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
     auto around = reader.look(manifest.app, before, {});

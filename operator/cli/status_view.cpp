@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/pod_state.h"
 #include "cli/remedies.h"
+#include "cli/table.h"
 #include "plan/root_cause.h"
 
 namespace cli {
@@ -293,26 +294,6 @@ class Paint {
     bool on_;
 };
 
-// Columns as wide as their widest cell, two spaces between them.
-std::string table(const std::vector<std::vector<std::string>>& rows) {
-    std::vector<size_t> widths;
-    for (const auto& row : rows) {
-        widths.resize(std::max(widths.size(), row.size()));
-        for (size_t i = 0; i < row.size(); ++i) {
-            widths[i] = std::max(widths[i], row[i].size());
-        }
-    }
-    std::string out;
-    for (const auto& row : rows) {
-        std::string line = " ";
-        for (size_t i = 0; i < row.size(); ++i) {
-            line += " " + row[i] + std::string(widths[i] - row[i].size() + 1, ' ');
-        }
-        out += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
-    }
-    return out;
-}
-
 std::string orDash(const std::string& text) {
     return text.empty() ? "-" : text;
 }
@@ -325,7 +306,7 @@ std::string podsTable(const AppView& view, base::WallTime now) {
                         orDash(pod.zone), orDash(pod.node), age(pod.createdAt, now),
                         std::to_string(pod.restarts)});
     }
-    return table(rows);
+    return alignedTable(rows);
 }
 
 std::string conditionsTable(const AppView& view, base::WallTime now) {
@@ -334,7 +315,7 @@ std::string conditionsTable(const AppView& view, base::WallTime now) {
         rows.push_back({condition.type, condition.status, age(condition.lastTransitionTime, now),
                         condition.reason, condition.message});
     }
-    return table(rows);
+    return alignedTable(rows);
 }
 
 }  // namespace
@@ -413,6 +394,10 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     }
     if (!view.rollback.empty()) {
         out += "  or go back: " + view.rollback + "\n";
+    }
+    if (const auto* pending = api::findCondition(view.conditions, "RestartPending");
+        pending != nullptr && pending->status == api::kTrue) {
+        out += "restart pending: " + pending->message + "\n";
     }
     out += "\n" + paint.title("Traffic") + "\n";
     for (const auto& hop : view.path) {

@@ -11,11 +11,13 @@
 #include "cli/chaos_verbs.h"
 #include "cli/check_command.h"
 #include "cli/completion.h"
+#include "cli/declare.h"
 #include "cli/export_command.h"
 #include "cli/output_option.h"
 #include "cli/pause_command.h"
 #include "cli/plan_command.h"
 #include "cli/purge_command.h"
+#include "cli/remote/remote_verbs.h"
 #include "cli/restart_command.h"
 #include "cli/rollback_command.h"
 #include "cli/status_command.h"
@@ -26,24 +28,8 @@
 namespace cli {
 namespace {
 
-// A verb with flags of its own, which live as long as the verb's callback.
-template <typename Flags>
-std::pair<CLI::App*, Flags*> verb(CLI::App& app, CommandLine& line, const char* name,
-                                  const char* about, int (*run)(const Globals&, const Flags&)) {
-    auto flags = std::make_shared<Flags>();
-    auto* command = app.add_subcommand(name, about);
-    command->callback([&line, flags, run] {
-        line.action = [&line, flags, run] { return run(line.globals, *flags); };
-    });
-    return {command, flags.get()};
-}
-
-void addName(CLI::App& command, std::string& name) {
-    command.add_option("name", name, "the ScalableApp")->required()->type_name("NAME");
-}
-
 void declareStatus(CLI::App& app, CommandLine& line) {
-    auto [command, flags] = verb<StatusFlags>(
+    auto [command, flags] = declareVerb<StatusFlags>(
         app, line, "status", "one screen: how the application does, and why", statusCommand);
     addName(*command, flags->name);
     command->add_flag("-w,--watch", flags->watch, "keep it up to date until Ctrl-C");
@@ -51,15 +37,15 @@ void declareStatus(CLI::App& app, CommandLine& line) {
 }
 
 void declareTree(CLI::App& app, CommandLine& line) {
-    auto [command, flags] = verb<TreeFlags>(
+    auto [command, flags] = declareVerb<TreeFlags>(
         app, line, "tree", "every object of the application, under what made it", treeCommand);
     addName(*command, flags->name);
     addOutput(*command, line.globals);
 }
 
 void declarePlan(CLI::App& app, CommandLine& line) {
-    auto [command, flags] =
-        verb<PlanFlags>(app, line, "plan", "the objects that a ScalableApp becomes", planCommand);
+    auto [command, flags] = declareVerb<PlanFlags>(
+        app, line, "plan", "the objects that a ScalableApp becomes", planCommand);
     command->add_option("-f,--filename", flags->files, "YAML or JSON file; - reads standard input")
         ->required()
         ->type_name("FILE")
@@ -70,7 +56,7 @@ void declarePlan(CLI::App& app, CommandLine& line) {
 }
 
 void declareAdopt(CLI::App& app, CommandLine& line) {
-    auto [command, flags] = verb<AdoptFlags>(
+    auto [command, flags] = declareVerb<AdoptFlags>(
         app, line, "adopt", "a ScalableApp in place of a Deployment that runs, and the way there",
         adoptCommand);
     command->add_option("workload", flags->workload, "the Deployment")
@@ -82,22 +68,25 @@ void declareAdopt(CLI::App& app, CommandLine& line) {
 }
 
 void declarePause(CLI::App& app, CommandLine& line) {
-    auto [pause, pauseFlags] = verb<PauseFlags>(
+    auto [pause, pauseFlags] = declareVerb<PauseFlags>(
         app, line, "pause", "the operator looks on and changes nothing of it", pauseCommand);
     addName(*pause, pauseFlags->name);
     addOutput(*pause, line.globals);
-    auto [resume, resumeFlags] =
-        verb<PauseFlags>(app, line, "resume", "the operator takes care of it again", resumeCommand);
+    auto [resume, resumeFlags] = declareVerb<PauseFlags>(
+        app, line, "resume", "the operator takes care of it again", resumeCommand);
     addName(*resume, resumeFlags->name);
     addOutput(*resume, line.globals);
 }
 
 void declareReleases(CLI::App& app, CommandLine& line) {
-    auto [restart, restartFlags] = verb<RestartFlags>(
+    auto [restart, restartFlags] = declareVerb<RestartFlags>(
         app, line, "restart", "new pods of the same release, some at a time", restartCommand);
     addName(*restart, restartFlags->name);
+    addChoice(*restart, "--tier", restartFlags->tier,
+              {"web", "workers", "database", "cache", "queue"},
+              "restart only this tier; servers also get pending changes of their pod template");
     addOutput(*restart, line.globals);
-    auto [rollback, rollbackFlags] = verb<RollbackFlags>(
+    auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
         app, line, "rollback", "an earlier release of the web tier runs again", rollbackCommand);
     addName(*rollback, rollbackFlags->name);
     rollback->add_option("--to", rollbackFlags->revision, "its revision; default: the one before")
@@ -111,7 +100,7 @@ void declareZone(CLI::App& app, CommandLine& line) {
     zone->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const ZoneFlags&)) {
-        auto [command, flags] = verb<ZoneFlags>(*zone, line, name, about, run);
+        auto [command, flags] = declareVerb<ZoneFlags>(*zone, line, name, about, run);
         addName(*command, flags->name);
         command->add_option("zone", flags->zone, "the zone")->required()->type_name("ZONE");
         addOutput(*command, line.globals);
@@ -121,8 +110,8 @@ void declareZone(CLI::App& app, CommandLine& line) {
 }
 
 void declarePurge(CLI::App& app, CommandLine& line) {
-    auto [command, flags] =
-        verb<PurgeFlags>(app, line, "purge", "no edge gives out what it kept before", purgeCommand);
+    auto [command, flags] = declareVerb<PurgeFlags>(
+        app, line, "purge", "no edge gives out what it kept before", purgeCommand);
     addName(*command, flags->name);
     command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for all edges")
         ->check(CLI::Range(1, 3600))
@@ -132,9 +121,9 @@ void declarePurge(CLI::App& app, CommandLine& line) {
 }
 
 void declareSwitchover(CLI::App& app, CommandLine& line) {
-    auto [command, flags] =
-        verb<SwitchoverFlags>(app, line, "switchover",
-                              "another member of the database takes the writes", switchoverCommand);
+    auto [command, flags] = declareVerb<SwitchoverFlags>(
+        app, line, "switchover", "another member of the database takes the writes",
+        switchoverCommand);
     addName(*command, flags->name);
     command
         ->add_option("--to", flags->to,
@@ -152,7 +141,7 @@ void declareExport(CLI::App& app, CommandLine& line) {
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const ExportFlags&)) {
-        auto [command, flags] = verb<ExportFlags>(*group, line, name, about, run);
+        auto [command, flags] = declareVerb<ExportFlags>(*group, line, name, about, run);
         command->add_option("name", flags->name, "the ScalableApp")->type_name("NAME");
         command->add_option("-f,--filename", flags->file, "YAML or JSON file in place of a cluster")
             ->type_name("FILE");
@@ -178,7 +167,7 @@ void declareExport(CLI::App& app, CommandLine& line) {
 }
 
 void declareCheck(CLI::App& app, CommandLine& line) {
-    auto [command, flags] = verb<CheckFlags>(
+    auto [command, flags] = declareVerb<CheckFlags>(
         app, line, "check", "whether the cluster and the operator are as they need to be",
         checkCommand);
     command->add_flag("--pre", flags->pre, "only what an installation needs");
@@ -235,6 +224,7 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declareZone(app, line);
     declarePurge(app, line);
     declareSwitchover(app, line);
+    remote::declareRemoteVerbs(app, line);
     declareExport(app, line);
     declareCheck(app, line);
     declareChaos(app, line);

@@ -11,6 +11,8 @@
 #pragma once
 
 #include <functional>
+#include <string>
+#include <vector>
 
 #include "cli/command.h"
 
@@ -22,7 +24,8 @@ namespace cli {
 
 struct CommandLine {
     Globals globals;
-    std::function<int()> action;  // set by the verb that was typed; answers the exit code
+    std::vector<std::string> arguments;  // as typed, for verbs that pass words on
+    std::function<int()> action;         // set by the verb that was typed; answers the exit code
 };
 
 void declareVerbs(CLI::App& app, CommandLine& line);

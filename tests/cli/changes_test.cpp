@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include "plan/workload/kept_template.h"
 
 namespace {
 
@@ -162,6 +163,22 @@ TEST(Change, IsToldInALineAndItsFields) {
     EXPECT_EQ(base::stringAt(json, "/changes/1/action"), "make");
     EXPECT_EQ(base::boolAt(json, "/changes/1/later"), true);
     EXPECT_EQ(base::stringAt(json, "/changes/0/fields/0/to"), "\"shop:2\"");
+}
+
+TEST(Changes, ServersRestartOnlyWhenTheirTemplateIsReplaced) {
+    auto rendered = [](const char* argument, const char* input, const base::Json* running) {
+        auto set = *base::parseJson(R"({"kind": "StatefulSet", "metadata": {"name": "shop-pg"},
+            "spec": {"template": {"spec": {"containers": [{"name": "postgres"}]}}}})");
+        set["spec"]["template"]["spec"]["containers"][0]["args"] = base::Json::array({argument});
+        return plan::withKeptTemplate(set, running, {{"image", input}});
+    };
+    auto live = rendered("old", "postgres:17", nullptr);
+    live["status"]["replicas"] = 3;
+    auto effect = [&](const char* input) {
+        return cli::changeOf(rendered("new", input, &live), &live, cli::Action::Change).effect;
+    };
+    EXPECT_EQ(effect("postgres:17"), "");
+    EXPECT_EQ(effect("postgres:17.12"), "restarts 3 pods, one at a time");
 }
 
 }  // namespace

@@ -183,8 +183,8 @@ TEST(Cluster, StatusShowsTheLastWordsOfAProgramThatEnded) {
     cluster.answer("/api/v1/namespaces/ns/pods/shop-web-1/log",
                    {{200, "listen tcp :8080: bind: address already in use"}});
     auto status = cluster.run({"status", "shop"});
-    EXPECT_THAT(status.out, HasSubstr("  its last words: \"listen tcp :8080: bind: address already "
-                                      "in use\"\n"));
+    EXPECT_THAT(status.out,
+                HasSubstr("  its last words: listen tcp :8080: bind: address already in use\n"));
     EXPECT_THAT(status.out, HasSubstr("what to do: let one program only listen at that port\n"));
 }
 

@@ -300,6 +300,11 @@ TEST(Completion, AnswersKubectlInItsOwnWords) {
     EXPECT_EQ(ask({"plan", "--d"}), "--diff\n:4\n");
     EXPECT_EQ(ask({"no-such-verb", "xyz"}), ":4\n");
     EXPECT_THAT(ask({"plan", "-f", ""}), HasSubstr(":0"));
+    EXPECT_EQ(ask({"logs", "-f", "--ti"}), "--tier\n:4\n");
+    EXPECT_EQ(ask({"logs", "shop", "--tier", "w"}), "web\nworkers\n:4\n");
+    EXPECT_EQ(ask({"port-forward", "shop", "d"}), "database\n:4\n");
+    EXPECT_EQ(ask({"chaos", "run", "--no"}), "--no-wait\n:4\n");
+    EXPECT_EQ(ask({"queue", "purge", "shop", "--y"}), "--yes\n:4\n");
 }
 
 TEST(Output, TheVersionForPrograms) {

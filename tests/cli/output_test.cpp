@@ -206,7 +206,15 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"chaos report", {"run"}},
         {"chaos accept", {"experiment"}},
         {"chaos abort", {"run"}}};
+    // These pass a program's output on, or need a server: remote_verbs_test.cpp and
+    // e2e/servers/verbs_test.cpp read their JSON.
+    const std::set<std::string> elsewhere{"run",        "psql",          "redis-cli",
+                                          "logs",       "port-forward",  "queue list",
+                                          "queue peek", "queue requeue", "queue purge"};
     for (const auto& verb : allVerbs()) {
+        if (elsewhere.contains(verb)) {
+            continue;
+        }
         auto found = arguments.find(verb);
         ASSERT_NE(found, arguments.end()) << verb << " is new: say here how it is called";
         auto argv = words(verb);

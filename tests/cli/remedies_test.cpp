@@ -119,7 +119,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     for (const char* news :
          {"Serving", "WaitingForPods", "Fresh", "ServingFresh", "ServingStale", "Closed",
           "CircuitOpened", "CircuitClosed", "Satisfied", "Moving", "ZoneBack", "Active",
-          "Streaming", "ResizeRolls", "BalancersSilent", "NotExpressible", "PrimaryPromoted"}) {
+          "Streaming", "ResizeRolls", "BalancersSilent", "NotExpressible", "PrimaryPromoted",
+          "DivergedWalSaved", "PodTemplateOutdated"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

@@ -341,4 +341,14 @@ TEST(StatusView, TheCacheAndTheQueueAreOnTheWay) {
     EXPECT_THAT(screen(app(Json::array())), Not(HasSubstr("queue")));
 }
 
+TEST(StatusView, ShowsAPendingRestartAboveTheTraffic) {
+    auto shown = [](const char* status) {
+        const auto conditions =
+            Json::array({condition("RestartPending", status, "Reason", "restart the queue")});
+        return cli::text(cli::viewOf(app(conditions), {}), {}, false);
+    };
+    EXPECT_THAT(shown("True"), HasSubstr("\nrestart pending: restart the queue\n\nTraffic"));
+    EXPECT_THAT(shown("False"), Not(HasSubstr("restart pending:")));
+}
+
 }  // namespace

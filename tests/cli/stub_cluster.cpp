@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <fstream>
 #include <regex>
 
@@ -23,7 +24,8 @@ base::Json emptyList() {
 StubCluster::StubCluster()
     : server_([this](const support::StubRequest& request, support::StubReply& reply) {
           auto found = next(request.target.substr(0, request.target.find('?')));
-          reply.send(found.status, base::dumpJson(found.body));
+          reply.send(found.status, found.body.is_string() ? found.body.get<std::string>()
+                                                          : base::dumpJson(found.body));
       }) {
     char name[] = "/tmp/scalableapp-stub-XXXXXX";
     close(mkstemp(name));
@@ -59,10 +61,14 @@ StubAnswer StubCluster::next(const std::string& path) {
     return out;
 }
 
-e2e::RunResult StubCluster::run(std::vector<std::string> args, const std::string& input) const {
+std::vector<std::string> StubCluster::commandLine(std::vector<std::string> args) const {
     args.insert(args.begin(), KUBECTL_SCALABLEAPP);
-    args.insert(args.end(), {"--kubeconfig", kubeconfig_});
-    return e2e::run(args, input);
+    args.insert(std::ranges::find(args, "--"), {"--kubeconfig", kubeconfig_});
+    return args;
+}
+
+e2e::RunResult StubCluster::run(std::vector<std::string> args, const std::string& input) const {
+    return e2e::run(commandLine(std::move(args)), input);
 }
 
 }  // namespace cli_test

@@ -25,7 +25,7 @@ inline constexpr const char* kShopPath =
 
 struct StubAnswer {
     int status = 200;
-    base::Json body = base::Json::object();
+    base::Json body = base::Json::object();  // a string is sent as plain text
 };
 
 class StubCluster {
@@ -39,6 +39,9 @@ class StubCluster {
     void answer(const std::string& path, std::vector<StubAnswer> answers);
     // The plugin, told of this cluster and of the namespace "ns".
     e2e::RunResult run(std::vector<std::string> args, const std::string& input = "") const;
+    // The same as a command line, for a test that starts it in another way.
+    std::vector<std::string> commandLine(std::vector<std::string> args) const;
+    std::vector<support::StubRequest> requests() const { return server_.requests(); }
 
   private:
     StubAnswer next(const std::string& path);

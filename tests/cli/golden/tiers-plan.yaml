@@ -451,6 +451,13 @@ spec:
               option dontlog-normal
               log-format -
               option redispatch 1
+          .if version_atleast(3.1)
+              option accept-unsafe-violations-in-http-request
+              option accept-unsafe-violations-in-http-response
+          .else
+              option accept-invalid-http-request
+              option accept-invalid-http-response
+          .endif
               option idle-close-on-response
               retries 3
               timeout connect 1500ms
@@ -470,6 +477,7 @@ spec:
           .if defined(WITH_IPV6)
               bind :::8080 v6only
           .endif
+              http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }
               http-request set-src req.hdr(x-real-ip) if { req.hdr(x-edge-key) -m str "${EDGE_KEY}" }
               http-request set-header x-real-ip %[src]
               http-request del-header x-edge-key
@@ -957,6 +965,7 @@ spec:
             cpu: 100m
             memory: 64Mi
           limits:
+            cpu: "2"
             memory: 512Mi
         startupProbe:
           httpGet:
@@ -1136,6 +1145,8 @@ spec:
               server_tokens off;
               absolute_redirect off;
               merge_slashes off;
+              underscores_in_headers on;
+              ignore_invalid_headers off;
               sendfile on;
               client_max_body_size 0;
               large_client_header_buffers 8 32k;
@@ -1160,6 +1171,9 @@ spec:
               proxy_max_temp_file_size 0;
               proxy_next_upstream error timeout http_502 http_503 http_504;
               proxy_ignore_headers X-Accel-Redirect X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+              proxy_pass_header X-Accel-Buffering;
+              proxy_headers_hash_max_size 4096;
+              proxy_headers_hash_bucket_size 256;
               proxy_set_header Host $edge_host;
               proxy_set_header Upgrade $http_upgrade;
               proxy_set_header Connection $edge_connection;
@@ -1203,8 +1217,20 @@ spec:
                   00 1;
                   default 0;
               }
+              map $http_x_forwarded_for $edge_last_hop {
+                  "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
+                  default $remote_addr;
+              }
+              map $http_x_real_ip $edge_visitor {
+                  "~^[0-9A-Fa-f:.]+$" $http_x_real_ip;
+                  default $edge_last_hop;
+              }
+              map $http_x_forwarded_host $edge_asked_host {
+                  "" $http_host;
+                  default $http_x_forwarded_host;
+              }
               map "" $edge_way_in {
-                  default "$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
+                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
               }
               map $request_method$http_upgrade $edge_whole {
                   ~^(GET|HEAD)$ "";
@@ -1255,6 +1281,8 @@ spec:
               }
               server {
                   listen unix:/tmp/path-0.sock;
+                  underscores_in_headers off;
+                  ignore_invalid_headers on;
                   location @again {
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -1332,6 +1360,8 @@ spec:
               }
               server {
                   listen unix:/tmp/path-1.sock;
+                  underscores_in_headers off;
+                  ignore_invalid_headers on;
                   location @again {
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -1404,6 +1434,15 @@ spec:
                       proxy_set_header Host $edge_host;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
                       proxy_pass http://$edge_origin:80;
                   }
               }
@@ -1416,6 +1455,7 @@ spec:
                       proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_pass_header X-Accel-Redirect;
+                      proxy_pass_header X-Accel-Buffering;
                       proxy_pass http://origins-1;
                   }
               }
@@ -1432,6 +1472,15 @@ spec:
                       proxy_set_header Host spare.example;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
                       proxy_ssl_server_name on;
                       proxy_ssl_name spare.example;
                       proxy_ssl_verify on;
@@ -1458,8 +1507,8 @@ spec:
                       error_page 461 = @whole;
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade "";
                       proxy_set_header Connection close;
                       proxy_set_header X-Edge-Cache $upstream_cache_status;
@@ -1517,6 +1566,7 @@ spec:
                           return 418;
                       }
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock_timeout 60s;
                       proxy_cache_lock_age 60s;
@@ -1526,6 +1576,7 @@ spec:
                   }
                   location @unkept-0 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock_timeout 5s;
                       proxy_cache_lock_age 5s;
@@ -1535,6 +1586,7 @@ spec:
                   }
                   location @own-0 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_0 always;
@@ -1562,6 +1614,7 @@ spec:
                           return 418;
                       }
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock_timeout 60s;
                       proxy_cache_lock_age 60s;
@@ -1571,6 +1624,7 @@ spec:
                   }
                   location @unkept-1 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock_timeout 5s;
                       proxy_cache_lock_age 5s;
@@ -1580,6 +1634,7 @@ spec:
                   }
                   location @own-1 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_1 always;
@@ -1589,8 +1644,8 @@ spec:
                   location / {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
@@ -1604,8 +1659,8 @@ spec:
                   location @whole {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
@@ -1742,6 +1797,7 @@ spec:
             cpu: 100m
             memory: 64Mi
           limits:
+            cpu: "2"
             memory: 512Mi
         startupProbe:
           httpGet:
@@ -1880,6 +1936,8 @@ spec:
               server_tokens off;
               absolute_redirect off;
               merge_slashes off;
+              underscores_in_headers on;
+              ignore_invalid_headers off;
               sendfile on;
               client_max_body_size 0;
               large_client_header_buffers 8 32k;
@@ -1904,6 +1962,9 @@ spec:
               proxy_max_temp_file_size 0;
               proxy_next_upstream error timeout http_502 http_503 http_504;
               proxy_ignore_headers X-Accel-Redirect X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+              proxy_pass_header X-Accel-Buffering;
+              proxy_headers_hash_max_size 4096;
+              proxy_headers_hash_bucket_size 256;
               proxy_set_header Host $edge_host;
               proxy_set_header Upgrade $http_upgrade;
               proxy_set_header Connection $edge_connection;
@@ -1947,8 +2008,20 @@ spec:
                   00 1;
                   default 0;
               }
+              map $http_x_forwarded_for $edge_last_hop {
+                  "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
+                  default $remote_addr;
+              }
+              map $http_x_real_ip $edge_visitor {
+                  "~^[0-9A-Fa-f:.]+$" $http_x_real_ip;
+                  default $edge_last_hop;
+              }
+              map $http_x_forwarded_host $edge_asked_host {
+                  "" $http_host;
+                  default $http_x_forwarded_host;
+              }
               map "" $edge_way_in {
-                  default "$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
+                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
               }
               map $request_method$http_upgrade $edge_whole {
                   ~^(GET|HEAD)$ "";
@@ -1999,6 +2072,8 @@ spec:
               }
               server {
                   listen unix:/tmp/path-0.sock;
+                  underscores_in_headers off;
+                  ignore_invalid_headers on;
                   location @again {
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -2076,6 +2151,8 @@ spec:
               }
               server {
                   listen unix:/tmp/path-1.sock;
+                  underscores_in_headers off;
+                  ignore_invalid_headers on;
                   location @again {
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -2148,6 +2225,15 @@ spec:
                       proxy_set_header Host $edge_host;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
                       proxy_pass http://$edge_origin:80;
                   }
               }
@@ -2160,6 +2246,7 @@ spec:
                       proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_pass_header X-Accel-Redirect;
+                      proxy_pass_header X-Accel-Buffering;
                       proxy_pass http://origins-1;
                   }
               }
@@ -2176,6 +2263,15 @@ spec:
                       proxy_set_header Host spare.example;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
                       proxy_ssl_server_name on;
                       proxy_ssl_name spare.example;
                       proxy_ssl_verify on;
@@ -2202,8 +2298,8 @@ spec:
                       error_page 461 = @whole;
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade "";
                       proxy_set_header Connection close;
                       proxy_set_header X-Edge-Cache $upstream_cache_status;
@@ -2261,6 +2357,7 @@ spec:
                           return 418;
                       }
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock_timeout 60s;
                       proxy_cache_lock_age 60s;
@@ -2270,6 +2367,7 @@ spec:
                   }
                   location @unkept-0 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock_timeout 5s;
                       proxy_cache_lock_age 5s;
@@ -2279,6 +2377,7 @@ spec:
                   }
                   location @own-0 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_0;
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_0 always;
@@ -2306,6 +2405,7 @@ spec:
                           return 418;
                       }
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock_timeout 60s;
                       proxy_cache_lock_age 60s;
@@ -2315,6 +2415,7 @@ spec:
                   }
                   location @unkept-1 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock_timeout 5s;
                       proxy_cache_lock_age 5s;
@@ -2324,6 +2425,7 @@ spec:
                   }
                   location @own-1 {
                       proxy_cache edge;
+                      proxy_force_ranges on;
                       proxy_cache_key $edge_key_1;
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_1 always;
@@ -2333,8 +2435,8 @@ spec:
                   location / {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
@@ -2348,8 +2450,8 @@ spec:
                   location @whole {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $http_host;
-                      proxy_set_header X-Real-IP $remote_addr;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
@@ -2486,6 +2588,7 @@ spec:
             cpu: 100m
             memory: 64Mi
           limits:
+            cpu: "2"
             memory: 512Mi
         startupProbe:
           httpGet:

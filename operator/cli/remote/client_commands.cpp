@@ -1,0 +1,71 @@
+#include "cli/remote/client_commands.h"
+
+#include "plan/cache/sets.h"
+#include "plan/database/names.h"
+
+namespace cli::remote {
+namespace {
+
+// PGTARGETSESSIONATTRS makes psql refuse a member that was demoted since it was chosen. No history
+// is kept, because statements can contain secrets and the pod is shared.
+constexpr const char* kPsqlSettings =
+    R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
+    R"(PSQL_HISTORY=/dev/null; )";
+constexpr const char* kAsSuperuser = "export PGUSER=postgres; ";
+constexpr const char* kAsApplication =
+    R"(export PGUSER="$APPLICATION_USERNAME" PGPASSWORD="$APPLICATION_PASSWORD"; )";
+
+// Sets that were created without an administrator allow the application every command.
+constexpr const char* kAsRedisAdmin =
+    R"(if [ -n "$ADMIN_PASSWORD" ]; then export REDISCLI_AUTH="$ADMIN_PASSWORD"; )"
+    R"(set -- --user admin "$@"; fi; )";
+
+struct ClientProgram {
+    std::string kind;  // of the server
+    std::string container;
+    // Shell code that starts the client with "$@".
+    std::function<std::string(const Endpoint&)> script;
+};
+
+int runClient(const Target& target, const ClientFlags& flags, const ClientProgram& client) {
+    auto server = serverOf(target.app, client.kind);
+    if (!server) {
+        return failWith(server.error());
+    }
+    auto endpoint = awaitEndpoint(target, *server, std::chrono::seconds(flags.timeoutSeconds));
+    if (!endpoint) {
+        return failWith(endpoint.error());
+    }
+    Words command{"/bin/sh", "-c", client.script(*endpoint), "sh"};
+    command.insert(command.end(), flags.words.begin(), flags.words.end());
+    return target.kubectl.exec(endpoint->pod, client.container, command);
+}
+
+}  // namespace
+
+int psqlCommand(const Globals& globals, const ClientFlags& flags) {
+    auto script = [&](const Endpoint&) {
+        return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
+               R"(exec psql "$@")";
+    };
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        return runClient(target, flags, {plan::kDatabaseTier, "postgres", script});
+    });
+}
+
+int redisCliCommand(const Globals& globals, const ClientFlags& flags) {
+    auto script = [&](const Endpoint& endpoint) {
+        return std::string(flags.admin ? kAsRedisAdmin : "") +
+               "export REDISCLI_HISTFILE=/dev/null; exec redis-cli -p " +
+               std::to_string(endpoint.port) + R"( "$@")";
+    };
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        std::string set = flags.set;
+        if (set.empty()) {
+            set = target.app.cache ? plan::cacheSets(target.app).front().type : plan::kCacheTier;
+        }
+        return runClient(target, flags, {set, "redis", script});
+    });
+}
+
+}  // namespace cli::remote

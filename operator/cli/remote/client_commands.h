@@ -1,0 +1,24 @@
+// `kubectl scalableapp psql NAME` and `redis-cli NAME`: the server's own client, run in its pod and
+// connected to the primary. Passwords come from the pod's environment and never leave it.
+#pragma once
+
+#include <string>
+
+#include "cli/remote/target.h"
+
+namespace cli::remote {
+
+struct ClientFlags {
+    std::string name;
+    Words words;         // for the client
+    bool asApp = false;  // psql: log in as the application, not as the superuser
+    bool admin = false;  // redis-cli: log in as the administrator, not as the application
+    std::string set;     // redis-cli: "cache" or "sessions"; empty: the first that exists
+    int timeoutSeconds = kDefaultWaitSeconds;
+};
+
+// Both return the client's exit code.
+int psqlCommand(const Globals& globals, const ClientFlags& flags);
+int redisCliCommand(const Globals& globals, const ClientFlags& flags);
+
+}  // namespace cli::remote

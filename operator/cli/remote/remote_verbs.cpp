@@ -1,0 +1,150 @@
+#include "cli/remote/remote_verbs.h"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+
+#include "cli/declare.h"
+#include "cli/output_option.h"
+#include "cli/remote/client_commands.h"
+#include "cli/remote/forward_command.h"
+#include "cli/remote/logs_command.h"
+#include "cli/remote/queue_commands.h"
+#include "cli/remote/run_command.h"
+
+namespace cli::remote {
+namespace {
+
+// The words after `--` are taken from the command line itself, because CLI11 splits a word like
+// "[1,2]" into a list.
+void addWords(CLI::App& command, const CommandLine& line, Words& words, const char* about) {
+    auto* option = command.add_option("words", words, about)->type_name("-- WORD");
+    command.parse_complete_callback([&line, &words, option] {
+        const auto dashes = std::ranges::find(line.arguments, "--");
+        if (dashes == line.arguments.end() || option->empty()) {
+            return;
+        }
+        words.assign(dashes + 1, line.arguments.end());
+        if (!words.empty() && !words[0].starts_with('[') && words[0] != option->results().front()) {
+            throw CLI::ValidationError("put the whole command after --");
+        }
+    });
+}
+
+CLI::Option* addSeconds(CLI::App& command, const char* flag, int& seconds, const char* about) {
+    return command.add_option(flag, seconds, about)
+        ->check(CLI::Range(1, INT32_MAX).description(""))
+        ->type_name("SECONDS")
+        ->capture_default_str();
+}
+
+void addServerTimeout(CLI::App& command, int& seconds) {
+    addSeconds(command, "--timeout", seconds, "seconds to wait for the server to be ready");
+}
+
+void declareRun(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<RunFlags>(
+        app, line, "run", "a command in a new pod, with the application's environment", runCommand);
+    addName(*command, flags->name);
+    addWords(*command, line, flags->words, "the command and its arguments");
+    addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds until the pod is stopped");
+    addSeconds(*command, "--start-timeout", flags->startTimeoutSeconds,
+               "seconds to wait for the pod to start");
+}
+
+void declareLogs(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<LogsFlags>(
+        app, line, "logs", "the logs of all its pods as one stream", logsCommand);
+    addName(*command, flags->name);
+    addChoice(*command, "--tier", flags->tiers, tiersWithLogs(),
+              "may be repeated; default: web, workers, migration and jobs")
+        ->allow_extra_args(false)
+        ->delimiter(',');
+    auto* follow = command->add_flag("-f,--follow", flags->follow,
+                                     "keep streaming, also from pods that start later");
+    command->add_flag("-p,--previous", flags->previous, "from before each container's last restart")
+        ->excludes(follow);
+    command->add_option("-c,--container", flags->container, "only containers of this name")
+        ->type_name("NAME");
+    command->add_option("--tail", flags->tail, "lines of each container; -1: all")
+        ->check(CLI::Range(-1, INT32_MAX).description(""))
+        ->type_name("LINES")
+        ->capture_default_str();
+    addOutput(*command, line.globals);
+}
+
+void declareClients(CLI::App& app, CommandLine& line) {
+    auto [psql, psqlFlags] = declareVerb<ClientFlags>(
+        app, line, "psql", "psql on the primary, in the application's database", psqlCommand);
+    addName(*psql, psqlFlags->name);
+    addWords(*psql, line, psqlFlags->words, "arguments for psql");
+    psql->add_flag("--as-app", psqlFlags->asApp,
+                   "log in as the application's user, not as the superuser");
+    addServerTimeout(*psql, psqlFlags->timeoutSeconds);
+
+    auto [redis, redisFlags] = declareVerb<ClientFlags>(
+        app, line, "redis-cli", "redis-cli on the primary of the cache", redisCliCommand);
+    addName(*redis, redisFlags->name);
+    addWords(*redis, line, redisFlags->words, "arguments for redis-cli");
+    addChoice(*redis, "--set", redisFlags->set, {"cache", "sessions"},
+              "which Redis; default: the cache, if there is one");
+    redis->add_flag("--admin", redisFlags->admin,
+                    "log in as the administrator, for CONFIG and ACL");
+    addServerTimeout(*redis, redisFlags->timeoutSeconds);
+}
+
+void declareForward(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<ForwardFlags>(
+        app, line, "port-forward", "a local port that leads to one of its servers", forwardCommand);
+    addName(*command, flags->name);
+    addChoice(*command, "server", flags->server, {"database", "cache", "sessions", "queue"},
+              "the server")
+        ->required();
+    command->add_option("--port", flags->port, "on 127.0.0.1; 0: any; default: the server's own")
+        ->check(CLI::Range(0, 65535).description(""))
+        ->type_name("PORT");
+    addServerTimeout(*command, flags->timeoutSeconds);
+    addOutput(*command, line.globals);
+}
+
+void declareQueue(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("queue", "its queues and their dead letters");
+    group->require_subcommand(1);
+    auto declare = [&](const char* name, const char* about,
+                       int (*run)(const Globals&, const QueueFlags&), const char* aboutLimit) {
+        auto [command, flags] = declareVerb<QueueFlags>(*group, line, name, about, run);
+        addName(*command, flags->name);
+        if (run != queueListCommand) {
+            command->add_option("queue", flags->queue, "one of queue.queues; default: the only one")
+                ->type_name("QUEUE");
+        }
+        if (aboutLimit != nullptr) {
+            command->add_option("--limit", flags->limit, aboutLimit)
+                ->check(CLI::Range(1, INT32_MAX).description(""))
+                ->type_name("COUNT");
+        }
+        addServerTimeout(*command, flags->timeoutSeconds);
+        addOutput(*command, line.globals);
+        return std::pair{command, flags};
+    };
+    declare("list", "messages, consumers and dead letters of each queue", queueListCommand,
+            nullptr);
+    declare("peek", "shows dead letters and leaves them in place", queuePeekCommand,
+            "how many to show; default: 10");
+    declare("requeue", "moves dead letters back to their queue", queueRequeueCommand,
+            "how many to move; default: all");
+    auto [purge, purgeFlags] =
+        declare("purge", "deletes the dead letters of a queue", queuePurgeCommand, nullptr);
+    purge->add_flag("-y,--yes", purgeFlags->yes, "do not ask for confirmation");
+}
+
+}  // namespace
+
+void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
+    declareRun(app, line);
+    declareLogs(app, line);
+    declareClients(app, line);
+    declareForward(app, line);
+    declareQueue(app, line);
+}
+
+}  // namespace cli::remote
