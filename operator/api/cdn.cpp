@@ -235,7 +235,8 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
                          "longest goes first.");
             readResources(from, cdn.resources,
                           "What each nginx pod asks for and may use. What is not given is 100m cpu "
-                          "and 64Mi memory, with a limit of 512Mi memory.");
+                          "and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the "
+                          "request if that is larger.");
             readOverrides(from, cdn.overrides,
                           "What is put onto the nginx pods beyond the fields above.");
             readPaths(from, cdn.paths);

@@ -197,7 +197,8 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
             from.integer("replicas", out.replicas, 2, 32, "How many HAProxy pods.");
             readResources(from, out.resources,
                           "What each HAProxy pod asks for and may use. What is not given is 100m "
-                          "cpu and 64Mi memory, with a limit of 512Mi memory.");
+                          "cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the "
+                          "request if that is larger.");
             readOverrides(from, out.overrides,
                           "What is put onto the HAProxy pods beyond the fields above.");
             readExposure(from, out);

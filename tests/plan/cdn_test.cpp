@@ -381,6 +381,22 @@ std::string cdnWith(const std::string& fields) {
     return R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}],)" + fields + "}}";
 }
 
+TEST(Cdn, TakesTheVisitorsAddressFromAnIngressControllerOnly) {
+    for (const auto& [exposure, believes] :
+         {std::pair{R"({"exposure":"Ingress","host":"shop.example"})", true},
+          std::pair{R"({"exposure":"LoadBalancer"})", false}}) {
+        Simulation cluster(
+            app(kWeb,
+                std::string(R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}]},"loadBalancer":)") +
+                    exposure + "}"));
+        cluster.settle();
+        auto config =
+            base::textAt(*cluster.find("Deployment", "shop-edge"),
+                         "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
+        EXPECT_EQ(config.find("$http_x_real_ip") != std::string::npos, believes) << exposure;
+    }
+}
+
 TEST(Cdn, ItsPodsAreAsOverriddenAndStayOurs) {
     Simulation cluster(app(kWeb, cdnWith(R"("resources":{"limits":{"memory":"1Gi"}},
         "overrides":{"imagePullSecrets":[{"name":"registry"}],"nodeSelector":{"disk":"ssd"},
@@ -394,7 +410,7 @@ TEST(Cdn, ItsPodsAreAsOverriddenAndStayOurs) {
     EXPECT_EQ(pod["spec"]["tolerations"][0]["key"], "edge");
     EXPECT_EQ(pod["metadata"]["labels"]["team"], "a");
     EXPECT_EQ(pod["spec"]["containers"][0]["resources"],
-              Json::parse(R"({"requests":{"cpu":"100m"},"limits":{"memory":"1Gi"}})"));
+              Json::parse(R"({"requests":{"cpu":"100m"},"limits":{"cpu":"2","memory":"1Gi"}})"));
     EXPECT_THAT(pod["metadata"]["annotations"]["scalableapp.dev/nginx.conf"].get<std::string>(),
                 HasSubstr("shop-origin"));
 }

@@ -59,6 +59,43 @@ TEST_F(BehindAnEdge, AnAnswerInThePodsPlaceReplacesNoGoodCopy) {
     EXPECT_EQ(answer.header("X-Cache"), "STALE");
 }
 
+TEST_F(BehindAnEdge, RawUtf8AndOddHeaderNamesReachThePod) {
+    Pod web("web");
+    Balancer balancer(model(), {{"web", {&web}}});
+    EdgeProcess edge(edgeOf(0), balancer.port());
+    const std::string target = "/größe?q=größe";
+    EXPECT_EQ(balancer.get(target).status, 200);
+    EXPECT_EQ(edge.get(target, "api_key: 1\r\nx.trace: 2\r\n").status, 200);
+    ASSERT_EQ(web.requests().size(), 2U);
+    EXPECT_EQ(web.requests()[0].target, target);
+    EXPECT_EQ(web.requests()[1].target, target);
+    EXPECT_EQ(web.requests()[1].header("api_key"), "1");
+    EXPECT_EQ(web.requests()[1].header("x.trace"), "2");
+}
+
+TEST_F(BehindAnEdge, AnOddHeaderNameInAnAnswerIsNoError) {
+    support::HttpStub web([](const support::StubRequest&, support::StubReply& reply) {
+        reply.send(200, "ok", {{"X-Debug[sql]", "3"}, {"X-Accel-Buffering", "no"}});
+    });
+    Balancer balancer(model(), {}, {web.port()});
+    EdgeProcess edge(edgeOf(0), balancer.port());
+    auto answer = edge.get("/");
+    EXPECT_EQ(answer.status, 200);
+    EXPECT_THAT(answer.header("X-Accel-Buffering") + answer.header("x-accel-buffering"),
+                testing::StartsWith("no"));
+}
+
+// HAProxy 2.6 refuses the request, 3.4 drops the header.
+TEST_F(BehindAnEdge, AHeaderNameWithASpaceReachesNoPod) {
+    Pod web("web");
+    Balancer balancer(model(), {{"web", {&web}}});
+    auto answer = ask(balancer.port(), {.headers = "X-Framing : 5\r\n"});
+    EXPECT_THAT(answer.status, testing::AnyOf(200, 400));
+    for (const auto& request : web.requests()) {
+        EXPECT_EQ(request.header("x-framing ") + request.header("x-framing"), "");
+    }
+}
+
 // What the pods are told of the visitors, one after the other.
 std::vector<std::string> addressesSeen(const Pod& pod) {
     std::vector<std::string> out;

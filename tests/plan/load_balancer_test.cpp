@@ -323,12 +323,16 @@ TEST(LoadBalancer, ResourcesThatAreNotGivenStandAgainstNoneThatAre) {
     auto expect = [](const char* given, const char* made) {
         EXPECT_EQ(resourcesFor(given), nlohmann::json::parse(made)) << given;
     };
-    expect("{}", R"({"requests":{"cpu":"100m","memory":"64Mi"},"limits":{"memory":"512Mi"}})");
+    expect("{}",
+           R"({"requests":{"cpu":"100m","memory":"64Mi"},"limits":{"cpu":"2","memory":"512Mi"}})");
     expect(R"({"requests":{"cpu":"1"}})",
-           R"({"requests":{"cpu":"1","memory":"64Mi"},"limits":{"memory":"512Mi"}})");
-    expect(R"({"requests":{"memory":"1Gi"}})", R"({"requests":{"cpu":"100m","memory":"1Gi"}})");
+           R"({"requests":{"cpu":"1","memory":"64Mi"},"limits":{"cpu":"2","memory":"512Mi"}})");
+    expect(R"({"requests":{"memory":"1Gi"}})",
+           R"({"requests":{"cpu":"100m","memory":"1Gi"},"limits":{"cpu":"2","memory":"1Gi"}})");
+    expect(R"({"requests":{"cpu":"3"}})",
+           R"({"requests":{"cpu":"3","memory":"64Mi"},"limits":{"cpu":"3","memory":"512Mi"}})");
     expect(R"({"limits":{"memory":"32Mi"}})",
-           R"({"requests":{"cpu":"100m"},"limits":{"memory":"32Mi"}})");
+           R"({"requests":{"cpu":"100m"},"limits":{"cpu":"2","memory":"32Mi"}})");
     expect(R"({"limits":{"cpu":"1","memory":"1Gi"}})", R"({"limits":{"cpu":"1","memory":"1Gi"}})");
 }
 

@@ -81,6 +81,52 @@ class Edge : public testing::Test {
     static std::string cache(const Answer& answer) { return answer.header("X-Cache"); }
 };
 
+TEST_F(Edge, ServesRangesThatTheOriginDoesNotAnnounce) {
+    Origin origin;
+    EdgeProcess edge(edgeModel(), origin.port());
+    for (const char* expected : {"MISS", "HIT"}) {
+        auto answer = edge.get("/static/film", "Range: bytes=2-8\r\n");
+        EXPECT_EQ(cache(answer), expected);
+        EXPECT_EQ(answer.status, 206);
+        EXPECT_EQ(answer.body, "/static");
+    }
+    EXPECT_EQ(edge.get("/film", "Range: bytes=2-8\r\n").status, 200) << "as the origin answers";
+}
+
+TEST_F(Edge, BelievesOnlyAControllerAboutTheVisitor) {
+    const std::string told = "X-Real-IP: 203.0.113.7\r\nX-Forwarded-Host: shop.example\r\n";
+    Origin origin;
+    auto model = edgeModel();
+    EdgeProcess exposed(model, origin.port());
+    exposed.get("/", told + "X_Real_IP: 203.0.113.7\r\n");
+    EXPECT_EQ(origin.lastHeader("X-Real-IP"), "127.0.0.1");
+    EXPECT_EQ(origin.lastHeader("X_Real_IP"), "");
+    EXPECT_NE(origin.lastHeader("X-Forwarded-Host"), "shop.example");
+
+    model.behindController = true;
+    EdgeProcess edge(model, origin.port());
+    for (const char* path : {"/", "/static/a"}) {
+        edge.get(path, told);
+        EXPECT_EQ(origin.lastHeader("X-Real-IP"), "203.0.113.7") << path;
+        EXPECT_EQ(origin.lastHeader("X-Forwarded-Host"), "shop.example") << path;
+    }
+    EXPECT_EQ(cache(edge.get("/static/a", "X-Forwarded-Host: other.example\r\n")), "MISS");
+    edge.get("/", "X-Forwarded-For: 198.51.100.1, 2001:db8::7\r\n");
+    EXPECT_EQ(origin.lastHeader("X-Real-IP"), "2001:db8::7");
+    edge.get("/");
+    EXPECT_EQ(origin.lastHeader("X-Real-IP"), "127.0.0.1");
+}
+
+TEST_F(Edge, AnUnderscoreGetsNothingPastTheCacheKey) {
+    Origin origin;
+    EdgeProcess edge(
+        with([](api::Cdn& cdn) { cdn.paths[0].cacheKey.headers = {"Accept-Language"}; }),
+        origin.port());
+    edge.get("/static/a", "Accept_Language: de\r\nX_Original_URL: /admin\r\n");
+    EXPECT_EQ(origin.lastHeader("Accept-Language"), "de") << "the answer is stored under it";
+    EXPECT_EQ(origin.lastHeader("X_Original_URL"), "");
+}
+
 TEST_F(Edge, NginxTakesEveryShape) {
     EXPECT_THAT(nginxRefuses(edgeModel()), IsEmpty());
     EXPECT_THAT(

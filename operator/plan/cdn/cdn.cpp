@@ -35,12 +35,15 @@ std::string configOf(const ScalableApp& app) {
     auto check = healthCheckOf(app);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
+    const auto exposure = app.loadBalancer.exposure;
     return nginxConfig({.app = app.name,
                         .webHost = originName(app) + "." + app.namespace_ + ".svc.cluster.local",
                         .healthPath = reachable ? check.path : "",
                         .healthHeaders = check.headers,
                         .originSeconds = originSeconds(app),
                         .idleSeconds = idleSeconds(app),
+                        .behindController = exposure == api::Exposure::Ingress ||
+                                            exposure == api::Exposure::Gateway,
                         .cdn = *app.cdn});
 }
 

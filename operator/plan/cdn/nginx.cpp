@@ -50,6 +50,9 @@ std::string commonPart(const NginxModel& model) {
         "    server_tokens off;\n"
         "    absolute_redirect off;\n"
         "    merge_slashes off;\n"
+        // By default nginx drops request headers with an underscore or a dot in their name.
+        "    underscores_in_headers on;\n"
+        "    ignore_invalid_headers off;\n"
         "    sendfile on;\n"
         "    client_max_body_size 0;\n"
         "    large_client_header_buffers 8 32k;\n"
@@ -78,6 +81,10 @@ std::string commonPart(const NginxModel& model) {
         "    proxy_next_upstream error timeout http_502 http_503 http_504;\n"
         "    proxy_ignore_headers X-Accel-Redirect X-Accel-Limit-Rate X-Accel-Buffering "
         "X-Accel-Charset;\n"
+        // It is meant for an ingress controller, which would otherwise buffer event streams.
+        "    proxy_pass_header X-Accel-Buffering;\n"
+        "    proxy_headers_hash_max_size 4096;\n"
+        "    proxy_headers_hash_bucket_size 256;\n"
         "    proxy_set_header Host $edge_host;\n"
         "    proxy_set_header Upgrade $http_upgrade;\n"
         "    proxy_set_header Connection $edge_connection;\n"
@@ -129,6 +136,28 @@ std::string commonMaps() {
            "    map $edge_hit$edge_stale $edge_miss {\n"
            "        00 1;\n"
            "        default 0;\n"
+           "    }\n";
+}
+
+// The visitor's address and the host that it asked for. Without a controller in front, the visitor
+// could claim anything in these headers. Not every controller sets X-Real-IP, but each appends its
+// client to X-Forwarded-For.
+std::string visitorMaps(bool behindController) {
+    if (!behindController) {
+        return "    map \"\" $edge_visitor {\n        default $remote_addr;\n    }\n"
+               "    map \"\" $edge_asked_host {\n        default $http_host;\n    }\n";
+    }
+    return "    map $http_x_forwarded_for $edge_last_hop {\n"
+           "        \"~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$\" $edge_hop;\n"
+           "        default $remote_addr;\n"
+           "    }\n"
+           "    map $http_x_real_ip $edge_visitor {\n"
+           "        \"~^[0-9A-Fa-f:.]+$\" $http_x_real_ip;\n"
+           "        default $edge_last_hop;\n"
+           "    }\n"
+           "    map $http_x_forwarded_host $edge_asked_host {\n"
+           "        \"\" $http_host;\n"
+           "        default $http_x_forwarded_host;\n"
            "    }\n";
 }
 
@@ -269,8 +298,8 @@ int64_t spareMiB(const api::Cdn& cdn) {
 
 std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    std::string out =
-        headOf(model) + "http {\n" + commonPart(model) + commonMaps() + nginx::keptMaps(cdn);
+    std::string out = headOf(model) + "http {\n" + commonPart(model) + commonMaps() +
+                      visitorMaps(model.behindController) + nginx::keptMaps(cdn);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }

@@ -49,6 +49,8 @@ struct NginxModel {
     std::vector<api::NameValue> healthHeaders = {};
     int64_t originSeconds = 60;          // an origin's time for its answer
     int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
+    // An Ingress or Gateway controller is the client, and its headers describe the visitor.
+    bool behindController = false;
     api::Cdn cdn = {};
 };
 

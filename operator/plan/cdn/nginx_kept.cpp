@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "plan/cdn/nginx_parts.h"
 
@@ -112,9 +113,9 @@ std::string againLocation(const std::string& index) {
 // Of all rules. An answer that is one visitor's is asked for again, with the cookie that was
 // withheld from the origin: by the header that sends nginx elsewhere, from the hop that sees it.
 std::string keptMaps(const api::Cdn& cdn) {
-    std::string way;
+    std::string way = "$edge_asked_host";
     for (const char* header : kWayIn) {
-        way += (way.empty() ? "" : "\\n") + variableOf(header);
+        way += "\\n" + variableOf(header);
     }
     std::string out =
         "    map \"\" $edge_way_in {\n        default \"" + way +
@@ -200,8 +201,22 @@ std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::s
 
 namespace {
 
+// The headers of cache keys that can be spelled otherwise: $http_accept_language also matches
+// "Accept_Language", which the origin would ignore although the key has its value.
+std::set<std::string> ambiguousHeaders(const std::vector<api::CdnPath>& paths) {
+    std::set<std::string> out;
+    for (const auto& path : paths) {
+        for (const auto& header : path.cacheKey.headers) {
+            if (header.find('-') != std::string::npos) {
+                out.insert(lower(header));
+            }
+        }
+    }
+    return out;
+}
+
 // What the origin is told of a request whose answer is for all who send the same key.
-std::string asked(const api::CacheKey& key) {
+std::string asked(const api::CacheKey& key, const std::set<std::string>& ambiguous) {
     std::string out = forwarded() +
                       "            proxy_set_header Upgrade \"\";\n"
                       "            proxy_set_header Connection close;\n"
@@ -224,6 +239,12 @@ std::string asked(const api::CacheKey& key) {
         set("Cookie", "\"\"");
     }
     set("X-Edge-Withheld", cookie ? "\"\"" : "$edge_withheld");
+    const std::string setAbove = lower(out);
+    for (const auto& header : ambiguous) {
+        if (setAbove.find("proxy_set_header " + header + " ") == std::string::npos) {
+            set(header, variableOf(header));
+        }
+    }
     return out;
 }
 
@@ -238,6 +259,8 @@ std::string keptRules(const api::CdnPath& path, const std::string& index, int64_
     std::string patience = number(lockSeconds) + "s;\n";
     std::string out =
         "            proxy_cache edge;\n"
+        // The origin is asked for the whole answer, so it cannot show that it honours Range.
+        "            proxy_force_ranges on;\n"
         "            proxy_cache_key $edge_key_" +
         index + ";\n";
     out += lockSeconds == 0 ? "            proxy_cache_lock off;\n"
@@ -245,7 +268,7 @@ std::string keptRules(const api::CdnPath& path, const std::string& index, int64_
                                   "            proxy_cache_lock_age " + patience;
     if (!asksAsAll(path.cacheKey)) {
         // In place of those of all rules.
-        out += asked(path.cacheKey);
+        out += asked(path.cacheKey, ambiguousHeaders({path}));
     }
     return out + "            add_header Cache-Control $edge_client_" + index +
            " always;\n"
@@ -279,8 +302,8 @@ std::string keptCommon(const api::Cdn& cdn) {
            "            proxy_intercept_errors on;\n"
            "            recursive_error_pages on;\n"
            "            error_page 461 = @whole;\n" +
-           asked({}) + tally("hit", "edge_hit") + tally("stale", "edge_stale") +
-           tally("miss", "edge_miss");
+           asked({}, ambiguousHeaders(cdn.paths)) + tally("hit", "edge_hit") +
+           tally("stale", "edge_stale") + tally("miss", "edge_miss");
 }
 
 // One visitor's miss is fetched, and the others wait for it as long as an origin may take: it is a
@@ -325,7 +348,10 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
 // where there is an old copy, an error is made a broken connection.
 std::string pathServer(const NginxModel& model, const std::string& index) {
     std::string out = upstream("path-" + index, member("path-" + index)) +
-                      "    server {\n        listen " + socketOf("path-" + index) + ";\n";
+                      "    server {\n        listen " + socketOf("path-" + index) + ";\n" +
+                      // "X_Original_URL" must not get past kLeftOut into an answer for everybody.
+                      "        underscores_in_headers off;\n"
+                      "        ignore_invalid_headers on;\n";
     if (model.cdn.staleIfErrorSeconds == 0) {
         return out + "        location / {\n" + pathRules(model, index) + "        }\n" +
                againLocation(index) + "    }\n";

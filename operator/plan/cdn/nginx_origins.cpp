@@ -14,6 +14,7 @@ std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index) {
                      "            proxy_buffering off;\n"
                      "            proxy_request_buffering off;\n"
                      "            proxy_pass_header X-Accel-Redirect;\n"
+                     "            proxy_pass_header X-Accel-Buffering;\n"
                      "            proxy_pass http://origins-" +
                          name + ";\n");
     }
@@ -40,6 +41,12 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
         ";\n"
         "            proxy_set_header Upgrade $http_upgrade;\n"
         "            proxy_set_header Connection $edge_connection;\n";
+    // CGI-style servers read these as the headers in which the edge describes the visitor.
+    for (const char* name :
+         {"X_Real_IP", "X-Real_IP", "X_Real-IP", "X_Forwarded_For", "X-Forwarded_For",
+          "X_Forwarded-For", "X_Forwarded_Host", "X-Forwarded_Host", "X_Forwarded-Host"}) {
+        out += std::string("            proxy_set_header ") + name + " \"\";\n";
+    }
     if (tls) {
         out += "            proxy_ssl_server_name on;\n            proxy_ssl_name " + host +
                ";\n"

@@ -41,8 +41,8 @@ std::string tally(const char* name, const char* condition) {
 std::string forwarded() {
     return "            proxy_set_header Host $edge_host;\n"
            "            proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;\n"
-           "            proxy_set_header X-Forwarded-Host $http_host;\n"
-           "            proxy_set_header X-Real-IP $remote_addr;\n";
+           "            proxy_set_header X-Forwarded-Host $edge_asked_host;\n"
+           "            proxy_set_header X-Real-IP $edge_visitor;\n";
 }
 
 std::string passed() {

@@ -18,6 +18,11 @@ namespace {
 // Marks an answer that HAProxy made itself, on the way to its final status.
 constexpr const char* kDegradedHeader = "x-scalableapp-degraded";
 
+// The relaxed parser of 2.6 would pass "Content-Length : 5" on, and a pod might then disagree with HAProxy
+// on where the request ends.
+constexpr const char* kStrictHeaderNames =
+    "    http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }\n";
+
 std::string number(int64_t value) {
     return std::to_string(value);
 }
@@ -121,6 +126,14 @@ std::string defaultsSection(const HaproxyModel& model) {
         "    log-format -\n" +
         std::string(hop ? "" : "    option forwardfor\n") +
         "    option redispatch 1\n"
+        // Web servers accept raw UTF-8 in a URL and send odd header names; HAProxy would answer 400 and 502.
+        ".if version_atleast(3.1)\n"
+        "    option accept-unsafe-violations-in-http-request\n"
+        "    option accept-unsafe-violations-in-http-response\n"
+        ".else\n"
+        "    option accept-invalid-http-request\n"
+        "    option accept-invalid-http-response\n"
+        ".endif\n"
         // A client that waits with its next request on a kept connection is told, not cut off.
         "    option idle-close-on-response\n"
         "    retries " +
@@ -253,7 +266,8 @@ std::string addressRules(AddressFrom from) {
 
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
-    std::string out = "frontend public\n" + bindOf(kBalancerPort) + addressRules(model.addressFrom);
+    std::string out = "frontend public\n" + bindOf(kBalancerPort) + kStrictHeaderNames +
+                      addressRules(model.addressFrom);
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));

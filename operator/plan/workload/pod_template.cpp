@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/quantity.h"
 #include "plan/workload/strategic_merge.h"
 
 namespace plan {
@@ -221,20 +222,25 @@ base::Result<Json> withOverrides(Json podTemplate, const api::Overrides& overrid
 }
 
 Json proxyResources(const api::Resources& given) {
-    const auto& [requests, limits] = given;
+    struct Default {
+        const char* name;
+        const char* request;
+        const char* limit;
+    };
+    auto [requests, limits] = given;
+    // HAProxy has one thread and nginx two workers, so this CPU limit throttles neither.
+    for (const auto& usual : {Default{"cpu", "100m", "2"}, Default{"memory", "64Mi", "512Mi"}}) {
+        if (limits.contains(usual.name)) {
+            continue;
+        }
+        const auto& request = requests.try_emplace(usual.name, usual.request).first->second;
+        auto amount = base::Quantity::parse(request);
+        bool larger = amount && *base::Quantity::parse(usual.limit) < *amount;
+        limits[usual.name] = larger ? request : usual.limit;
+    }
     Json out{{"requests", requests}, {"limits", limits}};
-    for (const auto& [name, value] : {std::pair{"cpu", "100m"}, std::pair{"memory", "64Mi"}}) {
-        if (!requests.contains(name) && !limits.contains(name)) {
-            out["requests"][name] = value;
-        }
-    }
-    if (!requests.contains("memory") && !limits.contains("memory")) {
-        out["limits"]["memory"] = "512Mi";
-    }
-    for (const char* part : {"requests", "limits"}) {
-        if (out[part].empty()) {
-            out.erase(part);
-        }
+    if (requests.empty()) {
+        out.erase("requests");
     }
     return out;
 }
