@@ -48,7 +48,7 @@ constexpr Exception kExceptions[] = {
     {kArrayOfStruct, "ChaosRun status.readiness", kWritten},
     {kArrayOfStruct, "ChaosRun status.comparison", kWritten},
     {kArrayOfStruct, "ChaosRun status.timeline", kWritten},
-    {kEnum, "ScalableApp spec.database.parameters[].name", "PostgreSQL has named them"},
+    {kEnum, "ScalableApp *.parameters[].name", "the servers have named them"},
     {kEnum, "ChaosExperiment spec.target.role", kAnyRole},
     {kEnum, "ChaosRun spec.target.role", kAnyRole},
     {kEnum, "ChaosSchedule spec.experiment.target.role", kAnyRole},
@@ -81,7 +81,7 @@ bool isPascalCase(const std::string& name) {
 // A message that only states what is wrong leaves people alone with it.
 bool saysWhatToDo(const std::string& message) {
     static const std::vector<std::string> kWords{"must",   "may not", "may only", "needs",
-                                                 "choose", "remove",  "use `"};
+                                                 "choose", "remove",  "use `",    ": change "};
     return std::any_of(kWords.begin(), kWords.end(), [&](const std::string& word) {
         return message.find(word) != std::string::npos;
     });

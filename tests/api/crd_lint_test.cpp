@@ -28,8 +28,9 @@ Json crdIn(const fs::path& path) {
 TEST(CrdLint, OurDefinitionsPass) {
     int seen = 0;
     for (const auto& entry : fs::directory_iterator(CRDS)) {
-        auto text = support::contentOf(entry.path());
-        EXPECT_THAT(lint::lintCrd(crdIn(entry.path()), text.size()), IsEmpty()) << entry.path();
+        // kubectl's annotation holds it as compact JSON.
+        auto crd = crdIn(entry.path());
+        EXPECT_THAT(lint::lintCrd(crd, crd.dump().size()), IsEmpty()) << entry.path();
         ++seen;
     }
     EXPECT_EQ(seen, 4);
@@ -180,11 +181,14 @@ INSTANTIATE_TEST_SUITE_P(
                },
                "status.endpoints: items of a list need a required field"},
         Defect{"exception that is needed no longer",
-               [](Json&, Json& web) {
+               [](Json& version, Json& web) {
                    web["overrides"]["properties"]["tolerations"]["items"]["required"] =
                        Json::array({"key"});
+                   // The other tiers would still need it.
+                   version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"] =
+                       Json{{"web", web}};
                },
-               "spec.web.overrides.tolerations: needs no exception from: items of a list"},
+               "*.overrides.tolerations: needs no exception from: items of a list"},
         Defect{"no conditions",
                [](Json& version, Json&) { statusOf(version)["properties"].erase("conditions"); },
                "status.conditions: are missing"},

@@ -99,6 +99,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"web.resources.requests", {Json{{"cpu", "1"}}, Json{{"cpu", "2"}}}},
         {"zones", {Json::array({{{"name", "a"}}}), Json::array({{{"name", "b"}}})}},
         {"workers[].health.path", {"/a", "/b"}},
+        {"workers[].health.startupSeconds", {120, 60}},
         {"zones[].weight", {100, 0}}};
     return kSamples;
 }
