@@ -12,7 +12,7 @@ using base::Json;
 using base::textAt;
 using testing::HasSubstr;
 
-const std::vector<Member> kThree{{"leader"}, {"sync_standby"}, {"replica"}};
+const std::vector<Member> kMembers{{"leader"}, {"sync_standby"}, {"replica"}};
 
 Json statefulSetOf(const api::ScalableApp& spec, const plan::Observed& seen = {}) {
     auto plan = plan::planApp(spec, seen);
@@ -34,7 +34,7 @@ TEST(DatabasePods, OverridesReachRunningMembers) {
         "tolerations":[{"key":"dedicated","operator":"Exists"}],"nodeSelector":{"disk":"ssd"},
         "annotations":[{"name":"mesh/inject","value":"false"}],
         "podTemplatePatch":{"spec":{"priorityClassName":"high"}}}})"),
-                     running(app(), kThree));
+                     running(app(), kMembers));
     EXPECT_EQ(textAt(pod, "/spec/imagePullSecrets/0/name"), "registry");
     EXPECT_EQ(textAt(pod, "/spec/tolerations/0/key"), "dedicated");
     EXPECT_EQ(textAt(pod, "/spec/nodeSelector/disk"), "ssd");
@@ -55,7 +55,7 @@ TEST(DatabasePods, APatchThatPatroniCannotWorkWithIsRefused) {
 
 TEST(DatabasePods, ResourcesApplyToEveryContainer) {
     auto pod = podOf(app(R"({"resources":{"limits":{"cpu":"1","memory":"512Mi"}}})"),
-                     running(app(), kThree));
+                     running(app(), kMembers));
     for (const std::string list : {"containers", "initContainers"}) {
         EXPECT_EQ(textAt(pod, "/spec/" + list + "/0/resources/limits/cpu"), "1");
         EXPECT_EQ(textAt(pod, "/spec/" + list + "/0/resources/limits/memory"), "512Mi");
@@ -71,7 +71,7 @@ TEST(DatabasePods, TheRunningUserIsCalledPostgres) {
 }
 
 TEST(DatabasePods, SettingsThatApplyLiveLeaveNoRestartPending) {
-    auto seen = running(app(), kThree);
+    auto seen = running(app(), kMembers);
     auto set = statefulSetOf(app(R"({"replicas":3,"durability":"Asynchronous",
         "storage":{"sizeGiB":20},"parameters":[{"name":"work_mem","value":"8MB"}]})"),
                              seen);
@@ -83,13 +83,13 @@ TEST(DatabasePods, TheZonesOfTheVolumesOutliveAPatchedAffinity) {
     const char* zones = R"({"zones":[{"name":"z1"},{"name":"z2"}]})";
     auto patched = app(patch(R"({"spec":{"affinity":null}})"), zones);
     EXPECT_FALSE(podOf(patched)["spec"].contains("affinity"));
-    EXPECT_EQ(podOf(app(), running(patched, kThree))["spec"]["affinity"],
+    EXPECT_EQ(podOf(app(), running(patched, kMembers))["spec"]["affinity"],
               podOf(app("{}", zones))["spec"]["affinity"]);
 }
 
 TEST(DatabasePods, TheZonesOfTheFirstReleaseAreReadFromItsTemplate) {
     auto before = app("{}", R"({"zones":[{"name":"z1"},{"name":"z2"}]})");
-    auto seen = running(before, kThree);
+    auto seen = running(before, kMembers);
     (*find(seen, "StatefulSet", "shop-pg"))["metadata"].erase("annotations");
     auto pod = podOf(app(R"({"image":"postgres:17.2"})"), seen);
     EXPECT_EQ(textAt(pod, "/spec/containers/0/image"), "postgres:17.2");

@@ -56,7 +56,7 @@ TEST(DatabaseSafety, NoStandbyIsCalledSynchronousUntilCommitsWaitForIt) {
 }
 
 TEST(DatabaseSafety, WithoutASafeStandbyTheStatusSaysHowToPromoteOne) {
-    auto spec = app();
+    auto spec = app(R"({"replicas":1})");
     auto seen = running(spec, {{"replica", {.state = "running", .lagBytes = 900}},
                                {"replica", {.state = "running", .lagBytes = 100}}});
     auto ready = [&] {
