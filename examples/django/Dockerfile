@@ -1,0 +1,8 @@
+FROM python:3.13-slim
+RUN useradd --uid 1000 --create-home app
+WORKDIR /app
+COPY requirements.txt .
+RUN pip install --no-cache-dir -r requirements.txt
+COPY . .
+USER app
+CMD ["gunicorn", "words.wsgi", "--bind", "0.0.0.0:8000", "--threads", "4"]

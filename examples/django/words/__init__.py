@@ -1,0 +1,1 @@
+"""Stores documents and counts their words in the background."""

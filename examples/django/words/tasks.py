@@ -1,0 +1,19 @@
+# mypy: allow-untyped-decorators
+from django.db import InterfaceError, OperationalError
+from django.db.models import F, Sum
+
+from words.celery import app
+from words.models import Document, Total
+
+
+# The retries outlast a database failover. A task can therefore run twice, and must be safe to repeat.
+@app.task(autoretry_for=(InterfaceError, OperationalError), max_retries=30, default_retry_delay=2)
+def count_words(document_id: int) -> None:
+    text = Document.objects.get(id=document_id).text
+    Document.objects.filter(id=document_id).update(words=len(text.split()), runs=F("runs") + 1)
+
+
+@app.task
+def update_total() -> None:
+    words = Document.objects.aggregate(total=Sum("words", default=0))["total"]
+    Total.objects.update_or_create(id=1, defaults={"words": words})

@@ -1,0 +1,26 @@
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.urls import path
+
+from words.models import Document, Total
+from words.tasks import count_words
+
+
+def health(request: HttpRequest) -> HttpResponse:
+    """Does not query the database: a failover must not take every web pod out of service."""
+    return HttpResponse("ok")
+
+
+def documents(request: HttpRequest) -> HttpResponse:
+    if request.method == "POST":
+        document = Document.objects.create(text=request.body.decode(errors="replace"))
+        count_words.delay(document.id)
+        return JsonResponse({"id": document.id}, status=202)
+    latest = Document.objects.order_by("-id").values("id", "words", "runs")[:1000]
+    return JsonResponse({"documents": list(latest)})
+
+
+def total(request: HttpRequest) -> HttpResponse:
+    return JsonResponse(Total.objects.values("words").first() or {"words": 0})
+
+
+urlpatterns = [path("healthz", health), path("documents", documents), path("total", total)]

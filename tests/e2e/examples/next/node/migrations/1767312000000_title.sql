@@ -1,0 +1,2 @@
+-- Up Migration
+ALTER TABLE documents ADD COLUMN title text;

@@ -1,0 +1,203 @@
+// The applications in examples/django and examples/node, from their manifests as they are. Both
+// store a document on POST /documents, and count its words in a background job.
+#include <algorithm>
+#include <fstream>
+#include <future>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "e2e/support/cluster.h"
+
+namespace {
+
+using namespace e2e;
+
+constexpr const char* kApp = "words";
+constexpr const char* kText = "one two three";
+constexpr int64_t kWords = 3;
+constexpr int kBatch = 10;
+
+class ExampleApplication : public ClusterTest {
+  protected:
+    explicit ExampleApplication(std::string name) : name_(std::move(name)) {}
+
+    void SetUp() override {
+        if (!havePower()) {
+            GTEST_SKIP() << "needs the local cluster, into which the example's image is loaded";
+        }
+        auto built = run({E2E_EXAMPLES "/../tests/e2e/examples/image", name_}, "", 480s);
+        ASSERT_TRUE(built.ok()) << built.err;
+        auto loaded = power({"load-image", firstLine(built.out)}, 240s);
+        ASSERT_TRUE(loaded.ok()) << loaded.err;
+        netns_ = firstLine(power({"netns", "kn1"}).out);
+        ClusterTest::SetUp();
+    }
+
+    void start() {
+        apply(manifest());
+        ASSERT_TRUE(becomesReady(kApp, 300s));
+        address_ = field("service", kApp, "/spec/clusterIP");
+        submitBatch();
+    }
+
+    // A job whose commit is cut off is retried, so those of this phase may run twice.
+    void switchOver() {
+        const auto before = primary();
+        auto verb = std::async(std::launch::async, [&] { return plugin({"switchover", kApp}); });
+        EXPECT_TRUE(eventually(90s, "the switchover ends", [&] {
+            submit(atLeastOnce_);
+            return verb.wait_for(0s) == std::future_status::ready;
+        }));
+        auto result = verb.get();
+        ASSERT_TRUE(result.ok()) << result.out << result.err;
+        ASSERT_TRUE(eventually(60s, "the application writes to the new primary", [&] {
+            return !primary().empty() && primary() != before && submit(atLeastOnce_);
+        }));
+        ASSERT_TRUE(becomesReady(kApp, 120s));
+        submitBatch();
+    }
+
+    // `meanwhile` is called at every poll of the rollout.
+    void rollOut(const std::string& table, const std::function<void()>& meanwhile) {
+        ASSERT_FALSE(hasTitleColumn(table));
+        auto next = manifest();
+        next.replace(next.find(image(1)), image(1).size(), image(2));
+        apply(next);
+        ASSERT_TRUE(eventually(300s, "only pods of the new release are left", [&] {
+            EXPECT_TRUE(submit(exactlyOnce_)) << "during the rollout: " << lastError_;
+            meanwhile();
+            return allRun(image(2), "web") && allRun(image(2), "workers");
+        }));
+        ASSERT_TRUE(becomesReady(kApp, 120s));
+        EXPECT_TRUE(hasTitleColumn(table));
+        submitBatch();
+    }
+
+    // The JSON body of a successful response; otherwise an empty object.
+    base::Json request(const std::string& path, const std::string& body = "") {
+        std::vector<std::string> curl{"/usr/bin/env", "nsenter", "--net=" + netns_, "curl"};
+        curl.insert(curl.end(), {"-sS", "--fail", "--noproxy", "*", "--max-time", "30", "-H",
+                                 "Host: words.example.com", "http://" + address_ + path});
+        if (!body.empty()) {
+            curl.insert(curl.end(), {"--data-binary", body});
+        }
+        auto result = run(curl);
+        lastError_ = result.err;
+        auto parsed = base::parseJson(result.out);
+        return parsed ? *parsed : base::Json::object();
+    }
+
+    std::vector<base::Json> podsOf(const std::string& tier) const {
+        return list("pods", "scalableapp.dev/tier=" + tier);
+    }
+
+  private:
+    static std::string firstLine(const std::string& text) {
+        return text.substr(0, text.find('\n'));
+    }
+
+    std::string image(int release) const {
+        return "words-" + name_ + ":" + std::to_string(release);
+    }
+
+    std::string manifest() const {
+        std::ostringstream text;
+        text << std::ifstream(E2E_EXAMPLES "/" + name_ + "/app.yaml").rdbuf();
+        return text.str();
+    }
+
+    std::string primary() const { return field("scalableapp", kApp, "/status/database/primary"); }
+
+    bool hasTitleColumn(const std::string& table) const {
+        auto columns = kubectl({"exec", primary(), "-c", "postgres", "--", "psql", "-d", "app",
+                                "-c", "select * from " + table + " limit 0"});
+        EXPECT_TRUE(columns.ok()) << columns.err;
+        return columns.out.find("title") != std::string::npos;
+    }
+
+    bool allRun(const std::string& wanted, const std::string& tier) const {
+        auto pods = podsOf(tier);
+        return !pods.empty() && std::ranges::all_of(pods, [&](const base::Json& pod) {
+            return base::textAt(pod, "/spec/containers/0/image") == wanted;
+        });
+    }
+
+    bool submit(std::set<int64_t>& accepted) {
+        auto id = base::intAt(request("/documents", kText), "/id");
+        if (id) {
+            accepted.insert(*id);
+        }
+        return id.has_value();
+    }
+
+    // Also checks every earlier document again.
+    void submitBatch() {
+        for (int i = 0; i < kBatch; ++i) {
+            ASSERT_TRUE(submit(exactlyOnce_)) << lastError_;
+        }
+        std::map<int64_t, int64_t> runs;
+        auto done = [&](int64_t id) { return runs.contains(id); };
+        ASSERT_TRUE(eventually(120s, "every accepted document is counted", [&] {
+            const auto response = request("/documents");
+            for (const auto& document : base::arrayAt(response, "/documents")) {
+                if (base::intAt(document, "/words") == kWords) {
+                    runs[document.at("id").get<int64_t>()] = document.at("runs").get<int64_t>();
+                }
+            }
+            return std::ranges::all_of(exactlyOnce_, done) &&
+                   std::ranges::all_of(atLeastOnce_, done);
+        })) << kubectl({"logs", "-l", "scalableapp.dev/tier=workers", "--tail=30"}).out;
+        for (const auto id : exactlyOnce_) {
+            EXPECT_EQ(runs[id], 1) << "runs of the job for document " << id;
+        }
+    }
+
+    std::string name_;
+    std::string netns_;
+    std::string address_;
+    std::string lastError_;
+    std::set<int64_t> exactlyOnce_;
+    std::set<int64_t> atLeastOnce_;
+};
+
+class DjangoExample : public ExampleApplication {
+  protected:
+    DjangoExample() : ExampleApplication("django") {}
+
+    int64_t runningBeats() const {
+        return std::ranges::count_if(podsOf("workers"), [](const base::Json& pod) {
+            return base::textAt(pod, "/metadata/name").starts_with("words-worker-beat") &&
+                   base::at(pod, "/status/containerStatuses/0/state/running") != nullptr;
+        });
+    }
+
+    int64_t total() { return base::intAt(request("/total"), "/words").value_or(0); }
+};
+
+TEST_F(DjangoExample, RunsItsJobsThroughASwitchoverAndARollout) {
+    ASSERT_TRUE(
+        kubectl({"create", "secret", "generic", "words-keys", "--from-literal=SECRET_KEY=test"})
+            .ok());
+    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(switchOver());
+    EXPECT_TRUE(
+        eventually(60s, "beat has the total updated", [&] { return total() >= kBatch * kWords; }));
+    ASSERT_NO_FATAL_FAILURE(rollOut("words_document", [&] { EXPECT_LE(runningBeats(), 1); }));
+    EXPECT_EQ(runningBeats(), 1);
+}
+
+class NodeExample : public ExampleApplication {
+  protected:
+    NodeExample() : ExampleApplication("node") {}
+};
+
+TEST_F(NodeExample, RunsItsJobsThroughASwitchoverAndARollout) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    EXPECT_EQ(readyPods(kApp, "workers").size(), 2U);
+    EXPECT_TRUE(podsOf("queue").empty());
+    ASSERT_NO_FATAL_FAILURE(switchOver());
+    ASSERT_NO_FATAL_FAILURE(rollOut("documents", [] {}));
+}
+
+}  // namespace
