@@ -79,7 +79,7 @@ class OneOffPod {
         if (auto reason = base::stringAt(json_, "/status/reason")) {
             return *reason + ": " + base::textAt(json_, "/status/message");
         }
-        const auto reason = podState(json_);
+        auto reason = podState(json_);
         for (const char* list :
              {"/status/initContainerStatuses", "/status/containerStatuses", "/status/conditions"}) {
             for (const auto& item : base::arrayAt(json_, list)) {
