@@ -125,8 +125,27 @@ function(sa_optimise)
   endif()
 endfunction()
 
+# Without optimisation, a third of the compile time went into instantiating the same few templates in every source. They are
+# instantiated once, in sa_base, and the precompiled headers declare them extern.
+set(sa_instances "")
+if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
+  set(text "#include <map>\n#include <set>\n#include \"base/json.h\"\n")
+  foreach(type "std::basic_string<char>" "std::vector<std::string>" "std::set<std::string>" "std::map<std::string, std::string>"
+          "nlohmann::basic_json<base::OrderedMap>" "std::vector<base::Json>" "std::vector<const base::Json*>"
+          "std::vector<std::pair<std::string, base::Json>>")
+    string(APPEND text "@extern@template class ${type};\n")
+  endforeach()
+  set(sa_instances ${PROJECT_BINARY_DIR}/layers/base/instances)
+  set(extern "")
+  file(CONFIGURE OUTPUT ${sa_instances}.cpp CONTENT "${text}" @ONLY)
+  set(extern "extern ")
+  file(CONFIGURE OUTPUT ${sa_instances}.h CONTENT "${text}" @ONLY)
+  set(sa_extern_templates "\"instances.h\"")
+endif()
+
 sa_precompile(sa_precompiled -fPIC LINK sa_base Threads::Threads
-              HEADERS <chrono> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\"")
+              HEADERS <chrono> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\""
+                      ${sa_extern_templates})
 
 # One library per layer of the design. A layer sees its own headers and those of the layers it names,
 # through build/layers/<name>/<name> -> source folder: an include the design forbids does not compile.
@@ -171,7 +190,7 @@ function(sa_test name)
   if(TARGET sa_test_instantiated)
     target_sources(${name} PRIVATE $<TARGET_OBJECTS:sa_test_instantiated>)
   endif()
-  target_link_libraries(${name} PRIVATE ${T_LINK} GTest::gtest GTest::gmock GTest::gtest_main)
+  target_link_libraries(${name} PRIVATE ${T_LINK} sa_base GTest::gtest GTest::gmock GTest::gtest_main)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   sa_use_precompiled(${name} sa_precompiled_tests)
   sa_batch(${name})
@@ -186,6 +205,9 @@ function(sa_test name)
 endfunction()
 
 add_subdirectory(operator)
+if(sa_instances)
+  target_sources(sa_base PRIVATE ${sa_instances}.cpp)
+endif()
 add_subdirectory(chaos)
 add_subdirectory(examples)
 if(BUILD_TESTING)
@@ -193,6 +215,6 @@ if(BUILD_TESTING)
   find_package(GTest REQUIRED)
   include(GoogleTest)
   sa_precompile(sa_precompiled_tests -fPIE LINK sa_base GTest::gtest GTest::gmock Threads::Threads
-                HEADERS <gmock/gmock.h> <gtest/gtest.h> "\"base/json.h\"")
+                HEADERS <gmock/gmock.h> <gtest/gtest.h> "\"base/json.h\"" ${sa_extern_templates})
   add_subdirectory(tests)
 endif()
