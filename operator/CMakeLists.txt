@@ -53,7 +53,9 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   set_source_files_properties(plan/diff.cpp plan/plan.cpp plan/workload/children.cpp PROPERTIES COMPILE_OPTIONS -O2)
 endif()
 sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto JSON)
-sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp EXCLUDE main.cpp static/transport.cpp JSON BATCH)
+pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
+sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
+         EXCLUDE main.cpp static/transport.cpp JSON BATCH)
 
 foreach(binary scalableapp-operator kubectl-scalableapp)
   if(binary STREQUAL "scalableapp-operator")
@@ -83,7 +85,7 @@ set_target_properties(kubectl-scalableapp-static PROPERTIES
                       OUTPUT_NAME kubectl-scalableapp RUNTIME_OUTPUT_DIRECTORY static LINK_DEPENDS "${archives}")
 target_link_options(kubectl-scalableapp-static PRIVATE -static-pie -Wl,-Map=operator/static/kubectl-scalableapp.map)
 target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${archives} -Wl,--end-group
-                      -lyaml-cpp -lssl -lcrypto -lz -llz4)
+                      -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
 # Writes what the API server and people are told of each field: crds/*.yaml and docs/fields.md. A test runs it with --check.
 add_executable(scalableapp-crds definitions/main.cpp definitions/definition.cpp definitions/page.cpp cli/yaml.cpp)

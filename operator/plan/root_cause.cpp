@@ -303,6 +303,10 @@ bool needsEvents(const Json& object) {
                base::intAt(object, "/status/replicas").value_or(0) <
                    base::intAt(object, "/spec/replicas").value_or(1);
     }
+    if (kind == "Job") {  // only its events say that a quota refuses its pods
+        return base::intAt(object, "/status/active").value_or(0) == 0 &&
+               base::at(object, "/status/conditions") == nullptr;
+    }
     auto phase = textAt(object, "/status/phase");
     if (kind != "Pod" || base::at(object, "/metadata/deletionTimestamp") != nullptr ||
         phase == "Failed" || phase == "Succeeded" || textAt(object, "/spec/nodeName").empty()) {
