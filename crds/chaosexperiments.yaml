@@ -232,6 +232,48 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.startsWith('/')"
                       message: "`path` must begin with '/'"
+                  host:
+                    description: "The `Host` header of the requests. Not set: the `Host` in the application's `web.health.headers`, or else the name of its Service."
+                    type: string
+                    minLength: 1
+                    maxLength: 260
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^[][A-Za-z0-9_.:-]+$')"
+                      message: "`host` must be a host name with an optional port, such as `shop.example.com`"
+                  headers:
+                    description: Further headers of every request.
+                    type: array
+                    minItems: 0
+                    maxItems: 16
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - value
+                      properties:
+                        name:
+                          description: The name of the header.
+                          type: string
+                          minLength: 1
+                          maxLength: 128
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[A-Za-z0-9_-]+$')"
+                            message: "`name` may only contain letters, digits, '-' and '_'"
+                          - rule: "self.lowerAscii() != 'host'"
+                            message: "`name` may not be `Host`: set `load.host` instead"
+                          - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
+                            message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
+                        value:
+                          description: Its value, sent as written. Anyone who may read the experiment sees it.
+                          type: string
+                          minLength: 1
+                          maxLength: 1024
+                          x-kubernetes-validations:
+                          - rule: "!self.matches('[[:cntrl:]]')"
+                            message: "`value` may not contain line breaks or other control characters"
+                    x-kubernetes-list-map-keys:
+                    - name
                 default: {}
               expectations:
                 description: "What must be true of the measurements for the verdict `Resilient`. What is not set is not judged."

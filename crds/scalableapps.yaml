@@ -73,9 +73,9 @@ spec:
             x-kubernetes-validations:
             - rule: "!has(self.resilience) || !has(self.resilience.bulkhead) || self.resilience.bulkhead.maxConcurrentRequests >= (has(self.loadBalancer) ? self.loadBalancer.replicas : 2)"
               message: "`resilience.bulkhead.maxConcurrentRequests` must not be less than `loadBalancer.replicas`: each load balancer needs a share of at least one"
-            - rule: "!has(self.workers) || self.workers.all(worker, has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue))"
+            - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
-              messageExpression: "self.workers.map(worker, !has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
+              messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
             - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
@@ -104,6 +104,151 @@ spec:
                 minimum: 30
                 maximum: 86400
                 default: 600
+              env:
+                description: "Environment variables of every process: web, workers, migration and jobs. A variable of the same name in a process's own `env` wins."
+                type: array
+                minItems: 0
+                maxItems: 128
+                x-kubernetes-list-type: map
+                items:
+                  type: object
+                  required:
+                  - name
+                  x-kubernetes-validations:
+                  - rule: "has(self.value) != has(self.valueFrom)"
+                    message: "an environment variable must have exactly one of `value` and `valueFrom`"
+                  properties:
+                    name:
+                      description: Name of the variable.
+                      type: string
+                      minLength: 1
+                      maxLength: 256
+                      x-kubernetes-validations:
+                      - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
+                        message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
+                    value:
+                      description: The value itself. Put what is secret into a Secret and refer to it.
+                      type: string
+                      minLength: 0
+                      maxLength: 32768
+                    valueFrom:
+                      description: Where the value is read from.
+                      type: object
+                      minProperties: 0
+                      x-kubernetes-validations:
+                      - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
+                        message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
+                      properties:
+                        secretKeyRef:
+                          description: A key of a Secret in the same namespace.
+                          type: object
+                          required:
+                          - name
+                          - key
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key within the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        configMapKeyRef:
+                          description: A key of a ConfigMap in the same namespace.
+                          type: object
+                          required:
+                          - name
+                          - key
+                          properties:
+                            name:
+                              description: Name of the ConfigMap.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key within the ConfigMap.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        fieldRef:
+                          description: Something that the pod itself says.
+                          type: object
+                          required:
+                          - fieldPath
+                          properties:
+                            fieldPath:
+                              description: "The field, for example `metadata.name` or `status.podIP`."
+                              type: string
+                              minLength: 1
+                              maxLength: 128
+                              x-kubernetes-validations:
+                              - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
+                                message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
+                        resourceFieldRef:
+                          description: What the container asks for or may use.
+                          type: object
+                          required:
+                          - resource
+                          properties:
+                            resource:
+                              description: "Which amount: cpu in whole cores, memory in bytes."
+                              type: string
+                              enum:
+                              - limits.cpu
+                              - limits.memory
+                              - requests.cpu
+                              - requests.memory
+                x-kubernetes-list-map-keys:
+                - name
+              envFrom:
+                description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                type: array
+                minItems: 0
+                maxItems: 16
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  minProperties: 0
+                  x-kubernetes-validations:
+                  - rule: "has(self.secretRef) != has(self.configMapRef)"
+                    message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
+                  properties:
+                    secretRef:
+                      description: A Secret of the same namespace.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Name of the Secret.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                    configMapRef:
+                      description: A ConfigMap of the same namespace.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Name of the ConfigMap.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                    prefix:
+                      description: Put before the name of each variable.
+                      type: string
+                      minLength: 0
+                      maxLength: 64
+              runAsUser:
+                description: "The numeric user ID of every process: web, workers, migration and jobs. Needed when the image's USER is a name, such as `node`, or root."
+                type: integer
+                format: int32
+                minimum: 1
+                maximum: 2147483647
               web:
                 description: The stateless web tier. Any pod answers any request.
                 type: object
@@ -124,7 +269,7 @@ spec:
                   message: "`replicas` may not be set together with `autoscaling`: remove one of them"
                 properties:
                   image:
-                    description: "The container image. It must answer HTTP on `port` and run as a user that is not root."
+                    description: "The container image. It must answer HTTP on `port` and have a numeric USER other than root, unless `spec.runAsUser` is set."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -1035,6 +1180,36 @@ spec:
                         minimum: 1
                         maximum: 3600
                         default: 60
+                      headers:
+                        description: "HTTP headers of every health check: Kubernetes' probes, the load balancer's and the edge's. Set `Host` for an application that checks it, such as Django."
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the header.
+                              type: string
+                              minLength: 1
+                              maxLength: 64
+                              x-kubernetes-validations:
+                              - rule: "self.matches('^[A-Za-z0-9-]+$')"
+                                message: "`name` of a header must consist of letters, digits and '-'"
+                            value:
+                              description: Value of the header.
+                              type: string
+                              minLength: 1
+                              maxLength: 1024
+                              x-kubernetes-validations:
+                              - rule: "self.matches('^[ -~]+$')"
+                                message: "`value` of a header must be one line of printable ASCII characters"
+                        x-kubernetes-list-map-keys:
+                        - name
                     default: {}
                   drainSeconds:
                     description: How long a pod that is to go still serves while traffic is led away from it, in seconds. Only then it gets SIGTERM, and 30 more seconds to finish.
@@ -1180,7 +1355,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (the container is \"web\", \"haproxy\" or \"nginx\"), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -1247,7 +1422,7 @@ spec:
                     maximum: 32
                     default: 2
                   resources:
-                    description: What each HAProxy pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with a limit of 512Mi memory.
+                    description: What each HAProxy pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the request if that is larger.
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1411,7 +1586,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (the container is \"web\", \"haproxy\" or \"nginx\"), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -1647,7 +1822,7 @@ spec:
                     maximum: 1048576
                     default: 512
                   resources:
-                    description: What each nginx pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with a limit of 512Mi memory.
+                    description: What each nginx pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the request if that is larger.
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1811,7 +1986,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (the container is \"web\", \"haproxy\" or \"nginx\"), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2025,6 +2200,8 @@ spec:
                 x-kubernetes-validations:
                 - rule: "self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"
                   message: "`durability: Synchronous` needs `replicas` of 1 or more: without a standby there is nobody to wait for"
+                - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
+                  message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
                   engine:
                     description: The kind of database.
@@ -2070,7 +2247,7 @@ spec:
                           message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
                     default: {}
                   resources:
-                    description: What each member asks for and may use.
+                    description: Requests and limits of each member, for all of its containers.
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -2102,7 +2279,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   durability:
-                    description: "What a commit waits for. `Synchronous` until a standby has it too, `PreferSynchronous` the same as long as there is one, `Asynchronous` for the primary alone, whose loss then costs the last writes. When not given, `Synchronous` from two standbys up and `PreferSynchronous` with one, whose loss would stop every write otherwise."
+                    description: "What a commit waits for. `Synchronous` until a standby has it too, `PreferSynchronous` the same as long as there is one, `Asynchronous` for the primary alone, whose crash then loses up to 1 MiB of WAL and the last second. When not given, `Synchronous` from two standbys up and `PreferSynchronous` with one, whose loss would stop every write otherwise."
                     type: string
                     enum:
                     - Synchronous
@@ -2119,6 +2296,9 @@ spec:
                       required:
                       - name
                       - value
+                      x-kubernetes-validations:
+                      - rule: "self.name != 'timezone' || self.value.matches('^[A-Za-z0-9/_+:,.<>-]*$')"
+                        message: "`timezone` must name a time zone, such as UTC or Europe/Berlin"
                       properties:
                         name:
                           description: Name of the setting.
@@ -2130,19 +2310,27 @@ spec:
                           - autovacuum_vacuum_cost_delay
                           - autovacuum_vacuum_cost_limit
                           - autovacuum_vacuum_scale_factor
+                          - autovacuum_work_mem
                           - checkpoint_completion_target
                           - checkpoint_timeout
+                          - deadlock_timeout
                           - default_statistics_target
                           - effective_cache_size
                           - effective_io_concurrency
                           - hash_mem_multiplier
+                          - hot_standby_feedback
+                          - huge_pages
                           - idle_in_transaction_session_timeout
                           - idle_session_timeout
                           - jit
                           - lock_timeout
                           - log_autovacuum_min_duration
+                          - log_checkpoints
+                          - log_connections
+                          - log_disconnections
                           - log_lock_waits
                           - log_min_duration_statement
+                          - log_statement
                           - log_temp_files
                           - maintenance_work_mem
                           - max_connections
@@ -2150,18 +2338,29 @@ spec:
                           - max_parallel_maintenance_workers
                           - max_parallel_workers
                           - max_parallel_workers_per_gather
+                          - max_pred_locks_per_transaction
+                          - max_prepared_transactions
+                          - max_slot_wal_keep_size
+                          - max_standby_streaming_delay
                           - max_wal_size
                           - max_worker_processes
                           - min_wal_size
                           - random_page_cost
+                          - seq_page_cost
                           - shared_buffers
                           - statement_timeout
+                          - tcp_keepalives_count
+                          - tcp_keepalives_idle
+                          - tcp_keepalives_interval
+                          - tcp_user_timeout
                           - temp_buffers
                           - temp_file_limit
                           - timezone
+                          - track_activity_query_size
                           - track_io_timing
                           - wal_buffers
                           - wal_compression
+                          - wal_keep_size
                           - work_mem
                         value:
                           description: Its value, as in postgresql.conf and without quotes.
@@ -2171,8 +2370,147 @@ spec:
                           x-kubernetes-validations:
                           - rule: "!self.contains(\"'\") && !self.contains('\\\\') && !self.contains('\\n') && !self.contains('\\r')"
                             message: "`value` must not have quotes, backslashes or line ends"
+                          - rule: "!self.matches('[[:cntrl:]$]')"
+                            message: "`value` must not contain control characters or `$`: write the value itself"
                     x-kubernetes-list-map-keys:
                     - name
+                  overrides:
+                    description: "Further settings of the members' pods. A change replaces the members one by one. `serviceAccountName` cannot be set."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        description: Additional labels of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the label.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the label.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        description: Additional annotations of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        description: The pods run on nodes with these labels only.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        description: Taints of nodes that the pods put up with.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              description: "Key of the taint; none means every taint."
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              description: "How key and value are compared. Default: `Equal`."
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              description: Value of the taint.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              description: "Effect of the taint; none means every effect."
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
+                      serviceAccountName:
+                        description: "The ServiceAccount of the pods; its token is not mounted."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      imagePullSecrets:
+                        description: "Secrets with the credentials of the image's registry."
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        x-kubernetes-list-map-keys:
+                        - name
+                      podTemplatePatch:
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        maxLength: 16384
+                        pattern: "^(\\s*\\{|$)"
+                        x-kubernetes-preserve-unknown-fields: true
               cache:
                 description: "Redis, for what can be looked up again and for visitors' sessions. Its address and log-in reach the application's pods as CACHE_URL and SESSION_URL, and under /bindings/cache and /bindings/sessions."
                 type: object
@@ -2236,6 +2574,228 @@ spec:
                     enum:
                     - None
                     - AppendOnly
+                  failoverAfterSeconds:
+                    description: "How long the primary may be unresponsive before Sentinel replaces it, in seconds. A script or command that runs longer causes a failover; a higher value makes the outage after a crash longer."
+                    type: integer
+                    format: int32
+                    minimum: 3
+                    maximum: 60
+                    default: 3
+                  storage:
+                    description: The PVC of each member of a persistent set.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      sizeGiB:
+                        description: "Its size, in GiB. Redis needs three times `memoryMiB`, so the PVC is never smaller than that. PVCs grow where the StorageClass allows it, and never shrink."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65536
+                      storageClassName:
+                        description: "Its StorageClass; the cluster's default when not given. It cannot change while the set exists."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                  parameters:
+                    description: "Redis settings. A change restarts the members one at a time. Memory, eviction, persistence and failover have their own fields; replication, ports and logins belong to the operator."
+                    type: array
+                    minItems: 0
+                    maxItems: 32
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - value
+                      x-kubernetes-validations:
+                      - rule: "!(self.name in ['notify-keyspace-events']) || self.value.matches('^[KEAg$lshzxetmdn]+$')"
+                        message: "`value` of this setting must be made of the letters KEAg$lshzxetmdn, for example `Ex`"
+                      - rule: "!(self.name in ['appendfsync']) || self.value.matches('^(always|everysec|no)$')"
+                        message: "`value` of this setting must be `always`, `everysec` or `\"no\"`"
+                      - rule: "!(self.name in ['loglevel']) || self.value.matches('^(verbose|notice|warning)$')"
+                        message: "`value` of this setting must be `verbose`, `notice` or `warning`"
+                      - rule: "!(self.name in ['active-expire-effort', 'maxmemory-samples']) || self.value.matches('^([1-9]|10)$')"
+                        message: "`value` of this setting must be a number from 1 to 10"
+                      - rule: "!(self.name in ['lazyfree-lazy-eviction', 'lazyfree-lazy-expire', 'lazyfree-lazy-server-del', 'lazyfree-lazy-user-del', 'lazyfree-lazy-user-flush']) || self.value.matches('^(yes|no)$')"
+                        message: "`value` of this setting must be `\"yes\"` or `\"no\"`"
+                      - rule: "!(self.name in ['hash-max-listpack-entries', 'hash-max-listpack-value', 'hz', 'latency-monitor-threshold', 'lfu-decay-time', 'lfu-log-factor', 'list-compress-depth', 'set-max-intset-entries', 'slowlog-log-slower-than', 'slowlog-max-len', 'stream-node-max-bytes', 'stream-node-max-entries', 'tcp-keepalive', 'timeout', 'zset-max-listpack-entries', 'zset-max-listpack-value']) || self.value.matches('^(0|[1-9][0-9]{0,8})$')"
+                        message: "`value` of this setting must be a whole number of at most 9 digits, without a unit"
+                      properties:
+                        name:
+                          description: Name of the setting.
+                          type: string
+                          enum:
+                          - active-expire-effort
+                          - appendfsync
+                          - hash-max-listpack-entries
+                          - hash-max-listpack-value
+                          - hz
+                          - latency-monitor-threshold
+                          - lazyfree-lazy-eviction
+                          - lazyfree-lazy-expire
+                          - lazyfree-lazy-server-del
+                          - lazyfree-lazy-user-del
+                          - lazyfree-lazy-user-flush
+                          - lfu-decay-time
+                          - lfu-log-factor
+                          - list-compress-depth
+                          - loglevel
+                          - maxmemory-samples
+                          - notify-keyspace-events
+                          - set-max-intset-entries
+                          - slowlog-log-slower-than
+                          - slowlog-max-len
+                          - stream-node-max-bytes
+                          - stream-node-max-entries
+                          - tcp-keepalive
+                          - timeout
+                          - zset-max-listpack-entries
+                          - zset-max-listpack-value
+                        value:
+                          description: Its value, as in redis.conf.
+                          type: string
+                          minLength: 1
+                          maxLength: 32
+                    x-kubernetes-list-map-keys:
+                    - name
+                  overrides:
+                    description: "Additional settings for the Redis pods. Their containers are \"redis\", \"sentinel\" and \"proxy\"."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        description: Additional labels of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the label.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the label.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        description: Additional annotations of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        description: The pods run on nodes with these labels only.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        description: Taints of nodes that the pods put up with.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              description: "Key of the taint; none means every taint."
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              description: "How key and value are compared. Default: `Equal`."
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              description: Value of the taint.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              description: "Effect of the taint; none means every effect."
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
+                      serviceAccountName:
+                        description: "The ServiceAccount of the pods; its token is not mounted."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      imagePullSecrets:
+                        description: "Secrets with the credentials of the image's registry."
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        x-kubernetes-list-map-keys:
+                        - name
+                      podTemplatePatch:
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        maxLength: 16384
+                        pattern: "^(\\s*\\{|$)"
+                        x-kubernetes-preserve-unknown-fields: true
               queue:
                 description: "RabbitMQ with replicated queues, each with a queue for its dead letters. Its address and log-in reach the application's pods as QUEUE_URL, and under /bindings/queue."
                 type: object
@@ -2334,15 +2894,25 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Name of the queue.
+                          description: Name of the queue. Workers refer to it by this name.
                           type: string
                           minLength: 1
                           maxLength: 40
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
-                            message: "`name` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
+                            message: "`name` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit: put any other name into `brokerName`"
+                        brokerName:
+                          description: "The queue's name in RabbitMQ, such as `task_queue` or `Orders.created`; `name` when not given."
+                          type: string
+                          minLength: 1
+                          maxLength: 200
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[!#-\\\\x5b\\\\x5d-~]+$')"
+                            message: "`brokerName` must consist of printable ASCII characters other than space, double quote and backslash"
+                          - rule: "!self.startsWith('amq.') && !self.startsWith('.') && !self.endsWith('.dead')"
+                            message: "`brokerName` must not begin with `.` or `amq.`, or end in `.dead`: such names are reserved"
                         deliveryLimit:
-                          description: "How often a message is handed out before it goes to the dead letters. Default: 20."
+                          description: "How often a message is redelivered after `basic.reject` or a lost connection before it goes to the dead letters. RabbitMQ 4.3 does not count `basic.nack`. Default: 20."
                           type: integer
                           format: int32
                           minimum: 1
@@ -2361,8 +2931,193 @@ spec:
                           maximum: 100000000
                     x-kubernetes-list-map-keys:
                     - name
+                    x-kubernetes-validations:
+                    - rule: "self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))"
+                      message: "two of `queues` have the same name in RabbitMQ: change one `brokerName`"
+                  parameters:
+                    description: Settings of rabbitmq.conf. A change restarts the brokers, one at a time.
+                    type: array
+                    minItems: 0
+                    maxItems: 16
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - value
+                      x-kubernetes-validations:
+                      - rule: "self.name != 'channel_max' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 1 && int(self.value) <= 65535)"
+                        message: "`value` of `channel_max` must be a number of channels from 1 to 65535"
+                      - rule: "self.name != 'connection_max' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 1 && int(self.value) <= 60000)"
+                        message: "`value` of `connection_max` must be a number of connections from 1 to 60000"
+                      - rule: "self.name != 'consumer_timeout' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 60000 && int(self.value) <= 604800000)"
+                        message: "`value` of `consumer_timeout` must be a number of milliseconds from 60000 to 604800000"
+                      - rule: "self.name != 'frame_max' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 8192 && int(self.value) <= 16777216)"
+                        message: "`value` of `frame_max` must be a number of bytes from 8192 to 16777216"
+                      - rule: "self.name != 'heartbeat' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 0 && int(self.value) <= 65535)"
+                        message: "`value` of `heartbeat` must be a number of seconds from 0 to 65535"
+                      - rule: "self.name != 'max_message_size' || (self.value.matches('^[0-9]{1,9}$') && int(self.value) >= 1024 && int(self.value) <= 536870912)"
+                        message: "`value` of `max_message_size` must be a number of bytes from 1024 to 536870912"
+                      - rule: "self.name != 'log.console.level' || self.value in ['debug', 'info', 'warning', 'error']"
+                        message: "`value` of `log.console.level` must be debug, info, warning or error"
+                      properties:
+                        name:
+                          description: Name of the setting.
+                          type: string
+                          enum:
+                          - channel_max
+                          - connection_max
+                          - consumer_timeout
+                          - frame_max
+                          - heartbeat
+                          - log.console.level
+                          - max_message_size
+                        value:
+                          description: Its value, as in rabbitmq.conf.
+                          type: string
+                          minLength: 1
+                          maxLength: 16
+                    x-kubernetes-list-map-keys:
+                    - name
+                  overrides:
+                    description: "Labels, annotations, placement, pull secrets and a patch for the brokers' pods."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        description: Additional labels of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the label.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the label.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        description: Additional annotations of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        description: The pods run on nodes with these labels only.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        description: Taints of nodes that the pods put up with.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              description: "Key of the taint; none means every taint."
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              description: "How key and value are compared. Default: `Equal`."
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              description: Value of the taint.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              description: "Effect of the taint; none means every effect."
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
+                      serviceAccountName:
+                        description: "The ServiceAccount of the pods; its token is not mounted."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      imagePullSecrets:
+                        description: "Secrets with the credentials of the image's registry."
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        x-kubernetes-list-map-keys:
+                        - name
+                      podTemplatePatch:
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        maxLength: 16384
+                        pattern: "^(\\s*\\{|$)"
+                        x-kubernetes-preserve-unknown-fields: true
               workers:
-                description: Pods that take messages from a queue, as many as its backlog needs.
+                description: "Long-running processes that take no requests: a fixed number of pods, a singleton, or as many as the backlog of a queue needs."
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -2371,10 +3126,21 @@ spec:
                   type: object
                   required:
                   - name
-                  - queue
                   x-kubernetes-validations:
                   - rule: "!has(self.volumes) || self.volumes.all(one, !has(one.mountPath) || self.volumes.exists_one(other, has(other.mountPath) && other.mountPath == one.mountPath))"
                     message: "`mountPath` must be another one for each volume: choose a folder of its own, or use `subPath`"
+                  - rule: "!has(self.initContainers) || !has(self.sidecars) || self.initContainers.all(one, !self.sidecars.exists(other, other.name == one.name))"
+                    message: "`name` of each of `initContainers` and `sidecars` must be another one: rename one of them"
+                  - rule: "!has(self.initContainers) || self.initContainers.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
+                    message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
+                  - rule: "!has(self.sidecars) || self.sidecars.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
+                    message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
+                  - rule: "!has(self.scaling) || !(has(self.replicas) || (has(self.singleton) && self.singleton))"
+                    message: "`scaling` may not be set together with `replicas` or `singleton`: remove one of them"
+                  - rule: "!(has(self.singleton) && self.singleton) || !has(self.replicas) || self.replicas <= 1"
+                    message: "`replicas` of a `singleton` must be 0 or 1: remove one of them"
+                  - rule: "!has(self.scaling) || has(self.queue) || (has(self.scaling.mode) && self.scaling.mode == 'External')"
+                    message: "`scaling` follows the backlog of a queue: set `queue`, or use `replicas` or `scaling.mode: External`"
                   properties:
                     name:
                       description: "Name of the worker; part of the names of its objects."
@@ -2639,8 +3405,524 @@ spec:
                                   message: "`sizeLimit` must be a size, for example 64Mi"
                       x-kubernetes-list-map-keys:
                       - name
+                    initContainers:
+                      description: "Containers that run to their end, one after the other, before the application starts in this pod. What is to run once for all pods belongs into `migration`."
+                      type: array
+                      minItems: 0
+                      maxItems: 4
+                      x-kubernetes-list-type: map
+                      items:
+                        type: object
+                        required:
+                        - name
+                        properties:
+                          name:
+                            description: Name of the container.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
+                              message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
+                          image:
+                            description: "The container image. The application's when not given, and then with its environment and volumes."
+                            type: string
+                            minLength: 1
+                            maxLength: 512
+                          command:
+                            description: "Replaces the image's entry point."
+                            type: array
+                            minItems: 0
+                            maxItems: 64
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                          args:
+                            description: "Arguments of the command, or of the image's entry point."
+                            type: array
+                            minItems: 0
+                            maxItems: 64
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                          env:
+                            description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              x-kubernetes-validations:
+                              - rule: "has(self.value) != has(self.valueFrom)"
+                                message: "an environment variable must have exactly one of `value` and `valueFrom`"
+                              properties:
+                                name:
+                                  description: Name of the variable.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 256
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
+                                    message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
+                                value:
+                                  description: The value itself. Put what is secret into a Secret and refer to it.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 32768
+                                valueFrom:
+                                  description: Where the value is read from.
+                                  type: object
+                                  minProperties: 0
+                                  x-kubernetes-validations:
+                                  - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
+                                    message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
+                                  properties:
+                                    secretKeyRef:
+                                      description: A key of a Secret in the same namespace.
+                                      type: object
+                                      required:
+                                      - name
+                                      - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key within the Secret.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                    configMapKeyRef:
+                                      description: A key of a ConfigMap in the same namespace.
+                                      type: object
+                                      required:
+                                      - name
+                                      - key
+                                      properties:
+                                        name:
+                                          description: Name of the ConfigMap.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key within the ConfigMap.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                    fieldRef:
+                                      description: Something that the pod itself says.
+                                      type: object
+                                      required:
+                                      - fieldPath
+                                      properties:
+                                        fieldPath:
+                                          description: "The field, for example `metadata.name` or `status.podIP`."
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 128
+                                          x-kubernetes-validations:
+                                          - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
+                                            message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
+                                    resourceFieldRef:
+                                      description: What the container asks for or may use.
+                                      type: object
+                                      required:
+                                      - resource
+                                      properties:
+                                        resource:
+                                          description: "Which amount: cpu in whole cores, memory in bytes."
+                                          type: string
+                                          enum:
+                                          - limits.cpu
+                                          - limits.memory
+                                          - requests.cpu
+                                          - requests.memory
+                            x-kubernetes-list-map-keys:
+                            - name
+                          envFrom:
+                            description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                            type: array
+                            minItems: 0
+                            maxItems: 16
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: object
+                              minProperties: 0
+                              x-kubernetes-validations:
+                              - rule: "has(self.secretRef) != has(self.configMapRef)"
+                                message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
+                              properties:
+                                secretRef:
+                                  description: A Secret of the same namespace.
+                                  type: object
+                                  required:
+                                  - name
+                                  properties:
+                                    name:
+                                      description: Name of the Secret.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 253
+                                configMapRef:
+                                  description: A ConfigMap of the same namespace.
+                                  type: object
+                                  required:
+                                  - name
+                                  properties:
+                                    name:
+                                      description: Name of the ConfigMap.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 253
+                                prefix:
+                                  description: Put before the name of each variable.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 64
+                          volumeMounts:
+                            description: "Which of `volumes` it sees, and where."
+                            type: array
+                            minItems: 0
+                            maxItems: 16
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - mountPath
+                              properties:
+                                name:
+                                  description: Name of the volume.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 63
+                                mountPath:
+                                  description: Where the container sees it.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 1024
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^/[^:]*$')"
+                                    message: "`mountPath` must begin with '/' and may not have a ':'"
+                                subPath:
+                                  description: Only this file or folder of the volume, not all of it.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 1024
+                                readOnly:
+                                  description: "Nothing can be written into it. Default: false."
+                                  type: boolean
+                            x-kubernetes-list-map-keys:
+                            - mountPath
+                          resources:
+                            description: What it asks for and may use.
+                            type: object
+                            minProperties: 0
+                            x-kubernetes-validations:
+                            - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                              message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                            properties:
+                              requests:
+                                description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                                type: object
+                                minProperties: 0
+                                maxProperties: 8
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                                  x-kubernetes-int-or-string: true
+                              limits:
+                                description: The most that each pod may use, by resource name.
+                                type: object
+                                minProperties: 0
+                                maxProperties: 8
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                                  x-kubernetes-int-or-string: true
+                          runAsUser:
+                            description: The user that it runs as, for an image that would run as root.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 2147483647
+                      x-kubernetes-list-map-keys:
+                      - name
+                    sidecars:
+                      description: "Containers that run beside the application. They start before it and before `initContainers`, and end after it."
+                      type: array
+                      minItems: 0
+                      maxItems: 4
+                      x-kubernetes-list-type: map
+                      items:
+                        type: object
+                        required:
+                        - name
+                        properties:
+                          name:
+                            description: Name of the container.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
+                              message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
+                          image:
+                            description: "The container image. The application's when not given, and then with its environment and volumes."
+                            type: string
+                            minLength: 1
+                            maxLength: 512
+                          command:
+                            description: "Replaces the image's entry point."
+                            type: array
+                            minItems: 0
+                            maxItems: 64
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                          args:
+                            description: "Arguments of the command, or of the image's entry point."
+                            type: array
+                            minItems: 0
+                            maxItems: 64
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                          env:
+                            description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              x-kubernetes-validations:
+                              - rule: "has(self.value) != has(self.valueFrom)"
+                                message: "an environment variable must have exactly one of `value` and `valueFrom`"
+                              properties:
+                                name:
+                                  description: Name of the variable.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 256
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
+                                    message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
+                                value:
+                                  description: The value itself. Put what is secret into a Secret and refer to it.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 32768
+                                valueFrom:
+                                  description: Where the value is read from.
+                                  type: object
+                                  minProperties: 0
+                                  x-kubernetes-validations:
+                                  - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
+                                    message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
+                                  properties:
+                                    secretKeyRef:
+                                      description: A key of a Secret in the same namespace.
+                                      type: object
+                                      required:
+                                      - name
+                                      - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key within the Secret.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                    configMapKeyRef:
+                                      description: A key of a ConfigMap in the same namespace.
+                                      type: object
+                                      required:
+                                      - name
+                                      - key
+                                      properties:
+                                        name:
+                                          description: Name of the ConfigMap.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key within the ConfigMap.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                    fieldRef:
+                                      description: Something that the pod itself says.
+                                      type: object
+                                      required:
+                                      - fieldPath
+                                      properties:
+                                        fieldPath:
+                                          description: "The field, for example `metadata.name` or `status.podIP`."
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 128
+                                          x-kubernetes-validations:
+                                          - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
+                                            message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
+                                    resourceFieldRef:
+                                      description: What the container asks for or may use.
+                                      type: object
+                                      required:
+                                      - resource
+                                      properties:
+                                        resource:
+                                          description: "Which amount: cpu in whole cores, memory in bytes."
+                                          type: string
+                                          enum:
+                                          - limits.cpu
+                                          - limits.memory
+                                          - requests.cpu
+                                          - requests.memory
+                            x-kubernetes-list-map-keys:
+                            - name
+                          envFrom:
+                            description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                            type: array
+                            minItems: 0
+                            maxItems: 16
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: object
+                              minProperties: 0
+                              x-kubernetes-validations:
+                              - rule: "has(self.secretRef) != has(self.configMapRef)"
+                                message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
+                              properties:
+                                secretRef:
+                                  description: A Secret of the same namespace.
+                                  type: object
+                                  required:
+                                  - name
+                                  properties:
+                                    name:
+                                      description: Name of the Secret.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 253
+                                configMapRef:
+                                  description: A ConfigMap of the same namespace.
+                                  type: object
+                                  required:
+                                  - name
+                                  properties:
+                                    name:
+                                      description: Name of the ConfigMap.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 253
+                                prefix:
+                                  description: Put before the name of each variable.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 64
+                          volumeMounts:
+                            description: "Which of `volumes` it sees, and where."
+                            type: array
+                            minItems: 0
+                            maxItems: 16
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - mountPath
+                              properties:
+                                name:
+                                  description: Name of the volume.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 63
+                                mountPath:
+                                  description: Where the container sees it.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 1024
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^/[^:]*$')"
+                                    message: "`mountPath` must begin with '/' and may not have a ':'"
+                                subPath:
+                                  description: Only this file or folder of the volume, not all of it.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 1024
+                                readOnly:
+                                  description: "Nothing can be written into it. Default: false."
+                                  type: boolean
+                            x-kubernetes-list-map-keys:
+                            - mountPath
+                          resources:
+                            description: What it asks for and may use.
+                            type: object
+                            minProperties: 0
+                            x-kubernetes-validations:
+                            - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                              message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                            properties:
+                              requests:
+                                description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                                type: object
+                                minProperties: 0
+                                maxProperties: 8
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                                  x-kubernetes-int-or-string: true
+                              limits:
+                                description: The most that each pod may use, by resource name.
+                                type: object
+                                minProperties: 0
+                                maxProperties: 8
+                                additionalProperties:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                                  x-kubernetes-int-or-string: true
+                          runAsUser:
+                            description: The user that it runs as, for an image that would run as root.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 2147483647
+                      x-kubernetes-list-map-keys:
+                      - name
                     queue:
-                      description: "The queue that it empties, one of `queue.queues`."
+                      description: "The queue that it consumes, one of `queue.queues`. Leave it out for a worker that takes its jobs from Redis or the database."
                       type: string
                       minLength: 1
                       maxLength: 40
@@ -2682,8 +3964,17 @@ spec:
                       format: int32
                       minimum: 1
                       maximum: 86400
+                    replicas:
+                      description: "A fixed number of pods. Defaults to 1 for a worker without `queue`."
+                      type: integer
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    singleton:
+                      description: "Runs at most one pod at any time, for a scheduler such as Celery beat. The old pod ends before its replacement starts. Default: false."
+                      type: boolean
                     scaling:
-                      description: How many there are.
+                      description: "Scales the worker by the backlog of its `queue`."
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -2726,6 +4017,198 @@ spec:
                           format: int32
                           minimum: 0
                           maximum: 3600
+                    health:
+                      description: "When a worker counts as healthy. With `command` or `port`, a pod is ready while the check succeeds and is restarted after six failures in a row."
+                      type: object
+                      minProperties: 0
+                      x-kubernetes-validations:
+                      - rule: "!has(self.command) || size(self.command) == 0 || !has(self.port)"
+                        message: "`command` may not be set together with `port`: remove one of them"
+                      - rule: "!has(self.path) || (has(self.port) && self.path.startsWith('/'))"
+                        message: "`path` must begin with '/' and needs `port`"
+                      properties:
+                        command:
+                          description: "Runs in the worker's container; exit code 0 means healthy."
+                          type: array
+                          minItems: 0
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: string
+                            minLength: 0
+                            maxLength: 4096
+                        port:
+                          description: A port of the worker that must accept connections.
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 65535
+                        path:
+                          description: "With `port`: a path that must answer HTTP GET with 200 to 399."
+                          type: string
+                          minLength: 1
+                          maxLength: 1024
+                        periodSeconds:
+                          description: "Time between two checks, in seconds. Default: 10."
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 3600
+                        timeoutSeconds:
+                          description: "How long one check may take, in seconds. Default: 10."
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 3600
+                        startupSeconds:
+                          description: "How long a pod may take to pass its first check, in seconds. Default: 120."
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 3600
+                        minReadySeconds:
+                          description: "How long a pod of a new release must stay ready before it replaces an old one, in seconds. Also applies without a check. Default: 30."
+                          type: integer
+                          format: int32
+                          minimum: 0
+                          maximum: 3600
+                    overrides:
+                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                      type: object
+                      minProperties: 0
+                      properties:
+                        labels:
+                          description: Additional labels of the pods.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - value
+                            properties:
+                              name:
+                                description: Name of the label.
+                                type: string
+                                minLength: 1
+                                maxLength: 317
+                                x-kubernetes-validations:
+                                - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                  message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                              value:
+                                description: Value of the label.
+                                type: string
+                                minLength: 0
+                                maxLength: 63
+                          x-kubernetes-list-map-keys:
+                          - name
+                        annotations:
+                          description: Additional annotations of the pods.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - value
+                            properties:
+                              name:
+                                description: Name of the annotation.
+                                type: string
+                                minLength: 1
+                                maxLength: 317
+                              value:
+                                description: Value of the annotation.
+                                type: string
+                                minLength: 0
+                                maxLength: 4096
+                          x-kubernetes-list-map-keys:
+                          - name
+                        nodeSelector:
+                          description: The pods run on nodes with these labels only.
+                          type: object
+                          minProperties: 0
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            minLength: 0
+                            maxLength: 63
+                        tolerations:
+                          description: Taints of nodes that the pods put up with.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            minProperties: 0
+                            x-kubernetes-validations:
+                            - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                              message: "a toleration without `key` must have `operator: Exists`"
+                            - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                              message: "`value` may not be set when `operator` is `Exists`"
+                            properties:
+                              key:
+                                description: "Key of the taint; none means every taint."
+                                type: string
+                                minLength: 0
+                                maxLength: 317
+                              operator:
+                                description: "How key and value are compared. Default: `Equal`."
+                                type: string
+                                enum:
+                                - Equal
+                                - Exists
+                              value:
+                                description: Value of the taint.
+                                type: string
+                                minLength: 0
+                                maxLength: 63
+                              effect:
+                                description: "Effect of the taint; none means every effect."
+                                type: string
+                                enum:
+                                - NoSchedule
+                                - PreferNoSchedule
+                                - NoExecute
+                              tolerationSeconds:
+                                description: "How long a `NoExecute` taint is put up with, in seconds."
+                                type: integer
+                                format: int32
+                                minimum: 0
+                                maximum: 604800
+                        serviceAccountName:
+                          description: "The ServiceAccount of the pods; its token is not mounted."
+                          type: string
+                          minLength: 0
+                          maxLength: 253
+                        imagePullSecrets:
+                          description: "Secrets with the credentials of the image's registry."
+                          type: array
+                          minItems: 0
+                          maxItems: 8
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            properties:
+                              name:
+                                description: Name of the Secret.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                          x-kubernetes-list-map-keys:
+                          - name
+                        podTemplatePatch:
+                          description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                          maxLength: 16384
+                          pattern: "^(\\s*\\{|$)"
+                          x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
               migration:
@@ -2754,6 +4237,274 @@ spec:
                     minimum: 1
                     maximum: 86400
                     default: 600
+                  env:
+                    description: "Environment variables in addition to `spec.env` and `web.env`."
+                    type: array
+                    minItems: 0
+                    maxItems: 128
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      x-kubernetes-validations:
+                      - rule: "has(self.value) != has(self.valueFrom)"
+                        message: "an environment variable must have exactly one of `value` and `valueFrom`"
+                      properties:
+                        name:
+                          description: Name of the variable.
+                          type: string
+                          minLength: 1
+                          maxLength: 256
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
+                            message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
+                        value:
+                          description: The value itself. Put what is secret into a Secret and refer to it.
+                          type: string
+                          minLength: 0
+                          maxLength: 32768
+                        valueFrom:
+                          description: Where the value is read from.
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
+                            message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
+                          properties:
+                            secretKeyRef:
+                              description: A key of a Secret in the same namespace.
+                              type: object
+                              required:
+                              - name
+                              - key
+                              properties:
+                                name:
+                                  description: Name of the Secret.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key within the Secret.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                            configMapKeyRef:
+                              description: A key of a ConfigMap in the same namespace.
+                              type: object
+                              required:
+                              - name
+                              - key
+                              properties:
+                                name:
+                                  description: Name of the ConfigMap.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key within the ConfigMap.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                            fieldRef:
+                              description: Something that the pod itself says.
+                              type: object
+                              required:
+                              - fieldPath
+                              properties:
+                                fieldPath:
+                                  description: "The field, for example `metadata.name` or `status.podIP`."
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 128
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
+                                    message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
+                            resourceFieldRef:
+                              description: What the container asks for or may use.
+                              type: object
+                              required:
+                              - resource
+                              properties:
+                                resource:
+                                  description: "Which amount: cpu in whole cores, memory in bytes."
+                                  type: string
+                                  enum:
+                                  - limits.cpu
+                                  - limits.memory
+                                  - requests.cpu
+                                  - requests.memory
+                    x-kubernetes-list-map-keys:
+                    - name
+                  resources:
+                    description: "Requests and limits of the pod; `web.resources` if not set."
+                    type: object
+                    minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                    properties:
+                      requests:
+                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        type: object
+                        minProperties: 0
+                        maxProperties: 8
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                          x-kubernetes-int-or-string: true
+                      limits:
+                        description: The most that each pod may use, by resource name.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 8
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                          x-kubernetes-int-or-string: true
+                  overrides:
+                    description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        description: Additional labels of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the label.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the label.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        description: Additional annotations of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        description: The pods run on nodes with these labels only.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        description: Taints of nodes that the pods put up with.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              description: "Key of the taint; none means every taint."
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              description: "How key and value are compared. Default: `Equal`."
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              description: Value of the taint.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              description: "Effect of the taint; none means every effect."
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
+                      serviceAccountName:
+                        description: "The ServiceAccount of the pods; its token is not mounted."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      imagePullSecrets:
+                        description: "Secrets with the credentials of the image's registry."
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        x-kubernetes-list-map-keys:
+                        - name
+                      podTemplatePatch:
+                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        maxLength: 16384
+                        pattern: "^(\\s*\\{|$)"
+                        x-kubernetes-preserve-unknown-fields: true
               jobs:
                 description: What runs on a schedule, with the image, environment, volumes and bindings of the web tier.
                 type: array
@@ -2802,11 +4553,285 @@ spec:
                       - rule: "size(self) > 0"
                         message: "`command` must have at least the name of a program"
                     timeoutSeconds:
-                      description: "A run that takes longer has failed, in seconds. Default: 3600."
+                      description: "A run that takes longer is stopped and has failed, in seconds. Retries and waiting for a node count. Default: 3600."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 604800
+                    retries:
+                      description: "How often a failed run is started again. Use 0 for a job that must not run twice. Default: 1."
+                      type: integer
+                      format: int32
+                      minimum: 0
+                      maximum: 10
+                    env:
+                      description: "Environment variables in addition to `spec.env` and `web.env`."
+                      type: array
+                      minItems: 0
+                      maxItems: 128
+                      x-kubernetes-list-type: map
+                      items:
+                        type: object
+                        required:
+                        - name
+                        x-kubernetes-validations:
+                        - rule: "has(self.value) != has(self.valueFrom)"
+                          message: "an environment variable must have exactly one of `value` and `valueFrom`"
+                        properties:
+                          name:
+                            description: Name of the variable.
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
+                              message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
+                          value:
+                            description: The value itself. Put what is secret into a Secret and refer to it.
+                            type: string
+                            minLength: 0
+                            maxLength: 32768
+                          valueFrom:
+                            description: Where the value is read from.
+                            type: object
+                            minProperties: 0
+                            x-kubernetes-validations:
+                            - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
+                              message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
+                            properties:
+                              secretKeyRef:
+                                description: A key of a Secret in the same namespace.
+                                type: object
+                                required:
+                                - name
+                                - key
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key within the Secret.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
+                              configMapKeyRef:
+                                description: A key of a ConfigMap in the same namespace.
+                                type: object
+                                required:
+                                - name
+                                - key
+                                properties:
+                                  name:
+                                    description: Name of the ConfigMap.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key within the ConfigMap.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
+                              fieldRef:
+                                description: Something that the pod itself says.
+                                type: object
+                                required:
+                                - fieldPath
+                                properties:
+                                  fieldPath:
+                                    description: "The field, for example `metadata.name` or `status.podIP`."
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 128
+                                    x-kubernetes-validations:
+                                    - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
+                                      message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
+                              resourceFieldRef:
+                                description: What the container asks for or may use.
+                                type: object
+                                required:
+                                - resource
+                                properties:
+                                  resource:
+                                    description: "Which amount: cpu in whole cores, memory in bytes."
+                                    type: string
+                                    enum:
+                                    - limits.cpu
+                                    - limits.memory
+                                    - requests.cpu
+                                    - requests.memory
+                      x-kubernetes-list-map-keys:
+                      - name
+                    resources:
+                      description: "Requests and limits of the pod; `web.resources` if not set."
+                      type: object
+                      minProperties: 0
+                      x-kubernetes-validations:
+                      - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                        message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                      properties:
+                        requests:
+                          description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                          type: object
+                          minProperties: 0
+                          maxProperties: 8
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maxLength: 32
+                            pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                            x-kubernetes-int-or-string: true
+                        limits:
+                          description: The most that each pod may use, by resource name.
+                          type: object
+                          minProperties: 0
+                          maxProperties: 8
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            maxLength: 32
+                            pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                            x-kubernetes-int-or-string: true
+                    overrides:
+                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                      type: object
+                      minProperties: 0
+                      properties:
+                        labels:
+                          description: Additional labels of the pods.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - value
+                            properties:
+                              name:
+                                description: Name of the label.
+                                type: string
+                                minLength: 1
+                                maxLength: 317
+                                x-kubernetes-validations:
+                                - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                  message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                              value:
+                                description: Value of the label.
+                                type: string
+                                minLength: 0
+                                maxLength: 63
+                          x-kubernetes-list-map-keys:
+                          - name
+                        annotations:
+                          description: Additional annotations of the pods.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - value
+                            properties:
+                              name:
+                                description: Name of the annotation.
+                                type: string
+                                minLength: 1
+                                maxLength: 317
+                              value:
+                                description: Value of the annotation.
+                                type: string
+                                minLength: 0
+                                maxLength: 4096
+                          x-kubernetes-list-map-keys:
+                          - name
+                        nodeSelector:
+                          description: The pods run on nodes with these labels only.
+                          type: object
+                          minProperties: 0
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            minLength: 0
+                            maxLength: 63
+                        tolerations:
+                          description: Taints of nodes that the pods put up with.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            minProperties: 0
+                            x-kubernetes-validations:
+                            - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                              message: "a toleration without `key` must have `operator: Exists`"
+                            - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                              message: "`value` may not be set when `operator` is `Exists`"
+                            properties:
+                              key:
+                                description: "Key of the taint; none means every taint."
+                                type: string
+                                minLength: 0
+                                maxLength: 317
+                              operator:
+                                description: "How key and value are compared. Default: `Equal`."
+                                type: string
+                                enum:
+                                - Equal
+                                - Exists
+                              value:
+                                description: Value of the taint.
+                                type: string
+                                minLength: 0
+                                maxLength: 63
+                              effect:
+                                description: "Effect of the taint; none means every effect."
+                                type: string
+                                enum:
+                                - NoSchedule
+                                - PreferNoSchedule
+                                - NoExecute
+                              tolerationSeconds:
+                                description: "How long a `NoExecute` taint is put up with, in seconds."
+                                type: integer
+                                format: int32
+                                minimum: 0
+                                maximum: 604800
+                        serviceAccountName:
+                          description: "The ServiceAccount of the pods; its token is not mounted."
+                          type: string
+                          minLength: 0
+                          maxLength: 253
+                        imagePullSecrets:
+                          description: "Secrets with the credentials of the image's registry."
+                          type: array
+                          minItems: 0
+                          maxItems: 8
+                          x-kubernetes-list-type: map
+                          items:
+                            type: object
+                            required:
+                            - name
+                            properties:
+                              name:
+                                description: Name of the Secret.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                          x-kubernetes-list-map-keys:
+                          - name
+                        podTemplatePatch:
+                          description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                          maxLength: 16384
+                          pattern: "^(\\s*\\{|$)"
+                          x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
           status:
@@ -3046,7 +5071,7 @@ spec:
                     type: string
                     maxLength: 63
                   synchronousStandby:
-                    description: The pod that has every acknowledged write, and takes over.
+                    description: The pod that has every acknowledged write, and takes over. Absent when commits wait for no standby.
                     type: string
                     maxLength: 253
                   timeline:
@@ -3099,6 +5124,29 @@ spec:
                           type: integer
                           format: int64
                           minimum: 0
+                        divergedWal:
+                          description: WAL that this member wrote as a primary and that its successor never received. It was saved before the member was rewound.
+                          type: object
+                          properties:
+                            path:
+                              description: "The directory on the member's volume with the latest such WAL."
+                              type: string
+                              maxLength: 253
+                            bytes:
+                              description: Size of the WAL past the fork.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            keptBytes:
+                              description: How much of it was saved.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            commits:
+                              description: "Commit records in the saved part; absent if the image has no pg_waldump."
+                              type: integer
+                              format: int64
+                              minimum: 0
               cache:
                 description: The members of the cache, those for sessions included.
                 type: object
@@ -3144,7 +5192,7 @@ spec:
                     type: string
                     maxLength: 253
               workers:
-                description: The pods that empty the queues.
+                description: The pods of all workers.
                 type: object
                 properties:
                   replicas:
@@ -3169,6 +5217,19 @@ spec:
                     description: The Job that it is, whose log tells what it did.
                     type: string
                     maxLength: 63
+                  retries:
+                    description: How often it was started again because a server was unavailable.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  lastLogLines:
+                    description: The end of the log of its last failed run, with credentials masked.
+                    type: array
+                    maxItems: 20
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: string
+                      maxLength: 300
               jobs:
                 description: What runs on a schedule.
                 type: object
@@ -3179,7 +5240,12 @@ spec:
                     format: int32
                     minimum: 0
                   failing:
-                    description: Jobs of which the last run has failed.
+                    description: Jobs of which the last run has failed or cannot start.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  finishing:
+                    description: Jobs that were removed from the spec and still finish a run.
                     type: integer
                     format: int32
                     minimum: 0
