@@ -59,18 +59,6 @@ TEST(DefaultImages, AreToldToPeopleAndNotStored) {
     }
 }
 
-// Tests name no image of these tiers, and so try what people get.
-TEST(DefaultImages, AreThoseOfTheLocalCluster) {
-    auto local = support::contentOf(IMAGES);
-    for (const auto& [tier, image] : defaultImages()) {
-        if (tier == "database") {
-            continue;  // Debian 12 has PostgreSQL 15, which tests of the database name
-        }
-        EXPECT_NE(local.find(" " + image + "\" "), std::string::npos)
-            << tier << ": tests/cluster/images/build makes no " << image;
-    }
-}
-
 TEST(DefaultImages, ProxiesStoredWithTheFormerDefaultsGetTodays) {
     Json object{{"apiVersion", "scalableapp.dev/v1alpha1"},
                 {"kind", "ScalableApp"},

@@ -10,7 +10,7 @@ namespace {
 
 using base::Json;
 
-const kube::ObjectKey kShop{"ns", "shop"};
+const kube::ObjectKey kSaltedApp{"ns", "shop"};
 const kube::ResourceType kSecretType{"", "v1", "secrets", "Secret", true};
 const kube::ResourceType kConfigMapType{"", "v1", "configmaps", "ConfigMap", true};
 
@@ -21,13 +21,13 @@ kube::ApiResult<std::string> theKey(const std::stop_token&) {
 // As an operator that has just started derives it.
 std::string passwordIn(test::World& world) {
     reconcile::Passwords passwords(theKey, reconcile::saltInConfigMap(world.client));
-    auto password = passwords.password(kShop, "database", {});
+    auto password = passwords.password(kSaltedApp, "database", {});
     EXPECT_TRUE(password.ok());
     return password ? *password : "";
 }
 
 std::string unsalted() {
-    return *reconcile::Passwords(theKey).password(kShop, "database", {});
+    return *reconcile::Passwords(theKey).password(kSaltedApp, "database", {});
 }
 
 Json objectOfShop(const char* apiVersion, const char* kind, const std::string& name) {
@@ -67,20 +67,20 @@ TEST(PasswordSalt, IsNotAddedWhereOnlyTheDataRemains) {
 TEST(PasswordSalt, IsLoadedAgainForAnotherApplicationOfTheSameName) {
     test::World world;
     reconcile::Passwords passwords(theKey, reconcile::saltInConfigMap(world.client));
-    passwords.track(kShop, "first");
-    const auto password = *passwords.password(kShop, "database", {});
+    passwords.track(kSaltedApp, "first");
+    const auto password = *passwords.password(kSaltedApp, "database", {});
     world.server->drop(kConfigMapType, {"ns", "shop-password-salt"});
-    passwords.track(kShop, "first");
-    EXPECT_EQ(*passwords.password(kShop, "database", {}), password);
-    passwords.track(kShop, "second");
-    EXPECT_NE(*passwords.password(kShop, "database", {}), password);
+    passwords.track(kSaltedApp, "first");
+    EXPECT_EQ(*passwords.password(kSaltedApp, "database", {}), password);
+    passwords.track(kSaltedApp, "second");
+    EXPECT_NE(*passwords.password(kSaltedApp, "database", {}), password);
 }
 
 TEST(PasswordSalt, ThatCannotBeReadGivesNoPassword) {
     test::World world;
     world.server->failNext(1, "GET", "/configmaps/shop-password-salt", 403);
     reconcile::Passwords passwords(theKey, reconcile::saltInConfigMap(world.client));
-    EXPECT_FALSE(passwords.password(kShop, "database", {}).ok());
+    EXPECT_FALSE(passwords.password(kSaltedApp, "database", {}).ok());
 }
 
 }  // namespace
