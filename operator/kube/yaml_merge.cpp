@@ -1,5 +1,7 @@
 #include "kube/yaml_merge.h"
 
+#include <yaml-cpp/yaml.h>
+
 #include <string>
 #include <utility>
 

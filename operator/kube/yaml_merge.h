@@ -5,7 +5,9 @@
 // Thread safety: that of the node.
 #pragma once
 
-#include <yaml-cpp/yaml.h>
+namespace YAML {
+class Node;
+}
 
 namespace kube {
 

@@ -8,11 +8,14 @@
 // Thread safety: as for the io_context.
 #pragma once
 
-#include <boost/asio/io_context.hpp>
 #include <memory>
 #include <optional>
 
 #include "reconcile/ask.h"
+
+namespace boost::asio {
+class io_context;
+}
 
 namespace reconcile {
 

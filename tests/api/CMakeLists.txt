@@ -4,7 +4,6 @@ sa_test(api_test
         LINK sa_api sa_cli)
 target_compile_definitions(api_test PRIVATE CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases"
                                             CRDS="${PROJECT_SOURCE_DIR}/crds"
-                                            IMAGES="${PROJECT_SOURCE_DIR}/tests/cluster/images/build"
                                             EXAMPLES="${PROJECT_SOURCE_DIR}/examples/stages")
 add_test(NAME unit.Definitions.AreCurrent
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/definitions ${PROJECT_SOURCE_DIR} $<TARGET_FILE:scalableapp-crds>)
