@@ -6,10 +6,11 @@
 namespace cli::remote {
 namespace {
 
-// The kubelet signals only process 1, which passes SIGTERM on to the command and waits for it. In a
-// shared process namespace it is not process 1, and the other processes are not its own.
+// The kubelet sends the image's STOPSIGNAL to process 1 only, which then gives the command SIGTERM
+// and waits for it. In a shared process namespace it is not process 1, and signals nobody.
 constexpr const char* kIdleScript =
-    "trap '[ $$ = 1 ] && kill -TERM -1 && while kill -0 -1; do sleep 1; done; exit 0' TERM; "
+    "trap '[ $$ = 1 ] && kill -TERM -1 && while kill -0 -1; do sleep 1; done; exit 0' "
+    "TERM INT QUIT HUP USR1 USR2 WINCH; "
     "exec 2>/dev/null; while read -r line; do :; done";
 
 // Kubernetes expands $(NAME) in a command and reduces $$ to $.
