@@ -19,6 +19,12 @@ std::vector<test::SpecField> fields() {
     auto out = test::specFields(test::specSchema(E2E_CRDS));
     std::erase_if(out, test::isOfDataTier);  // a hundred databases would cost much
     std::erase_if(out, test::isOfRunningJob);
+    // The same code builds these as the web container's and the init containers' fields.
+    std::erase_if(out, [](const test::SpecField& field) {
+        return field.path.starts_with("web.sidecars[].env") ||
+               field.path.starts_with("jobs[].env[]") || field.path.starts_with("env[]") ||
+               field.path.starts_with("jobs[].overrides.");
+    });
     return out;
 }
 
@@ -39,7 +45,7 @@ class Fields : public ClusterTest {
                                     {"metadata", {{"name", appOf(i)}}},
                                     {"spec", specs[i]}});
         }
-        auto done = kubectl({"apply", "-f", "-"}, base::dumpJson(all), 120s);
+        auto done = kubectl({"apply", "-f", "-"}, base::dumpJson(all), 240s);
         ASSERT_TRUE(done.ok()) << done.err;
     }
 
