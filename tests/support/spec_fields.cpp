@@ -320,7 +320,7 @@ bool countsWithAnswersOnly(const SpecField& field) {
 }
 
 bool isOfRunningJob(const SpecField& field) {
-    return field.path.starts_with("migration.") && field.path != "migration.command";
+    return field.path.starts_with("migration");
 }
 
 bool isAboutChildren(const SpecField& field) {
