@@ -74,18 +74,30 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
                           });
     }
 
+    // The header by itself: in a read of the whole message, Boost 1.74 drops the error for a
+    // Content-Length above the limit when the body arrives with the header.
     void read() {
+        http::async_read_header(stream_, buffer_, parser_,
+                                [self = shared_from_this()](beast::error_code failed, size_t) {
+                                    failed ? self->finish(failed) : self->readBody();
+                                });
+    }
+
+    void readBody() {
         http::async_read(stream_, buffer_, parser_,
                          [self = shared_from_this()](beast::error_code failed, size_t) {
-                             // Longer than anybody wants to know: an answer all the same.
-                             if (!failed || failed == http::error::body_limit) {
-                                 const auto& response = self->parser_.get();
-                                 self->answer_ =
-                                     Answer{.status = static_cast<int>(response.result_int()),
-                                            .body = response.body(),
-                                            .tooLong = failed == http::error::body_limit};
-                             }
+                             self->finish(failed);
                          });
+    }
+
+    // Longer than anybody wants to know: an answer all the same.
+    void finish(beast::error_code failed) {
+        if (!failed || failed == http::error::body_limit) {
+            const auto& response = parser_.get();
+            answer_ = Answer{.status = static_cast<int>(response.result_int()),
+                             .body = response.body(),
+                             .tooLong = failed == http::error::body_limit};
+        }
     }
 
     beast::tcp_stream stream_;
