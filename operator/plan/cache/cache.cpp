@@ -234,8 +234,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.replaced.push_back(next);
         }
     }
-    out.objects.push_back(
-        closedTo(app, app.name + "-cache", kCacheTier, open, observed.around.operatorNamespace));
+    // First, so that no member is created when the policy cannot be.
+    out.objects.insert(out.objects.begin(), closedTo(app, app.name + "-cache", kCacheTier, open,
+                                                     observed.around.operatorNamespace));
     return out;
 }
 
