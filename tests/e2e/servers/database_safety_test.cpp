@@ -36,8 +36,11 @@ class DatabaseSafety : public DatabaseTest {
 
     void write100() const { ask(first_, "insert into written select generate_series(1, 100)"); }
 
+    // By its address, because Patroni also logs in to its own server as the replication user.
     void lockOutStandby() const {
-        ask(first_, "alter role replicator nologin");
+        shell(first_, "sed -i '1i host replication all " + field("pod", second_, "/status/podIP") +
+                          "/32 reject' /data/pgdata/pg_hba.conf");
+        ask(first_, "select pg_reload_conf()");
         ask(first_, "select pg_terminate_backend(pid, 10000) from pg_stat_replication");
     }
 
@@ -104,6 +107,7 @@ TEST_F(DatabaseSafety, ABrokenStandbyNeverTakesOver) {
     EXPECT_EQ(log.find("no action"), log.rfind("no action"))
         << "the heartbeat is logged repeatedly";
 
+    ASSERT_EQ(ask(second(), "select count(*) from written"), "0\n");
     ASSERT_TRUE(kubectl({"delete", "pod", first()}).ok());
     ASSERT_TRUE(takesWrites(first()));
     EXPECT_EQ(stored().size(), 100U);
@@ -155,7 +159,6 @@ TEST_F(DatabaseFailover, AStaleStandbyIsPromotedOnlyOnRequest) {
     }));
     ASSERT_TRUE(kubectl({"annotate", "pod", second(), request}).ok());
     ASSERT_TRUE(takesWrites(second()));
-    ask(second(), "alter role replicator login");
     ASSERT_TRUE(kubectl({"delete", "quota", "no-pods"}).ok());
     expectSavedWal();
 }
