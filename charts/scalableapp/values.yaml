@@ -1,4 +1,4 @@
-# Everything here can stay as it is. Each value is described in README.md and checked by values.schema.json.
+# All values are optional. Each is described in README.md and validated by values.schema.json.
 
 nameOverride: ""
 fullnameOverride: ""
@@ -6,10 +6,10 @@ fullnameOverride: ""
 image:
   repository: scalableapp-operator
   tag: ""              # empty: the chart's appVersion
-  digest: ""           # "sha256:...": wins over the tag
+  digest: ""           # "sha256:..."; overrides the tag
   pullPolicy: IfNotPresent
-imageRegistry: ""      # HOST/PATH of a mirror: images come from there that neither these values nor an application name in full
-defaultImages:         # for applications that name no image; empty: the operator's own default. A change restarts their servers
+imageRegistry: ""      # HOST/PATH of a mirror for the chart's images and the default images, unless they name a registry
+defaultImages:         # for applications that set no image; empty: the operator's own default. A change restarts their servers
   postgres: ""
   redis: ""
   rabbitmq: ""
@@ -18,14 +18,14 @@ defaultImages:         # for applications that name no image; empty: the operato
 imagePullSecrets: []   # [{name: registry-key}]
 
 crds:
-  install: true        # they stay when the release is removed: deleting one deletes every application
+  install: true        # the CRDs are kept on uninstall, because deleting a CRD deletes all its resources
 
-watchNamespaces: []    # empty: all, by a ClusterRole. Otherwise by a Role in each of these, which have to exist
-watchSecrets: false    # a changed Secret reaches the pods that use it by a rollout, as a ConfigMap does. Whoever may watch them may read them
+watchNamespaces: []    # empty: all namespaces, with a ClusterRole. Otherwise a Role in each listed namespace, which must exist
+watchSecrets: false    # roll pods when a Secret they use changes, as for ConfigMaps. Grants the operator read access to Secrets
 
 replicas: 2
-workers: 4             # applications reconciled at the same time
-transport: ""          # beast: speaks to the API server by Boost.Beast instead of cpprestsdk
+workers: 4             # applications reconciled concurrently
+transport: ""          # HTTP client for the API server; empty: cpprestsdk; beast: Boost.Beast
 log:
   level: info          # debug | info | warning | error
   format: json         # json | text
@@ -33,28 +33,28 @@ resources:
   requests: {cpu: 10m, memory: 32Mi}
   limits: {cpu: 500m, memory: 512Mi}
 podDisruptionBudget:
-  enabled: true        # only made with two replicas or more
+  enabled: true        # created only with two or more replicas
 
-exposure:              # what `loadBalancer.exposure` of an application is made with
+exposure:              # settings for the Ingresses and Gateways of `loadBalancer.exposure`
   ingressClassName: "" # empty: the cluster's default class
   gatewayClassName: "" # empty: the cluster's only GatewayClass
-  gateway: ""          # "namespace/name" of a Gateway that all applications share; empty: each gets its own
-  tlsSecretNames: []   # Secrets of these names it may look for (get), to tell when an Ingress lacks its certificate
+  gateway: ""          # "namespace/name" of a Gateway shared by all applications; empty: one Gateway per application
+  tlsSecretNames: []   # TLS Secrets that the operator may get, to report a missing Ingress certificate
 
 database:
-  patroniImage: ""     # what databases get Patroni from; empty: scalableapp-patroni beside `image`, of its version
+  patroniImage: ""     # image that provides Patroni; empty: scalableapp-patroni, with the registry path and tag of `image`
 
 chaos:
   enabled: true        # acts only on applications labelled scalableapp.dev/chaos: allowed
   replicas: 1
-  nodeFaults: false    # NodeDrain, NodeStop, ZoneOutage: it may cordon and taint nodes
-  operatorKill: false  # OperatorKill: it may kill the operator's pods
-  networkPolicies: false  # NetworkPartition: this cluster's network enforces NetworkPolicies
-  containerKill: false  # ContainerKill: it may change the image of pods
-  powerCommand: ""     # called with "off NODE" and "on NODE"; needs nodeFaults, and an image that has it
-  networkCommand: ""   # called with "cut NODE" and "heal NODE"; needs the same
-  sharedNodes: false   # experiments may accept (safety.allowSharedNodes) that others lose a switched node along
-  image: ""            # of the chaos process alone, with these commands in it; empty: the operator's
+  nodeFaults: false    # allows NodeDrain, NodeStop and ZoneOutage: the chaos controller may cordon and taint nodes
+  operatorKill: false  # allows OperatorKill: the chaos controller may delete the operator's pods
+  networkPolicies: false  # allows NetworkPartition; enable only if the cluster's network enforces NetworkPolicies
+  containerKill: false  # allows ContainerKill: the chaos controller may change the image of pods
+  powerCommand: ""     # called with "off NODE" and "on NODE"; needs nodeFaults, and an image that contains the command
+  networkCommand: ""   # called with "cut NODE" and "heal NODE"; same requirements
+  sharedNodes: false   # lets experiments with safety.allowSharedNodes take down nodes that run other workloads
+  image: ""            # image for the chaos controller only, containing these commands; empty: the operator's image
   env: []              # for these commands: credentials, addresses
   extraVolumes: []
   extraVolumeMounts: []
@@ -68,11 +68,11 @@ chaos:
     requests: {cpu: 10m, memory: 32Mi}
     limits: {cpu: 500m, memory: 128Mi}
 
-alerts:                # about applications: not Ready, stalled, circuit open, not scaling; and an absent operator
+alerts:                # application not Ready, stalled, circuit open or not scaling; operator behind or absent
   enabled: false       # a PrometheusRule: needs the Prometheus operator's CRDs
   labels: {}
-  runbookBase: ""      # where this repository can be read, for links in all alerts: https://HOST/PATH
-dashboard:             # of applications
+  runbookBase: ""      # URL of this repository, for runbook links in all alerts: https://HOST/PATH
+dashboard:             # Grafana dashboard of all applications
   enabled: false       # a ConfigMap for Grafana's sidecar
   labels: {grafana_dashboard: "1"}
 
@@ -81,17 +81,17 @@ serviceMonitor:
   interval: 30s
   labels: {}
 
-admission:             # nobody gets by a ScalableApp or an experiment what he may not do himself (Kubernetes 1.30 and later)
+admission:             # prevents privilege escalation through ScalableApps and experiments (Kubernetes 1.30 and later)
   enabled: true
-  podTemplatePatch: true # false: refused
-  annotations: []      # empty: any; else names that `loadBalancer.annotations` may have, or prefixes that end with /
-  hosts: Any           # Listed: only those in the annotation scalableapp.dev/hosts of the namespace
-  nodeFaults: Rights   # Labelled: only in namespaces with the label scalableapp.dev/node-faults=allowed, whoever writes
+  podTemplatePatch: true # false: reject applications that use podTemplatePatch
+  annotations: []      # names, or prefixes ending in /, allowed in `loadBalancer.annotations`; empty: any
+  hosts: Any           # Listed: allow only the hosts in the namespace's scalableapp.dev/hosts annotation
+  nodeFaults: Rights   # Labelled: node faults and OperatorKill only in namespaces labelled scalableapp.dev/node-faults=allowed
 
 networkPolicy:
-  enabled: false       # the processes' port 8080 answers the kubelet, and whom `from` names
-  applications: false  # likewise for applications: each one's load balancers and edges get a policy
-  from: []             # peers as in a NetworkPolicy: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
+  enabled: false       # only the kubelet and the peers in `from` can reach port 8080 of the operator and the chaos controller
+  applications: false  # create NetworkPolicies for each application's load balancers and edges
+  from: []             # NetworkPolicy peers: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
 
 rbac:
   aggregate: true      # adds the custom resources to the cluster's view, edit and admin roles
