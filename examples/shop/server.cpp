@@ -165,7 +165,12 @@ class Server::Impl {
         parser.body_limit(bodyLimit);
         connection.busy = buffer.size() > 0;
         connection.stream.expires_after(idleLimit);
-        co_await http::async_read(connection.stream, buffer, parser, into(error));
+        // The header first: reading a whole message, Boost 1.74 ignores the body limit when the
+        // body arrives together with the header.
+        co_await http::async_read_header(connection.stream, buffer, parser, into(error));
+        if (!error) {
+            co_await http::async_read(connection.stream, buffer, parser, into(error));
+        }
         if (error) {
             co_return false;
         }

@@ -86,15 +86,24 @@ class HttpServer::Impl::Connection : public std::enable_shared_from_this<Connect
         parser_->body_limit(kMaxBody);
         turn_ = ++server_.turns;
         stream_.expires_after(kTimeout);
-        http::async_read(
-            stream_, buffer_, *parser_,
-            [self = shared_from_this()](beast::error_code error, size_t) { self->got(error); });
+        // The header first: reading a whole message, Boost 1.74 ignores the body limit when the
+        // body arrives together with the header.
+        http::async_read_header(stream_, buffer_, *parser_,
+                                [self = shared_from_this()](beast::error_code error, size_t) {
+                                    error ? self->got(error) : self->readBody();
+                                });
     }
 
     void close() { stream_.close(); }
     bool isIdlerThan(const Connection& other) const { return turn_ < other.turn_; }
 
   private:
+    void readBody() {
+        http::async_read(
+            stream_, buffer_, *parser_,
+            [self = shared_from_this()](beast::error_code error, size_t) { self->got(error); });
+    }
+
     void got(beast::error_code error) {
         if (error == http::error::header_limit) {
             return reply({431, "the header is too long\n"}, true);

@@ -64,6 +64,14 @@ TEST(ShopProcess, EndsTheConnectionWhenAskedToAndWhenTalkedNonsenseTo) {
     EXPECT_EQ(after.answer().status, 200);
 }
 
+TEST(ShopProcess, RefusesALongBodyThatBeginsWithTheHeader) {
+    ShopProcess shop;
+    HttpConnection client(shop.port());
+    client.send("POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Length: 70000\r\n\r\n" +
+                std::string(70000, 'x'));
+    EXPECT_EQ(client.answer().status, 0);
+}
+
 TEST(ShopProcess, BurnUsesCpuTime) {
     ShopProcess shop;
     const auto before = shop.cpuTime();

@@ -86,6 +86,10 @@ TEST_F(HttpServerTest, BoundsHeadersAndBodies) {
     test::Loopback body(port);
     body.send("GET /hello HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n");
     EXPECT_THAT(body.readAll(), StartsWith("HTTP/1.1 413 "));
+    test::Loopback together(port);
+    together.send("GET /hello HTTP/1.1\r\nConnection: close\r\nContent-Length: 2000\r\n\r\n" +
+                  std::string(2000, 'x'));
+    EXPECT_THAT(together.readAll(), StartsWith("HTTP/1.1 413 "));
 }
 
 TEST_F(HttpServerTest, NonsenseIsA400) {
