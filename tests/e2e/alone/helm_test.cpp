@@ -300,10 +300,12 @@ class Monitors : public ClusterTest {
         auto made = cluster({"create", "-f", "-"}, kDefinitionsOfPrometheus);
         ASSERT_TRUE(made.ok()) << made.err;
         defined_ = true;
-        auto known =
-            cluster({"wait", std::string("crd/") + kDefinition, std::string("crd/") + kRules,
-                     "--for=condition=Established", "--timeout=30s"});
-        ASSERT_TRUE(known.ok()) << known.err;
+        // `kubectl wait` fails at once while the conditions of a new CRD are still null.
+        ASSERT_TRUE(eventually(30s, "the CRDs are established", [] {
+            return cluster({"wait", std::string("crd/") + kDefinition, std::string("crd/") + kRules,
+                            "--for=condition=Established", "--timeout=5s"})
+                .ok();
+        }));
         // Helm asks what kinds there are; the API server tells a moment later.
         ASSERT_TRUE(eventually(30s, "the kind is served", [] {
             return cluster({"get", "--raw", "/apis/monitoring.coreos.com/v1"}).ok();

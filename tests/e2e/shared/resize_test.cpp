@@ -77,11 +77,15 @@ spec:
         EXPECT_EQ(all.size(), 1U) << base::dumpJson(base::Json(all));
     }
 
-    // Of the pods that serve, by name.
+    // Of the web pods that have a node, by name. Readiness does not count: on a busy machine a
+    // probe can time out, and that replaces no pod.
     std::map<std::string, std::string> uids() {
         std::map<std::string, std::string> out;
-        for (const auto& pod : readyPods("shop")) {
-            out[base::textAt(pod, "/metadata/name")] = base::textAt(pod, "/metadata/uid");
+        for (const auto& pod : list("pods", "scalableapp.dev/app=shop,scalableapp.dev/tier=web")) {
+            if (base::at(pod, "/metadata/deletionTimestamp") == nullptr &&
+                base::at(pod, "/spec/nodeName") != nullptr) {
+                out[base::textAt(pod, "/metadata/name")] = base::textAt(pod, "/metadata/uid");
+            }
         }
         return out;
     }
@@ -125,7 +129,7 @@ TEST_F(ResizeInPlace, NoPodRestartsAndNobodyNotices) {
     expectNobodyFailed();
     // Pods that come later are as those that were changed.
     ASSERT_TRUE(kubectl({"delete", "pod", before.begin()->first}).ok());
-    ASSERT_TRUE(eventually(60s, "three pods again", [&] { return uids().size() == 3; }));
+    ASSERT_TRUE(eventually(60s, "three pods again", [&] { return readyPods("shop").size() == 3; }));
     for (const auto& [pod, uid] : uids()) {
         expectCpu(pod, "40m");
     }

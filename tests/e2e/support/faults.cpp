@@ -78,7 +78,7 @@ base::Json FaultTest::survives(const std::string& name) {
                    .value_or(base::Json::object());
     auto report = plugin({"chaos", "report", name + "-1"}).out;
     std::printf("%s\n", report.c_str());
-    EXPECT_EQ(base::textAt(run, "/status/verdict"), "Resilient") << name;
+    EXPECT_EQ(base::textAt(run, "/status/verdict"), "Resilient") << report;
     return run;
 }
 
