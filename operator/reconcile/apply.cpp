@@ -141,7 +141,7 @@ bool fail(const std::string& what, const kube::ApiError& error, Applied& applied
     return true;
 }
 
-// When such an object is somebody else's or cannot be written, the tier must not bind that Role, run
+// When such an object has another owner or cannot be written, the tier must not bind that Role, run
 // under that account, or serve without its NetworkPolicy.
 bool isGuard(const base::Json& intent) {
     const auto kind = base::viewAt(intent, "/kind");

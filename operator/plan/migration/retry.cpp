@@ -90,7 +90,7 @@ std::optional<int64_t> retriesBefore(const Json& job) {
 }
 
 int64_t retriesSoFar(const ScalableApp& app) {
-    // After a final failure only a person starts the migration again, and the count begins anew.
+    // After a final failure only a person starts the migration again, and the count restarts.
     const auto* migrated = api::findCondition(app.conditions, "Migrated");
     if (textAt(app.lastStatus, "/migration/job") != migrationName(app) ||
         (migrated != nullptr && migrated->reason == "MigrationFailed")) {

@@ -104,7 +104,7 @@ Json script(const char* name) {
     return Json::array({"bash", std::string("/etc/rabbitmq/") + name});
 }
 
-// There is no liveness probe: a slow start that is ended begins anew.
+// There is no liveness probe: it would restart a broker that is slow to start.
 Json readinessOf(const ScalableApp& app) {
     if (app.queue->replicas == 1) {
         return {{"tcpSocket", {{"port", "amqp"}}},

@@ -180,7 +180,7 @@ class Verbs : public e2e::ClusterTest {
         EXPECT_EQ(base::textAt(back, "/0/properties/headers/trace/id"), "t1");
         EXPECT_EQ(base::textAt(back, "/0/properties/headers/x-original-user-id"), "operator");
 
-        // With a limit on the dead-letter queue, a look could delete a message.
+        // With a limit on the dead-letter queue, `queue peek` could delete a message.
         manage("PUT", "policies/%2F/limited",
                {{"pattern", "dead$"}, {"priority", 100}, {"definition", {{"delivery-limit", 1}}}});
         EXPECT_TRUE(eventually(60s, "peek refuses", [&] {
