@@ -12,6 +12,11 @@ files() {
         grep -E "${1:-.}" | while read -r file; do [ -f "$file" ] && echo "$file"; done
 }
 
+# Like files, without the older sources. They are listed because a shallow clone does not know a file's age.
+newFiles() {
+    files "$1" | grep -vxFf tests/lint/older-sources
+}
+
 # Prints what stdin brings as defects; remembers that there was one.
 defects=0
 report() {
