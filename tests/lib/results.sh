@@ -1,6 +1,7 @@
 # What ctest found, from the JUnit files it wrote: counts, names, and one log per failed test.
 #
 #   resultsOf results/*.xml >table         lines "<passed|failed|skipped> <test>"
+#   slowestOf COUNT results/*.xml          lines "<seconds> <test>", the slowest first
 #   failureLogs FOLDER results/*.xml       FOLDER/<test>.log for every failed test
 #   failureText LOG                        what it says was wrong, in a few lines: a log may be gone with its machine
 #
@@ -23,6 +24,12 @@ resultsOf() {
         /<skipped message="SKIP_/ { missing = 0 }
         /<\/testcase>/ { print missing ? "failed" : state, test; missing = 0 }
     ' "$@"
+}
+
+slowestOf() {
+    local count=$1
+    shift
+    sed -nE 's/.*<testcase name="([^"]*)".* time="([0-9]+)(\.[0-9]*)?".*/\2 \1/p' "$@" | sort -rn | head -n "$count"
 }
 
 failureLogs() {

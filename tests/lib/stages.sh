@@ -204,6 +204,7 @@ runTests() {
 
 resultsIn() {
     local stage=$1
+    slowestOf 10 "$LOGS/results/$stage.xml" 2>/dev/null | awk '$1 >= 10 { printf "   slow: %4d s  %s\n", $1, $2 }'
     resultsOf "$LOGS/results/$stage.xml" 2>/dev/null | awk '
         { n[$1]++ } $1 == "failed" && n[$1] <= 20 { print "   failed: " $2 }
         END { printf "   %d passed, %d failed, %d skipped\n", n["passed"], n["failed"], n["skipped"] }'
