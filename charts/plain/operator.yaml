@@ -656,7 +656,7 @@ spec:
   matchConstraints:
     resourceRules:
       - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [CREATE, UPDATE], resources: [scalableapps]}
-  matchConditions:  # labels, status and what is unchanged are for everybody who may write them
+  matchConditions:  # a write that leaves the spec unchanged needs no further permission
     - {name: spec-is-new, expression: "oldObject == null || object.spec != oldObject.spec"}
   variables:
     - name: before
@@ -689,17 +689,17 @@ spec:
     - expression: >-
         oldObject != null || !(object.metadata.namespace.startsWith('kube-')
         || object.metadata.namespace == 'scalableapp-system')
-      message: "no application runs in kube-* or beside the operator: it could use the accounts there; choose another namespace"
+      message: "a ScalableApp is not allowed in kube-* or in the operator's namespace, because it could use the service accounts there; choose another namespace"
     - expression: "authorizer.group('apps').resource('deployments').namespace(object.metadata.namespace).check('create').allowed()"
-      message: "a ScalableApp is for who may create Deployments in its namespace: what it makes runs any program"
+      message: "a ScalableApp requires permission to create Deployments in its namespace, because its pods can run any program"
     - expression: >-
         variables.exposure != 'Ingress' || !variables.entranceIsNew
         || authorizer.group('networking.k8s.io').resource('ingresses').namespace(object.metadata.namespace).check('create').allowed()
-      message: "`exposure: Ingress` is for who may create Ingresses in the namespace"
+      message: "`exposure: Ingress` requires permission to create Ingresses in the namespace"
     - expression: >-
         variables.exposure != 'Gateway' || !variables.entranceIsNew
         || authorizer.group('gateway.networking.k8s.io').resource('httproutes').namespace(object.metadata.namespace).check('create').allowed()
-      message: "`exposure: Gateway` is for who may create HTTPRoutes in the namespace"
+      message: "`exposure: Gateway` requires permission to create HTTPRoutes in the namespace"
     - expression: >-
         size(variables.domains) == 0
         || variables.hosts.all(host, variables.domains.exists(domain,
@@ -763,18 +763,18 @@ spec:
       expression: "object.spec.?experiment.?safety.?dryRun.orValue(object.spec.?safety.?dryRun.orValue(false))"
   validations:
     - expression: "variables.isDryRun || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('delete').allowed()"
-      message: "an experiment is for who may delete pods in its namespace"
+      message: "an experiment requires permission to delete pods in its namespace"
     - expression: >-
         variables.isDryRun || !(variables.fault in ['NodeDrain', 'NodeStop', 'ZoneOutage'])
         || variables.mayTouchNodes
         || authorizer.group('').resource('nodes').check('patch').allowed()
       message: >-
-        this fault takes nodes from everybody: it is for who may change nodes, and for namespaces with the label scalableapp.dev/node-faults=allowed
+        this fault affects every pod on a node: it requires permission to patch nodes, or a namespace with the label scalableapp.dev/node-faults=allowed
     - expression: >-
         variables.isDryRun || variables.fault != 'OperatorKill' ||
         authorizer.group('').resource('pods').namespace('scalableapp-system').check('delete').allowed()
       message: >-
-        OperatorKill is for who may delete the operator's pods
+        OperatorKill requires permission to delete the operator's pods
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

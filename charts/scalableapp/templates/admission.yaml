@@ -1,5 +1,5 @@
-{{- /* Nobody gets by the operator or the chaos process what he may not do himself: the API server asks what the rights of
-       whoever writes a resource are. An older API server has no such policies; a value of an older release has none of these. */ -}}
+{{- /* Prevents privilege escalation through the operator or the chaos controller: the API server checks the permissions of the
+       user who writes a resource. Older API servers have no such policies, and values of an older release have no `admission`. */ -}}
 {{- $admission := mergeOverwrite (dict "enabled" true "podTemplatePatch" true "annotations" list "hosts" "Any" "nodeFaults" "Rights") (.Values.admission | default dict) -}}
 {{- if and $admission.enabled (or (.Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy") (semverCompare ">=1.30-0" .Capabilities.KubeVersion.Version)) }}
 {{- $name := include "scalableapp.fullname" . }}
@@ -14,7 +14,7 @@ spec:
   matchConstraints:
     resourceRules:
       - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [CREATE, UPDATE], resources: [scalableapps]}
-  matchConditions:  # labels, status and what is unchanged are for everybody who may write them
+  matchConditions:  # a write that leaves the spec unchanged needs no further permission
     - {name: spec-is-new, expression: "oldObject == null || object.spec != oldObject.spec"}
   variables:
     - name: before
@@ -47,17 +47,17 @@ spec:
     - expression: >-
         oldObject != null || !(object.metadata.namespace.startsWith('kube-')
         || object.metadata.namespace == {{ squote .Release.Namespace }})
-      message: "no application runs in kube-* or beside the operator: it could use the accounts there; choose another namespace"
+      message: "a ScalableApp is not allowed in kube-* or in the operator's namespace, because it could use the service accounts there; choose another namespace"
     - expression: "authorizer.group('apps').resource('deployments').namespace(object.metadata.namespace).check('create').allowed()"
-      message: "a ScalableApp is for who may create Deployments in its namespace: what it makes runs any program"
+      message: "a ScalableApp requires permission to create Deployments in its namespace, because its pods can run any program"
     - expression: >-
         variables.exposure != 'Ingress' || !variables.entranceIsNew
         || authorizer.group('networking.k8s.io').resource('ingresses').namespace(object.metadata.namespace).check('create').allowed()
-      message: "`exposure: Ingress` is for who may create Ingresses in the namespace"
+      message: "`exposure: Ingress` requires permission to create Ingresses in the namespace"
     - expression: >-
         variables.exposure != 'Gateway' || !variables.entranceIsNew
         || authorizer.group('gateway.networking.k8s.io').resource('httproutes').namespace(object.metadata.namespace).check('create').allowed()
-      message: "`exposure: Gateway` is for who may create HTTPRoutes in the namespace"
+      message: "`exposure: Gateway` requires permission to create HTTPRoutes in the namespace"
     - expression: >-
         size(variables.domains) == 0{{ if eq $admission.hosts "Listed" }} && size(variables.hosts) == 0{{ end }}
         || variables.hosts.all(host, variables.domains.exists(domain,
@@ -144,7 +144,7 @@ spec:
       expression: "object.spec.?experiment.?safety.?dryRun.orValue(object.spec.?safety.?dryRun.orValue(false))"
   validations:
     - expression: "variables.isDryRun || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('delete').allowed()"
-      message: "an experiment is for who may delete pods in its namespace"
+      message: "an experiment requires permission to delete pods in its namespace"
     - expression: >-
         variables.isDryRun || !(variables.fault in ['NodeDrain', 'NodeStop', 'ZoneOutage'])
         || variables.mayTouchNodes
@@ -152,8 +152,8 @@ spec:
         || authorizer.group('').resource('nodes').check('patch').allowed()
         {{- end }}
       message: >-
-        this fault takes nodes from everybody: it is for {{ if eq $admission.nodeFaults "Rights" }}who may change nodes, and for {{ end -}}
-        namespaces with the label scalableapp.dev/node-faults=allowed
+        this fault affects every pod on a node: it requires {{ if eq $admission.nodeFaults "Rights" }}permission to patch nodes, or {{ end -}}
+        a namespace with the label scalableapp.dev/node-faults=allowed
     - expression: >-
         variables.isDryRun || variables.fault != 'OperatorKill' ||
         {{- if ne $admission.nodeFaults "Rights" }}
@@ -161,7 +161,7 @@ spec:
         {{- end }}
         authorizer.group('').resource('pods').namespace({{ squote .Release.Namespace }}).check('delete').allowed()
       message: >-
-        OperatorKill is for who may delete the operator's pods
+        OperatorKill requires permission to delete the operator's pods
         {{- if ne $admission.nodeFaults "Rights" }}, in a namespace with the label scalableapp.dev/node-faults=allowed{{ end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

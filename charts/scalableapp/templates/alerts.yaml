@@ -19,23 +19,23 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} has not been Ready for ten minutes'
-            description: "The application is not as its spec asks for; old pods may still serve."
+            description: "The application does not match its spec. Old pods may still be serving."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppNotReady") | nindent 12 }}
         - alert: ScalableAppStalled
           expr: max by (namespace, name) (scalableapp_stalled) == 1
           for: 1m
           labels: {severity: critical}
           annotations:
-            summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not get any further without help'
-            description: "No retry can heal it: a person has to change the spec, or what it needs."
+            summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled'
+            description: "Retries will not fix it. Correct the spec, or the dependency that the Stalled condition names."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppStalled") | nindent 12 }}
         - alert: ScalableAppCircuitOpen
           expr: max by (namespace, name) (scalableapp_circuit_open) == 1
           for: 2m
           labels: {severity: critical}
           annotations:
-            summary: A circuit breaker of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} answers in its place
-            description: "The web pods answer with errors, and visitors get the error of the load balancer."
+            summary: A circuit breaker of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is open
+            description: "The web pods return errors, so the load balancer rejects requests."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppCircuitOpen") | nindent 12 }}
         - alert: ScalableAppAutoscalerOff
           expr: max by (namespace, name) (scalableapp_autoscaling_active) == 0
@@ -43,7 +43,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not scale'
-            description: "The autoscaler does not know how busy its pods are: their number stays as it is, whatever the load."
+            description: "The autoscaler has no CPU metrics, so the number of pods does not follow the load."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
         - alert: ScalableAppOperatorBehind
           expr: >-
@@ -52,15 +52,15 @@ spec:
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: The operator does not keep up
-            description: "Reconciles wait more than 5 s on average: workers follow their backlog late."
+            summary: The operator is falling behind
+            description: "Reconciles wait more than 5 s on average, so workers scale late."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorBehind") | nindent 12 }}
         - alert: ScalableAppOperatorAbsent
           expr: absent(leader_election_master_status{name="scalableapp-operator"} == 1)
           for: 10m
           labels: {severity: critical}
           annotations:
-            summary: No operator is at work
-            description: "Applications go on as they are: nothing is repaired, changed or scaled by their specs."
+            summary: No operator is running as leader
+            description: "Applications keep running, but they are not repaired and spec changes are not applied."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
 {{- end }}

@@ -18,17 +18,17 @@ spec:
           for: 2m
           labels: {severity: critical}
           annotations:
-            summary: Something that a chaos fault changed cannot be given back
+            summary: A chaos fault cannot be reverted
             description: >-
               A node may be cordoned, cut off or without power, or a NetworkPolicy left, past the end of its run. The log
-              of the chaos process says which, and why.
+              of the chaos controller says which, and why.
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosFaultNotReverted") | nindent 12 }}
         - alert: ScalableAppChaosRunFailed
           expr: sum by (namespace, app) (increase(scalableapp_chaos_runs_total{verdict="Failed"}[1h])) > 0
           labels: {severity: warning}
           annotations:
             summary: A chaos run of {{ "{{ $labels.namespace }}/{{ $labels.app }}" }} has failed
-            description: The application did not withstand what it is expected to withstand.
+            description: The application did not meet the expectations of the experiment.
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosRunFailed") | nindent 12 }}
         - alert: ScalableAppChaosScheduleMissed
           expr: >-
@@ -36,10 +36,10 @@ spec:
             (increase(scalableapp_chaos_schedule_missed_total{reason=~"TooLate|Overtaken"}[1h])) > 0
           labels: {severity: info}
           annotations:
-            summary: A time of ChaosSchedule {{ "{{ $labels.namespace }}/{{ $labels.schedule }}" }} passed without a run
+            summary: ChaosSchedule {{ "{{ $labels.namespace }}/{{ $labels.schedule }}" }} missed a scheduled run
             description: >-
-              The chaos process was away longer than startingDeadlineSeconds (TooLate), or it was away or a run stood in the
-              way until the next time came (Overtaken).
+              The chaos controller was down for longer than startingDeadlineSeconds (TooLate), or it was down or another run
+              was active until the next scheduled time (Overtaken).
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosScheduleMissed") | nindent 12 }}
         - alert: ScalableAppChaosProvesNothing
           expr: >-
@@ -47,15 +47,15 @@ spec:
             unless (sum by (namespace, app) (increase(scalableapp_chaos_runs_total{verdict!="Inconclusive"}[1w])) > 0)
           labels: {severity: warning}
           annotations:
-            summary: No chaos run of {{ "{{ $labels.namespace }}/{{ $labels.app }}" }} has proved anything for a week
-            description: All of them were Inconclusive, two at least. Nobody knows whether the application withstands anything.
+            summary: No chaos run of {{ "{{ $labels.namespace }}/{{ $labels.app }}" }} has been conclusive for a week
+            description: There were at least two runs, and all were Inconclusive, so the application's resilience is not verified.
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosProvesNothing") | nindent 12 }}
         - alert: ScalableAppChaosAbsent
           expr: absent(scalableapp_chaos_leftovers_total)
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: No chaos process is there
-            description: Nothing is run at its time, and what a fault has changed is given back by the operator at best.
+            summary: The chaos controller is not running
+            description: Scheduled experiments do not run, and only the operator can revert an active fault.
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosAbsent") | nindent 12 }}
 {{- end }}

@@ -95,9 +95,9 @@ spec:
 {{- end }}
 
 {{/* `(.Values.exposure)`: an upgrade with --reuse-values has no values that are newer than its release. */}}
-{{/* What the operator may do where it watches. It reads no Secret and no ConfigMap: a missing one is told by the pod
-     that waits for it. No pod waits for an Ingress' certificate: those that are named in `exposure.tlsSecretNames` it
-     may look for, and keeps nothing of them. */}}
+{{/* The operator's permissions in the namespaces it watches. It does not read an application's Secrets: a missing one
+     shows in the status of the pod that waits for it. No pod waits for an Ingress certificate, so the operator may get the
+     Secrets in `exposure.tlsSecretNames`; it discards their data. */}}
 {{- define "scalableapp.operatorRules" -}}
 - apiGroups: [scalableapp.dev]
   resources: [scalableapps]

@@ -129,18 +129,18 @@ std::string lineWith(const std::string& part, const std::string& text) {
 }
 
 TEST_F(Accounts, GetNothingThatTheyMayNotDoThemselves) {
-    const std::string deploy = "may create Deployments";
-    const std::string kill = "may delete pods";
-    const std::string nodes = "who may change nodes";
+    const std::string deploy = "permission to create Deployments";
+    const std::string kill = "permission to delete pods";
+    const std::string nodes = "permission to patch nodes";
     const std::vector<Try> tries{
         {app(), deploy, "", ""},
         {app("exposure: Ingress, host: shop.example.com"), deploy, "", ""},
-        {app("exposure: Gateway, host: shop.example.com"), deploy, "may create HTTPRoutes", ""},
+        {app("exposure: Gateway, host: shop.example.com"), deploy, "to create HTTPRoutes", ""},
         {experiment("PodKill"), kill, "", ""},
         {experiment("NodeDrain"), kill, nodes, ""},
         {experiment("NodeStop"), kill, nodes, ""},
         {experiment("ZoneOutage"), kill, nodes, ""},
-        {experiment("OperatorKill"), kill, "who may delete the operator's pods", ""},
+        {experiment("OperatorKill"), kill, "to delete the operator's pods", ""},
         {experiment("NodeDrain", ", safety: {dryRun: true}"), "", "", ""}};
     std::string all;
     for (size_t i = 0; i < tries.size(); ++i) {
@@ -158,7 +158,7 @@ TEST_F(Accounts, GetNothingThatTheyMayNotDoThemselves) {
     }
     for (const char* place : {kSystemNamespace, "kube-system"}) {
         auto beside = cluster({"-n", place, "create", "--dry-run=server", "-f", "-"}, app());
-        EXPECT_TRUE(has(beside.err, "beside the operator")) << place << ": " << beside.err;
+        EXPECT_TRUE(has(beside.err, "the operator's namespace")) << place << ": " << beside.err;
     }
 }
 
@@ -184,7 +184,7 @@ TEST_F(Accounts, ChangeOnlyWhatTheyMayMake) {
          {"host: login.example.com", "host: shop.example.com, hosts: [login.example.com]",
           "host: shop.example.com, tlsSecretName: other",
           "host: shop.example.com, annotations: [{name: a/b, value: c}]"}) {
-        EXPECT_TRUE(has(changed(entrance), "may create Ingresses")) << entrance;
+        EXPECT_TRUE(has(changed(entrance), "to create Ingresses")) << entrance;
     }
 }
 
