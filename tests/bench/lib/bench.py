@@ -4,7 +4,7 @@ import statistics
 import time
 
 from kube import operator_kubeconfig
-from operators import OURS, PEER, Operator, free_lease
+from operators import Operator, free_lease
 
 
 class Bench:
@@ -14,33 +14,31 @@ class Bench:
         self.api, self.folder, self.private, self.options, self.figures = api, folder, private, options, figures
         self.kubeconfig = operator_kubeconfig(api, private)
 
-    def start(self, kind, kubeconfig=None, flags=()):
+    def start(self, kubeconfig=None, flags=()):
         """Starts an operator; nothing is awaited."""
-        return Operator(kind, self.options["binaries"], kubeconfig or self.kubeconfig, self.folder, self.options["workers"],
+        return Operator(self.options["binaries"]["operator"], kubeconfig or self.kubeconfig, self.folder, self.options["workers"],
                         self.options["transport"], flags)
 
     @contextlib.contextmanager
-    def running(self, kind, kubeconfig=None, flags=()):
+    def running(self, kubeconfig=None, flags=()):
         """An operator that leads, until the block ends."""
         free_lease(self.api)
-        operator = self.start(kind, kubeconfig, flags)
+        operator = self.start(kubeconfig, flags)
         try:
             operator.wait(operator.leading, 60, "does not lead")
             yield operator
         finally:
             operator.end()
 
-    def add(self, scene, row, unit, kind, value, bound=None):
-        self.figures.add(scene, row, unit, kind, value, bound)
+    def add(self, scene, row, unit, value, most=None):
+        self.figures.add(scene, row, unit, value, most)
 
     def turns(self):
-        """Both operators, `repeat` times, in changing order."""
-        for turn in range(self.options["repeat"]):
-            yield from (OURS, PEER) if turn % 2 == 0 else (PEER, OURS)
+        return range(self.options["repeat"])
 
 
 def resident(operator, seconds=5.0):
-    """MiB, the median over some seconds: a garbage collector makes it go up and down."""
+    """MiB, the median over some seconds."""
     samples = []
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:

@@ -1,4 +1,4 @@
-"""What is done outside of the cluster: building both operators, checking the peer, raising and removing the cluster."""
+"""What is done outside of the cluster: building the operator and the proxy, raising and removing the cluster."""
 import json
 import os
 import platform
@@ -8,7 +8,7 @@ import subprocess
 import sys
 import threading
 
-from operators import OURS, PEER, die_with_parent
+from operators import die_with_parent
 from say import Failed, say, step
 
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -16,7 +16,7 @@ TREE = os.path.realpath(os.path.join(HERE, "../../.."))
 BUILD = os.path.join(TREE, "build/bench")
 CLUSTER = os.path.join(TREE, "tests/cluster/cluster")
 GO = os.path.join(HERE, "go")
-BINARIES = {OURS: f"{BUILD}/operator/scalableapp-operator", PEER: f"{BUILD}/peer", "proxy": f"{BUILD}/proxy"}
+BINARIES = {"operator": f"{BUILD}/operator/scalableapp-operator", "proxy": f"{BUILD}/proxy"}
 
 
 def command(what, *words, log, **more):
@@ -29,64 +29,39 @@ def command(what, *words, log, **more):
         raise Failed(f"{what}: exit code {code}\n{tail}")
 
 
-def go(what, folder, *words, log, **more):
-    command(what, GO, os.path.join(TREE, "tests/bench", folder), *words, log=log, **more)
+def go(what, *words, log):
+    command(what, GO, os.path.join(TREE, "tests/bench/proxy"), *words, log=log)
 
 
 def build(folder):
     log = os.path.join(folder, "build.log")
     command("build: configuring the operator's release build", "cmake", "--preset", "release", "-B", BUILD, "-S", TREE, log=log, cwd=TREE)
-    command("build: the operator", "ninja", "-C", BUILD, "scalableapp-operator", "kubectl-scalableapp", log=log)
-    for module in ("peer", "proxy"):
-        go(f"build: the {module}", module, "build", "-trimpath", "-ldflags=-s -w", "-o", BINARIES[module], ".", log=log)
+    command("build: the operator", "ninja", "-C", BUILD, "scalableapp-operator", log=log)
+    go("build: the proxy", "build", "-o", BINARIES["proxy"], ".", log=log)
 
 
 def need_binaries(scenes):
-    """The scene `tiers` runs our operator alone."""
-    for path in [BINARIES[OURS]] if set(scenes) == {"tiers"} else BINARIES.values():
+    for path in BINARIES.values() if {"calls", "faults"} & set(scenes) else [BINARIES["operator"]]:
         if not os.path.exists(path):
             raise Failed(f"{path} is not built: leave --no-build away")
 
 
 def check(folder):
-    """The Go code is clean, and the peer plans what the operator plans."""
+    """Runs the benchmark's own tests."""
     log = os.path.join(folder, "check.log")
     command("check: the benchmark's own judgement", sys.executable, "-B", "-m", "unittest", "discover", "-s", HERE, log=log)
-    for module in ("peer", "proxy"):
-        go(f"check: go vet, {module}", module, "vet", "./...", log=log)
-    go("check: the proxy", "proxy", "test", "./...", log=log)
-    go("check: the peer plans the same objects", "peer", "test", "-count=1", "./...", log=log,
-       env={**os.environ, "KUBECTL_SCALABLEAPP": f"{BUILD}/operator/kubectl-scalableapp"})
-
-
-def peer_does(manifest):
-    """Whether the peer does all that the manifest's spec asks for: zones, and what stands in front of the web tier, it does not."""
-    spec = manifest.split("\nspec:\n", 1)[1]
-    return set(re.findall(r"^  (\w+):", spec, re.MULTILINE)) <= {"management", "progressDeadlineSeconds", "web"}
-
-
-def cases():
-    """Manifests that both must make the same of."""
-    out = []
-    for part in ("examples/stages", "tests/bench/cases"):
-        path = os.path.join(TREE, part)
-        for name in sorted(name for name in os.listdir(path) if name.endswith(".yaml")):
-            with open(os.path.join(path, name), encoding="utf-8") as file:
-                if peer_does(file.read()):
-                    out.append(os.path.join(path, name))
-    return out
+    go("check: go vet", "vet", "./...", log=log)
+    go("check: the proxy", "test", "./...", log=log)
 
 
 def sizes(figures, folder):
     """MiB of the binary, and of an image that holds it and what it loads."""
-    for kind in (OURS, PEER):
-        image = os.path.join(folder, f"{kind}.tar")
-        name = os.path.basename(BINARIES[kind])
-        command(f"size: an image of {kind}", sys.executable, os.path.join(TREE, "tests/cluster/image"), "--strip", "--name", f"{kind}:1",
-                "--entrypoint", f"/usr/bin/{name}", "--out", image, BINARIES[kind], log=os.path.join(folder, "image.log"))
-        figures.add("size", "binary", "MiB", kind, os.path.getsize(BINARIES[kind]) / 2**20)
-        figures.add("size", "image with what it loads", "MiB", kind, os.path.getsize(image) / 2**20)
-        os.remove(image)
+    binary, image = BINARIES["operator"], os.path.join(folder, "operator.tar")
+    command("size: the image", sys.executable, os.path.join(TREE, "tests/cluster/image"), "--strip", "--name", "operator:1",
+            "--entrypoint", "/usr/bin/scalableapp-operator", "--out", image, binary, log=os.path.join(folder, "image.log"))
+    figures.add("size", "binary", "MiB", os.path.getsize(binary) / 2**20)
+    figures.add("size", "image with what it loads", "MiB", os.path.getsize(image) / 2**20)
+    os.remove(image)
 
 
 class Raised:
@@ -103,6 +78,10 @@ class Raised:
             command("cluster: up, simulated nodes", CLUSTER, "up", "--profile", "scale", *self._size, log=self._log)
             definition = os.path.join(TREE, "crds/scalableapps.yaml")
             command("cluster: the definition", CLUSTER, "kubectl", "apply", "--server-side", "-f", definition, log=self._log)
+            # --for=condition fails at once while the conditions are still null.
+            named = "--for=jsonpath={.status.acceptedNames.kind}=ScalableApp"
+            command("cluster: waiting for the definition's names", CLUSTER, "kubectl", "wait", named,
+                    "crd/scalableapps.scalableapp.dev", "--timeout=30s", log=self._log)
             command("cluster: waiting for the definition", CLUSTER, "kubectl", "wait", "--for=condition=Established",
                     "crd/scalableapps.scalableapp.dev", "--timeout=30s", log=self._log)
         except BaseException:
@@ -147,14 +126,11 @@ def describe():
 
     with open("/proc/cpuinfo", encoding="utf-8") as info:
         model = re.search(r"model name\s*: (.*)", info.read())
-    with open(os.path.join(HERE, "../peer/go.mod"), encoding="utf-8") as module:
-        peer = re.search(r"sigs.k8s.io/controller-runtime (\S+)", module.read())[1]
     with open(os.path.join(TREE, "tests/cluster/lib/plan.sh"), encoding="utf-8") as plan:
-        versions = dict(re.findall(r"^(KUBERNETES_VERSION|GO_VERSION)=(\S+)", plan.read(), re.MULTILINE))
+        kubernetes = re.search(r"^KUBERNETES_VERSION=(\S+)", plan.read(), re.MULTILINE)[1]
     return {"date": first(["date", "-u", "+%Y-%m-%d %H:%M UTC"]), "commit": first(["git", "rev-parse", "--short", "HEAD"]),
             "machine": f"{os.cpu_count()} × {model[1] if model else platform.machine()}, Linux {platform.release()}",
-            "kubernetes": versions["KUBERNETES_VERSION"], "go": versions["GO_VERSION"], "controller-runtime": peer,
-            "compiler": first(["g++", "-dumpfullversion"]), "load": os.getloadavg()[0]}
+            "kubernetes": kubernetes, "compiler": first(["g++", "-dumpfullversion"]), "load": os.getloadavg()[0]}
 
 
 def on_signals():

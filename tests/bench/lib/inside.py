@@ -4,7 +4,6 @@ import sys
 import tempfile
 
 import scene_calls
-import scene_equal
 import scene_failures
 import scene_foreign
 import scene_idle
@@ -17,13 +16,12 @@ from say import Failed
 
 
 def scale(bench, step):
-    apps = scene_scale.run(bench, step["count"], step["kind"])
+    apps = scene_scale.run(bench, step["count"])
     if not step["last"]:
         apps.remove()
 
 
 SCENES = {
-    "equal": lambda bench, _: scene_equal.run(bench),
     "idle": lambda bench, _: scene_idle.run(bench),
     "calls": lambda bench, _: scene_calls.run(bench),
     "scale": scale,

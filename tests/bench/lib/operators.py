@@ -1,4 +1,4 @@
-"""The two operators as processes: how they are started, and what the kernel and they themselves say of them."""
+"""The operator as a process: how it is started, its resource use and its metrics."""
 import collections
 import ctypes
 import itertools
@@ -14,8 +14,7 @@ from say import Failed
 
 TICKS = os.sysconf("SC_CLK_TCK")
 LEASE_NAMESPACE = "bench-operators"
-OURS, PEER = "ours", "peer"
-_ports = itertools.count(18100, 2)
+_ports = itertools.count(18100)
 _libc = ctypes.CDLL(None)
 
 
@@ -86,21 +85,14 @@ def get(url, timeout=5):
 
 
 class Operator(Process):
-    """One of the two, with its metrics."""
+    """A running operator, with its metrics."""
 
-    def __init__(self, kind, binaries, kubeconfig, folder, workers, transport, flags=()):
-        self.kind = kind
-        port = next(_ports)
-        self.metrics_url = f"http://127.0.0.1:{port}/metrics"
-        if kind == OURS:
-            self.ready_url = f"http://127.0.0.1:{port}/readyz"
-            command = [binaries[OURS], "--kubeconfig", kubeconfig, "--listen", f"127.0.0.1:{port}"]
-        else:
-            self.ready_url = f"http://127.0.0.1:{port + 1}/readyz"
-            command = [binaries[PEER], "--kubeconfig", kubeconfig, "--metrics-bind-address", f"127.0.0.1:{port}",
-                       "--health-probe-bind-address", f"127.0.0.1:{port + 1}"]
-        command += ["--workers", str(workers), "--lease-namespace", LEASE_NAMESPACE, *flags]
-        super().__init__(kind, command, folder, {"PATH": "/usr/bin:/bin", "HOME": folder, "KUBE_TRANSPORT": transport})
+    def __init__(self, binary, kubeconfig, folder, workers, transport, flags=()):
+        address = f"127.0.0.1:{next(_ports)}"
+        self.metrics_url, self.ready_url = f"http://{address}/metrics", f"http://{address}/readyz"
+        command = [binary, "--kubeconfig", kubeconfig, "--listen", address, "--workers", str(workers),
+                   "--lease-namespace", LEASE_NAMESPACE, *flags]
+        super().__init__("operator", command, folder, {"PATH": "/usr/bin:/bin", "HOME": folder, "KUBE_TRANSPORT": transport})
 
     def ready(self):
         return get(self.ready_url)[0] == 200
@@ -158,5 +150,4 @@ class Operator(Process):
 
 def free_lease(api):
     """Nobody's lease is waited out, except where that is what is measured."""
-    for name in ("scalableapp-operator", "scalableapp-peer"):
-        api.must("DELETE", f"/apis/coordination.k8s.io/v1/namespaces/{LEASE_NAMESPACE}/leases/{name}", allow=(404,))
+    api.must("DELETE", f"/apis/coordination.k8s.io/v1/namespaces/{LEASE_NAMESPACE}/leases/scalableapp-operator", allow=(404,))

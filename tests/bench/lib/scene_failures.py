@@ -46,8 +46,8 @@ class Returns:
         self._watch.stop()
 
 
-def settled(bench, kind, operator, count=COUNT, name="failures"):
-    apps = Apps(bench.api, f"bench-{name}-{kind}", count)
+def settled(bench, operator, count=COUNT, name="failures"):
+    apps = Apps(bench.api, f"bench-{name}", count)
     with Progress(apps) as progress:
         apps.create()
         progress.wait_ready()
@@ -55,7 +55,7 @@ def settled(bench, kind, operator, count=COUNT, name="failures"):
     return apps
 
 
-def repair(bench, kind, apps):
+def repair(bench, apps):
     latencies = []
     with Returns(apps) as returns:
         for turn in range(REPAIRS):
@@ -64,61 +64,61 @@ def repair(bench, kind, apps):
             bench.api.must("DELETE", f"{apps.children('services')}/{name}")
             latencies.append(returns.since(name, begun))
             time.sleep(0.3)
-    bench.add(SCENE, "deleted child until it is made again, p50", "ms", kind, percentile(latencies, 0.5) * 1000)
-    bench.add(SCENE, "deleted child until it is made again, most", "ms", kind, max(latencies) * 1000)
+    bench.add(SCENE, "deleted child until it is made again, p50", "ms", percentile(latencies, 0.5) * 1000)
+    bench.add(SCENE, "deleted child until it is made again, most", "ms", max(latencies) * 1000)
 
 
-def takeover(bench, kind, apps, number, row):
+def takeover(bench, apps, number, row):
     """The leader gets a signal; the standby's first write for an edit that comes right after."""
     free_lease(bench.api)
-    leader = bench.start(kind)
+    leader = bench.start()
     leader.wait(leader.leading, 60, "does not lead")
-    standby = bench.start(kind)
+    standby = bench.start()
     try:
         standby.wait_ready()
         leader.wait_idle()
         time.sleep(3)  # the standby has seen the Lease at least once
         if standby.leading():
-            raise Failed(f"{kind}: two leaders at once")
+            raise Failed("two leaders at once")
         with Edits(apps) as edits:
             begun = time.monotonic()
             leader.end(number)
             gone = time.monotonic()
             key = edits.ask(0)
-            bench.add(SCENE, row, "s", kind, gone - begun + edits.latency(key))
+            bench.add(SCENE, row, "s", gone - begun + edits.latency(key))
     finally:
         leader.end(signal.SIGKILL)
         standby.end()
 
 
 def run_leaders(bench):
-    for kind in bench.turns():
-        with step(f"failover: {kind}: repair of a deleted child"), bench.running(kind) as operator:
-            apps = settled(bench, kind, operator)
-            repair(bench, kind, apps)
+    for _ in bench.turns():
+        with step("failover: repair of a deleted child"), bench.running() as operator:
+            apps = settled(bench, operator)
+            repair(bench, apps)
         for turn in range(3):
-            with step(f"failover: {kind}: SIGTERM {turn + 1} of 3"):
-                takeover(bench, kind, apps, signal.SIGTERM, "standby writes after the leader's SIGTERM")
+            with step(f"failover: SIGTERM {turn + 1} of 3"):
+                takeover(bench, apps, signal.SIGTERM, "standby writes after the leader's SIGTERM")
         for turn in range(2):
-            with step(f"failover: {kind}: SIGKILL {turn + 1} of 2"):
-                takeover(bench, kind, apps, signal.SIGKILL, "standby writes after the leader's SIGKILL")
+            with step(f"failover: SIGKILL {turn + 1} of 2"):
+                takeover(bench, apps, signal.SIGKILL, "standby writes after the leader's SIGKILL")
         apps.remove()
 
 
-def failing(bench, kind, gate):
-    apps = Apps(bench.api, f"bench-failing-{kind}", FAILING_COUNT)
-    with bench.running(kind, gate.kubeconfig) as operator:
+def failing(bench, gate):
+    apps = Apps(bench.api, "bench-failing", FAILING_COUNT)
+    with bench.running(gate.kubeconfig) as operator:
         gate.order("reset")
         gate.order(f"fail?percent={FAILING_PERCENT}")
         try:
             with Progress(apps) as progress:
                 begun = apps.create()
                 row = f"{FAILING_PERCENT} % of calls fail: {FAILING_COUNT} apps"
-                bench.add(SCENE, f"{row} with children and status", "s", kind, progress.wait_status() - begun)
-                bench.add(SCENE, f"{row} Ready", "s", kind, progress.wait_ready() - begun)
+                bench.add(SCENE, f"{row} with children and status", "s", progress.wait_status() - begun)
+                bench.add(SCENE, f"{row} Ready", "s", progress.wait_ready() - begun)
             operator.wait_idle(quiet=5)
             apps.check_children()
-            bench.add(SCENE, f"{row}, calls", "per app", kind, sum(gate.requests().values()) / FAILING_COUNT)
+            bench.add(SCENE, f"{row}, calls", "per app", sum(gate.requests().values()) / FAILING_COUNT)
         finally:
             gate.order("fail?percent=0")
     apps.remove()
@@ -127,9 +127,9 @@ def failing(bench, kind, gate):
 class Supervised:
     """An operator that is started again when it ends, as a kubelet does it."""
 
-    def __init__(self, bench, kind, kubeconfig):
+    def __init__(self, bench, kubeconfig):
         self.restarts = 0
-        self._make = lambda: bench.start(kind, kubeconfig)
+        self._make = lambda: bench.start(kubeconfig)
         self._over = threading.Event()
         self.operator = self._make()
         self._thread = threading.Thread(target=self._look, daemon=True)
@@ -151,14 +151,14 @@ class Supervised:
         self.operator.end()
 
 
-def outage(bench, kind, gate):
+def outage(bench, gate):
     seconds = bench.options["outage"]
     free_lease(bench.api)
-    supervised = Supervised(bench, kind, gate.kubeconfig)
+    supervised = Supervised(bench, gate.kubeconfig)
     try:
         operator = supervised.operator
         operator.wait(operator.leading, 60, "does not lead")
-        apps = settled(bench, kind, operator, name="outage")
+        apps = settled(bench, operator, name="outage")
         time.sleep(2)
         with Edits(apps) as edits:
             gate.order("reset")
@@ -171,9 +171,9 @@ def outage(bench, kind, gate):
             back = time.monotonic()
             edits.latency(key)
             row = f"API server away for {seconds} s"
-            bench.add(SCENE, f"{row}: until an edit made meanwhile is written", "s", kind, time.monotonic() - back)
-            bench.add(SCENE, f"{row}: connections tried meanwhile", "", kind, tries)
-            bench.add(SCENE, f"{row}: ended and was started again", "", kind, supervised.restarts)
+            bench.add(SCENE, f"{row}: until an edit made meanwhile is written", "s", time.monotonic() - back)
+            bench.add(SCENE, f"{row}: connections tried meanwhile", "", tries)
+            bench.add(SCENE, f"{row}: ended and was started again", "", supervised.restarts)
     finally:
         gate.order("outage?on=false")
         supervised.end()
@@ -182,9 +182,9 @@ def outage(bench, kind, gate):
 
 def run_faults(bench):
     with proxy(bench) as gate:
-        for kind in bench.turns():
-            with step(f"faults: {kind}: {FAILING_PERCENT} % of calls fail"):
-                failing(bench, kind, gate)
-        for kind in bench.turns():
-            with step(f"faults: {kind}: no API server for {bench.options['outage']} s"):
-                outage(bench, kind, gate)
+        for _ in bench.turns():
+            with step(f"faults: {FAILING_PERCENT} % of calls fail"):
+                failing(bench, gate)
+        for _ in bench.turns():
+            with step(f"faults: no API server for {bench.options['outage']} s"):
+                outage(bench, gate)

@@ -29,9 +29,9 @@ def run(bench):
     count = bench.options["foreign"]
     with step(f"foreign: making {count} Secrets and {count} ConfigMaps"):
         fill(bench, count)
-    for kind in bench.turns():
-        with step(f"foreign: {kind}"), bench.running(kind) as operator:
+    for _ in bench.turns():
+        with step("foreign: the operator at rest"), bench.running() as operator:
             time.sleep(15)
             scene = f"{count:,} foreign Secrets and ConfigMaps"
-            bench.add(scene, "memory", "MiB", kind, resident(operator, 5), ("value", 40))
-            bench.add(scene, "peak memory", "MiB", kind, operator.peak())
+            bench.add(scene, "memory", "MiB", resident(operator, 5), most=40)
+            bench.add(scene, "peak memory", "MiB", operator.peak())

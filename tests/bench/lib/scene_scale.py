@@ -14,79 +14,79 @@ FLOOD = 300
 SELDOM = 0.1
 
 
-def converge(bench, kind, apps, operator, scene):
+def converge(bench, apps, operator, scene):
     before = operator.cpu()
     with Progress(apps) as progress:
         begun = apps.create()
-        bench.add(scene, "apps with children and status", "s", kind, progress.wait_status() - begun, ("ratio", 1.0))
-        bench.add(scene, "apps Ready", "s", kind, progress.wait_ready() - begun)
+        bench.add(scene, "apps with children and status", "s", progress.wait_status() - begun)
+        bench.add(scene, "apps Ready", "s", progress.wait_ready() - begun)
     operator.wait_idle()
     apps.check_children()
     spent, reconciles = operator.cpu() - before, operator.reconciles()
-    bench.add(scene, "reconciles per app", "", kind, reconciles / apps.count)
-    bench.add(scene, "processor per app, until Ready", "ms", kind, spent / apps.count * 1000)
-    bench.add(scene, "processor per reconcile, until Ready", "ms", kind, spent / reconciles * 1000, ("ratio", 1 / 3))
+    bench.add(scene, "reconciles per app", "", reconciles / apps.count)
+    bench.add(scene, "CPU per app, until Ready", "ms", spent / apps.count * 1000)
+    bench.add(scene, "CPU per reconcile, until Ready", "ms", spent / reconciles * 1000)
 
 
-def rest(bench, kind, operator, scene):
+def rest(bench, operator, scene):
     calls, spent, begun = operator.writes(), operator.cpu(), time.monotonic()
     time.sleep(REST_SECONDS)
     minutes = (time.monotonic() - begun) / 60
-    bench.add(scene, "processor at rest", "ms/min", kind, (operator.cpu() - spent) / minutes * 1000)
+    bench.add(scene, "CPU at rest", "ms/min", (operator.cpu() - spent) / minutes * 1000)
     after = operator.writes()
     # PUT is the Lease's renewal alone.
-    bench.add(scene, "mutating calls at rest", f"in {REST_SECONDS} s", kind,
-              sum(after[verb] - calls[verb] for verb in ("POST", "PATCH", "DELETE")), ("value", 0))
+    bench.add(scene, "mutating calls at rest", f"in {REST_SECONDS} s",
+              sum(after[verb] - calls[verb] for verb in ("POST", "PATCH", "DELETE")), most=0)
 
 
-def touch(bench, kind, apps, operator, scene):
+def touch(bench, apps, operator, scene):
     spent, reconciles, calls = operator.cpu(), operator.reconciles(), operator.writes()
     apps.touch(f"{time.time()}")
     operator.wait_idle()
     done = operator.reconciles() - reconciles
     if done < apps.count:
-        raise Failed(f"{kind}: only {done} reconciles of {apps.count} touched apps")
-    bench.add(scene, "writes although nothing was asked for", "", kind, operator.writes()["PATCH"] - calls["PATCH"], ("value", 0))
-    bench.add(scene, "processor per reconcile, nothing to do", "ms", kind, (operator.cpu() - spent) / done * 1000, ("ratio", 1 / 3))
+        raise Failed(f"only {done} reconciles of {apps.count} touched apps")
+    bench.add(scene, "writes although nothing was asked for", "", operator.writes()["PATCH"] - calls["PATCH"], most=0)
+    bench.add(scene, "CPU per reconcile, nothing to do", "ms", (operator.cpu() - spent) / done * 1000)
 
 
-def restart(bench, kind, apps, scene):
+def restart(bench, apps, scene):
     free_lease(bench.api)
-    operator = bench.start(kind)
+    operator = bench.start()
     try:
-        bench.add(scene, "restart until caches are complete", "s", kind, operator.wait_ready(), ("ratio", 1 / 2))
+        bench.add(scene, "restart until caches are complete", "s", operator.wait_ready())
         operator.wait(lambda: operator.reconciles() >= apps.count, 180, "does not look at every app again", SELDOM)
-        bench.add(scene, "restart until every app was looked at", "s", kind, time.monotonic() - operator.begun)
-        bench.add(scene, "restart, processor until then", "s", kind, operator.cpu())
+        bench.add(scene, "restart until every app was looked at", "s", time.monotonic() - operator.begun)
+        bench.add(scene, "restart, CPU until then", "s", operator.cpu())
         operator.wait_idle()
-        bench.add(scene, "restart, peak memory", "MiB", kind, operator.peak())
-        bench.add(scene, "restart, writes although nothing had changed", "", kind, operator.writes()["PATCH"], ("value", 0))
+        bench.add(scene, "restart, peak memory", "MiB", operator.peak())
+        bench.add(scene, "restart, writes although nothing had changed", "", operator.writes()["PATCH"], most=0)
     finally:
         operator.end()
 
 
-def edits_at_rest(bench, kind, apps, scene):
+def edits_at_rest(bench, apps, scene):
     latencies = []
     with Edits(apps) as edits:
         for turn in range(EDITS):
             latencies.append(edits.latency(edits.ask(turn % apps.count)))
             time.sleep(0.15)  # past what the last edit's own echo sets off
-    add_latencies(bench, scene, "edit at rest", kind, latencies)
+    add_latencies(bench, scene, "edit at rest", latencies)
 
 
-def add_latencies(bench, scene, row, kind, latencies):
-    bench.add(scene, f"{row} until its write, p50", "ms", kind, percentile(latencies, 0.5) * 1000)
-    bench.add(scene, f"{row} until its write, p99", "ms", kind, percentile(latencies, 0.99) * 1000)
+def add_latencies(bench, scene, row, latencies):
+    bench.add(scene, f"{row} until its write, p50", "ms", percentile(latencies, 0.5) * 1000)
+    bench.add(scene, f"{row} until its write, p99", "ms", percentile(latencies, 0.99) * 1000)
 
 
-def edits_in_flood(bench, kind, apps, scene):
+def edits_in_flood(bench, apps, scene):
     """The operator starts and finds new apps to make; people's edits of old ones should not wait behind them."""
     flood = Apps(bench.api, f"{apps.namespace}-flood", min(FLOOD, apps.count), pods=0)
     flood.create()
     free_lease(bench.api)
     keys = []
     with Edits(apps) as edits, Progress(flood) as progress:
-        operator = bench.start(kind)
+        operator = bench.start()
         try:
             operator.wait(operator.leading, 60, "does not lead")
             while progress.status_at is None and len(keys) < 400:
@@ -97,32 +97,32 @@ def edits_in_flood(bench, kind, apps, scene):
         finally:
             operator.end()
     if latencies:
-        add_latencies(bench, scene, "edit in a start-up flood", kind, latencies)
+        add_latencies(bench, scene, "edit in a start-up flood", latencies)
     flood.remove()
 
 
-def run(bench, count, kind):
+def run(bench, count):
     scene = f"{count:,} apps"
-    apps = Apps(bench.api, f"bench-{count}-{kind}", count)
-    with bench.running(kind) as operator:
+    apps = Apps(bench.api, f"bench-{count}", count)
+    with bench.running() as operator:
         time.sleep(3)
-        with step(f"scale: {count} apps, {kind}: until they are Ready"):
-            converge(bench, kind, apps, operator, scene)
-        with step(f"scale: {count} apps, {kind}: at rest"):
+        with step(f"scale: {count} apps: until they are Ready"):
+            converge(bench, apps, operator, scene)
+        with step(f"scale: {count} apps: at rest"):
             time.sleep(10)
-            bench.add(scene, "memory", "MiB", kind, resident(operator, 10), ("ratio", 1 / 5) if count >= 1000 else None)
-            bench.add(scene, "peak memory", "MiB", kind, operator.peak())
-            rest(bench, kind, operator, scene)
-        with step(f"scale: {count} apps, {kind}: every app touched"):
-            touch(bench, kind, apps, operator, scene)
-        with step(f"scale: {count} apps, {kind}: {EDITS} edits"):
-            edits_at_rest(bench, kind, apps, scene)
+            bench.add(scene, "memory", "MiB", resident(operator, 10))
+            bench.add(scene, "peak memory", "MiB", operator.peak())
+            rest(bench, operator, scene)
+        with step(f"scale: {count} apps: every app touched"):
+            touch(bench, apps, operator, scene)
+        with step(f"scale: {count} apps: {EDITS} edits"):
+            edits_at_rest(bench, apps, scene)
             operator.wait_idle()
     for turn in range(3):
-        with step(f"scale: {count} apps, {kind}: restart {turn + 1} of 3"):
-            restart(bench, kind, apps, scene)
-    with step(f"scale: {count} apps, {kind}: edits in a start-up flood"):
-        edits_in_flood(bench, kind, apps, scene)
+        with step(f"scale: {count} apps: restart {turn + 1} of 3"):
+            restart(bench, apps, scene)
+    with step(f"scale: {count} apps: edits in a start-up flood"):
+        edits_in_flood(bench, apps, scene)
     return apps
 
 
@@ -131,7 +131,6 @@ def add_slope(figures, counts):
     few, many = min(counts), max(counts)
     if few == many:
         return
-    for kind in ("ours", "peer"):
-        values = [figures.median(f"{count:,} apps", "memory", kind) for count in (few, many)]
-        if None not in values:
-            figures.add(f"{many:,} apps", "memory per 1,000 more apps", "MiB", kind, (values[1] - values[0]) / (many - few) * 1000, ("ratio", 1 / 5))
+    values = [figures.median(f"{count:,} apps", "memory") for count in (few, many)]
+    if None not in values:
+        figures.add(f"{many:,} apps", "memory per 1,000 more apps", "MiB", (values[1] - values[0]) / (many - few) * 1000)

@@ -1,10 +1,9 @@
-"""Applications with every tier, all Ready: what they take of the operator's memory and processor."""
+"""Applications with every tier, all Ready: what they take of the operator's memory and CPU."""
 import statistics
 import time
 
 from apps import Apps, Edits, Progress, app
 from bench import resident
-from operators import OURS
 from say import Failed, step
 from simulated_pods import QUEUE, SimulatedPods
 
@@ -36,16 +35,16 @@ def populate(bench, begin, end):
     for first in range(begin, end, BATCH):
         apps = batch(bench, first, min(BATCH, end - first))
         with step(f"tiers: {first + apps.count} apps with every tier"), Progress(apps) as progress:
-            with bench.running(OURS, flags=["--namespace", apps.namespace]):
+            with bench.running(flags=["--namespace", apps.namespace]):
                 apps.create()
                 progress.wait_ready()
 
 
 def measure(bench, count):
-    def add(row, unit, value, bound=None):
-        bench.add(f"{count} apps, every tier", row, unit, OURS, value, bound)
+    def add(row, unit, value):
+        bench.add(f"{count} apps, every tier", row, unit, value)
 
-    with step(f"tiers: one operator for {count} apps"), bench.running(OURS) as operator:
+    with step(f"tiers: one operator for {count} apps"), bench.running() as operator:
         operator.wait(lambda: operator.metrics()["scalableapp_ready"] == count, 600, "does not find all Ready", pause=2)
         begun, cpu, before = time.monotonic(), operator.cpu(), operator.reconciles()
         for _ in range(SCRAPES):
@@ -55,12 +54,12 @@ def measure(bench, count):
             raise Failed(f"only {metrics['scalableapp_ready']:.0f} of {count} apps stayed Ready; the log is {operator.log}")
         seconds, cpu, reconciles = time.monotonic() - begun, operator.cpu() - cpu, operator.reconciles() - before
         add("objects in the cache", "", metrics["informer_objects"])
-        add("processor per reconcile", "ms", cpu / reconciles * 1000)
-        add("processors in use", "", cpu / seconds)
+        add("CPU per reconcile", "ms", cpu / reconciles * 1000)
+        add("CPUs in use", "", cpu / seconds)
         add("from one reconcile of an app to the next", "s", seconds * count / reconciles)
         with Edits(batch(bench, 0, 10)) as edits:
             add("edit until its write, p50", "ms", 1000 * statistics.median(edits.latency(edits.ask(i)) for i in range(10)))
-        add("memory", "MiB", resident(operator, 10), ("value", 40) if count <= 1000 else None)
+        add("memory", "MiB", resident(operator, 10))
         add("memory, peak", "MiB", operator.peak())
 
 

@@ -1,5 +1,5 @@
-// The proxy stands between an operator and the API server: it counts requests and makes some of them fail. Both
-// operators get the very same one, with the same seed.
+// The proxy stands between the operator and the API server: it counts requests and makes some of them fail, from a
+// fixed seed.
 //
 //	proxy -listen 127.0.0.1:7443 -control 127.0.0.1:7080 -upstream https://10.0.0.1:6443 \
 //	      -upstream-ca ca.crt -client-cert admin.crt -client-key admin.key -ca-out proxy-ca.crt
