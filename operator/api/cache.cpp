@@ -60,15 +60,15 @@ void checkValue(Fields& item, const NameValue& parameter, const ParameterGroup& 
 void readParameters(Fields& cache, std::vector<NameValue>& out) {
     cache.list("parameters", {.most = 32, .key = "name"},
                "Redis settings. A change restarts the members one at a time. Memory, eviction, "
-               "persistence and failover have their own fields; replication, ports and logins "
-               "belong to the operator.",
+               "persistence and failover have their own fields; the operator manages replication, "
+               "ports and credentials.",
                [&](Fields& item) {
                    NameValue parameter;
                    item.require("name",
                                 "name a Redis setting, for example `notify-keyspace-events`");
                    item.oneOf("name", parameter.name, parameterNames(), "Name of the setting.");
                    item.requiredText("value", parameter.value, {1, 32}, "give its value",
-                                     "Its value, as in redis.conf.");
+                                     "Value of the setting, as in redis.conf.");
                    for (const auto& group : parameterGroups()) {
                        checkValue(item, parameter, group);
                    }
@@ -82,13 +82,13 @@ void readVolumes(Fields& cache, Storage& out) {
     cache.object("storage", "The PVC of each member of a persistent set.", [&](Fields& from) {
         std::optional<int64_t> size;
         from.integer("sizeGiB", size, 1, 65536,
-                     "Its size, in GiB. Redis needs three times `memoryMiB`, so the PVC is never "
-                     "smaller than that. PVCs grow where the StorageClass allows it, and never "
-                     "shrink.");
+                     "Size of the PVC, in GiB. Redis needs three times `memoryMiB`, so the PVC is "
+                     "never smaller than that. PVCs are expanded if the StorageClass allows it, "
+                     "and never shrink.");
         out.sizeGiB = size.value_or(0);
         from.text("storageClassName", out.storageClassName, {.most = 253},
-                  "Its StorageClass; the cluster's default when not given. It cannot change while "
-                  "the set exists.");
+                  "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be "
+                  "changed while the set exists.");
     });
 }
 
@@ -97,38 +97,39 @@ void readVolumes(Fields& cache, Storage& out) {
 void readCache(Fields& spec, std::optional<Cache>& out) {
     spec.object(
         "cache",
-        "Redis, for what can be looked up again and for visitors' sessions. Its address and log-in "
-        "reach the application's pods as CACHE_URL and SESSION_URL, and under /bindings/cache and "
+        "Redis, for cached data and user sessions. The application's pods receive its address and "
+        "credentials as CACHE_URL and SESSION_URL, and under /bindings/cache and "
         "/bindings/sessions.",
         [&](Fields& from) {
             auto& cache = out.emplace();
             std::string engine = "Redis";
-            from.oneOf("engine", engine, {"Redis"}, "The kind of cache.");
-            from.text("image", cache.image, {1, 512}, "Redis 7 or later, with a shell.");
+            from.oneOf("engine", engine, {"Redis"}, "Cache engine.");
+            from.text("image", cache.image, {1, 512},
+                      "Container image with Redis 7 or later and a shell.");
             from.oneOf("purpose", cache.purpose,
                        {{"Cache", CachePurpose::Cache},
                         {"Session", CachePurpose::Session},
                         {"CacheAndSession", CachePurpose::CacheAndSession}},
-                       "What it keeps; eviction and persistence are chosen as safe as that needs. "
-                       "Sessions have members of their own.");
+                       "Kind of data stored, which determines safe defaults for eviction and "
+                       "persistence. Sessions are stored on separate members.");
             from.boolean("highlyAvailable", cache.highlyAvailable,
-                         "Three members with Sentinel, one of which takes over when the primary is "
-                         "lost. Otherwise a single one.");
+                         "If true, runs three members with Sentinel, and a replica takes over when "
+                         "the primary fails. If false, runs a single member.");
             from.integer("memoryMiB", cache.memoryMiB, 64, 262144,
-                         "Memory of each member, in MiB; data may take 60 % of it.");
+                         "Memory of each member, in MiB. Data may use 60% of it.");
             from.oneOf("evictionPolicy", cache.evictionPolicy,
                        {"NoEviction", "AllKeysLRU", "AllKeysLFU", "AllKeysRandom", "VolatileLRU",
                         "VolatileLFU", "VolatileRandom", "VolatileTTL"},
-                       "What goes when memory is full, by the names of Redis. When not given, "
+                       "Redis eviction policy, applied when memory is full. Defaults to "
                        "`AllKeysLRU` for a cache and `NoEviction` for sessions.");
             from.integer("ttlSeconds", cache.ttlSeconds, 1, 31536000,
-                         "How long the application is to keep an entry, in seconds. It is told so "
-                         "as CACHE_TTL_SECONDS; Redis itself does not enforce it.");
+                         "Time to live of cache entries, in seconds. Passed to the application as "
+                         "CACHE_TTL_SECONDS; Redis does not enforce it.");
             from.oneOf(
                 "persistence", cache.persistence,
                 {{"None", CachePersistence::None}, {"AppendOnly", CachePersistence::AppendOnly}},
-                "Whether what it holds is written to a volume and outlives the loss of all "
-                "members. When not given, `None` for a cache and `AppendOnly` for sessions.");
+                "Whether data is written to a volume and survives the loss of all members. "
+                "Defaults to `None` for a cache and `AppendOnly` for sessions.");
             from.integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
                          "How long the primary may be unresponsive before Sentinel replaces it, in "
                          "seconds. A script or command that runs longer causes a failover; a "

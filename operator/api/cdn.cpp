@@ -32,11 +32,11 @@ bool allOf(const std::vector<std::string>& texts, const char* others) {
 
 void readKey(Fields& path, CacheKey& out) {
     path.object(
-        "cacheKey", "What of a request, beside host and path, makes another answer.",
+        "cacheKey", "Parts of a request that form the cache key, in addition to host and path.",
         [&](Fields& key) {
             key.texts("headers", out.headers, 8, 64,
-                      "Headers of the request. With `Authorization` or `Cookie` among them, each "
-                      "user has copies of their own.");
+                      "Request headers in the cache key. With `Authorization` or `Cookie`, each "
+                      "user has separate cache entries.");
             key.rule(
                 allOf(out.headers, "-"),
                 "`headers` must be names of letters, digits and '-', for example `Accept-Language`",
@@ -44,8 +44,8 @@ void readKey(Fields& path, CacheKey& out) {
             key.different("headers", out.headers);
             std::vector<std::string> query;
             key.texts("query", query, 16, 64,
-                      "Parameters of the query; the origin sees no others. Without this list the "
-                      "whole query counts.");
+                      "Query parameters in the cache key; the origin receives no others. Defaults "
+                      "to the whole query string.");
             key.rule(allOf(query, "_"),
                      "`query` must be names of letters, digits and '_'; leave it out to let the "
                      "whole query count",
@@ -61,28 +61,29 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
     cdn.require("paths", "say what may be cached and for how long, for example `/static/*`");
     cdn.list(
         "paths", {.most = 32, .key = "match", .least = 1},
-        "What is kept, and for how long; the first that matches counts. What matches none goes "
-        "through. One that never counts, because another before it matches all of it, is refused.",
+        "Cache rules by path. The first match applies, and requests that match no rule are passed "
+        "through. A rule that an earlier rule fully covers is rejected.",
         [&](Fields& item) {
             CdnPath path;
-            item.requiredText("match", path.match, {1, 256},
-                              "name the path, for example `/static/*`",
-                              "The path, without the query; `*` stands for any characters.");
+            item.requiredText(
+                "match", path.match, {1, 256}, "name the path, for example `/static/*`",
+                "Path to match, without the query string. `*` matches any characters.");
             item.rule(path.match.starts_with('/') && consistsOf(path.match, "/_.~*+@:,=-"),
                       "`match` must begin with '/' and consist of letters, digits and /_.~+@:,=- ; "
                       "'*' stands for any characters",
                       {"self.matches('^/[A-Za-z0-9/_.~*+@:,=-]*$')", "match"});
             item.require("ttlSeconds", "say for how long the edges may keep an answer");
             item.integer("ttlSeconds", path.ttlSeconds, 0, kYear,
-                         "How long an edge keeps an answer, whatever max-age the origin gives, in "
-                         "seconds. With 0 nothing is kept, and requests go through whole: an "
-                         "exception from a wider path behind it.");
-            item.integer("clientTTLSeconds", path.clientTTLSeconds, 0, kYear,
-                         "How long a client may keep it without asking (no purge reaches it "
-                         "there), in seconds. 0 lets it ask each time.");
+                         "How long an edge caches a response, in seconds, regardless of the "
+                         "origin's max-age. 0 disables caching and passes requests through "
+                         "unchanged, to exclude a path from a broader rule listed after it.");
+            item.integer(
+                "clientTTLSeconds", path.clientTTLSeconds, 0, kYear,
+                "How long a client may cache a response without revalidating it, in seconds. A "
+                "purge does not clear client caches. With 0, clients revalidate every time.");
             item.integer("negativeTTLSeconds", path.negativeTTLSeconds, 0, 3600,
-                         "How long an edge keeps that there is nothing (404, 410), in seconds. 0: "
-                         "not at all.");
+                         "How long an edge caches a 404 or 410 response, in seconds. 0 disables "
+                         "negative caching.");
             readKey(item, path.cacheKey);
             out.push_back(std::move(path));
         });
@@ -94,17 +95,19 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
     std::vector<CdnOrigin> origins;
     cdn.list(
         "origins", {.most = 4, .key = "name", .least = 1},
-        "Where the edges get answers, in this order: the next one is asked when one cannot be "
-        "reached or answers 502, 503 or 504 to a request that can be repeated. The web tier when "
-        "not given.",
+        "Origins, in the order in which edges try them. The next one is tried if an origin is "
+        "unreachable, or returns 502, 503 or 504 for a request that is safe to repeat. Defaults to "
+        "the web tier.",
         [&](Fields& item) {
             CdnOrigin origin;
             bool hasPort = item.find("port") != nullptr;
             item.requiredText("name", origin.name, kLabel, "name the origin; `web` is the web tier",
-                              "Its name; `web` is the web tier.");
-            item.text("host", origin.host, {1, 253}, "Its host name, which it also is asked for.");
+                              "Name of the origin. `web` is the web tier.");
+            item.text("host", origin.host, {1, 253},
+                      "Host name of the origin, also sent as the `Host` header.");
             item.integer("port", origin.port, 1, 65535,
-                         "Its port; on 443 it is asked by TLS and must prove its name.");
+                         "Port of the origin. On port 443, edges use TLS and verify the "
+                         "certificate against `host`.");
             item.rule(isLowerName(origin.name, "-"),
                       "`name` of an origin must consist of lower-case letters, digits or '-', and "
                       "begin and end with a letter or digit",
@@ -131,8 +134,8 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
 void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
     cdn.list(
         "providers", {.most = 8, .key = "name"},
-        "Commercial CDNs that `kubectl scalableapp export` writes configuration and weighted DNS "
-        "records for.",
+        "Commercial CDNs for which `kubectl scalableapp export` generates configuration and "
+        "weighted DNS records.",
         [&](Fields& item) {
             CdnProvider provider;
             item.requiredText("name", provider.name, kLabel, "name the provider's configuration",
@@ -143,11 +146,11 @@ void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
                         {"Cloudflare", CdnProviderType::Cloudflare},
                         {"Fastly", CdnProviderType::Fastly},
                         {"GoogleCloud", CdnProviderType::GoogleCloud}},
-                       "Whose configuration it is.");
+                       "CDN provider that the configuration is for.");
             item.integer("weight", provider.weight, 0, 255,
-                         "Its share of the visitors, beside the weights of the others.");
+                         "Share of the traffic, relative to the weights of the other providers.");
             item.text("domain", provider.domain, {1, 253},
-                      "The host name that the provider gave; the DNS records lead there.");
+                      "Host name assigned by the provider. The DNS records point to it.");
             item.rule(isLowerName(provider.name, "-"),
                       "`name` of a provider must consist of lower-case letters, digits or '-', and "
                       "begin and end with a letter or digit",
@@ -217,40 +220,40 @@ bool CacheKey::hasHeader(const std::string& name) const {
 void readCdn(Fields& spec, std::optional<Cdn>& out) {
     spec.object(
         "cdn",
-        "An edge tier of nginx pods that keeps answers and stands in front of everything else; "
-        "where zones are named, in every zone. Only GET and HEAD are kept, and never an answer "
-        "that sets a cookie, calls itself private, no-store or no-cache, or belongs to a request "
-        "with Authorization.",
+        "Edge tier of nginx pods that caches responses in front of all other tiers; with `zones`, "
+        "in every zone. Only responses to GET and HEAD are cached, and never one that sets a "
+        "cookie, is marked private, no-store or no-cache, or belongs to a request with "
+        "Authorization (unless that header is in `cacheKey`).",
         [&](Fields& from) {
             auto& cdn = out.emplace();
-            from.text("image", cdn.image, {1, 512},
-                      "nginx 1.22 or later with the standard modules, and a shell.");
+            from.text(
+                "image", cdn.image, {1, 512},
+                "Container image with nginx 1.22 or later, the standard modules and a shell.");
             if (cdn.image == kFormerNginxImage) {
                 cdn.image = kNginxImage;
             }
             from.integer("replicasPerZone", cdn.replicasPerZone, 1, 16,
-                         "How many nginx pods in each zone; in all, where no zones are named.");
+                         "Number of nginx pods per zone, or in total if `zones` is not set.");
             from.integer("cacheSizeMiB", cdn.cacheSizeMiB, 64, 1048576,
-                         "How much one nginx pod keeps on disk, in MiB; what was not asked for "
-                         "longest goes first.");
-            readResources(from, cdn.resources,
-                          "What each nginx pod asks for and may use. What is not given is 100m cpu "
-                          "and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the "
-                          "request if that is larger.");
-            readOverrides(from, cdn.overrides,
-                          "What is put onto the nginx pods beyond the fields above.");
+                         "Disk cache size of each nginx pod, in MiB. The least recently used "
+                         "entries are evicted first.");
+            readResources(
+                from, cdn.resources,
+                "Resource requests and limits of each nginx pod. Requests default to 100m CPU and "
+                "64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger.");
+            readOverrides(from, cdn.overrides, "Additional settings for the nginx pods.");
             readPaths(from, cdn.paths);
             from.integer("staleIfErrorSeconds", cdn.staleIfErrorSeconds, 0, kYear,
-                         "How long after its time an answer is still given while no origin "
-                         "answers, in seconds. `ServingStale` tells of it.");
+                         "How long an expired response is served while no origin responds, in "
+                         "seconds. The `ServingStale` condition reports this.");
             from.integer("staleWhileRevalidateSeconds", cdn.staleWhileRevalidateSeconds, 0, 86400,
-                         "How long after its time an answer is still given while a new one is "
-                         "fetched in the background, in seconds.");
+                         "How long an expired response is served while a new one is fetched in the "
+                         "background, in seconds.");
             readOrigins(from, cdn.origins);
             from.text("purgeToken", cdn.purgeToken, {0, 128},
-                      "Change it, and no edge gives out anything that it kept before. A rollout of "
-                      "the web tier does the same when its last old pod is gone. `kubectl "
-                      "scalableapp purge` sets it and waits.");
+                      "Changing this value purges the cache of every edge. A rollout of the web "
+                      "tier also purges it, once the last old pod is gone. `kubectl scalableapp "
+                      "purge` sets this field and waits for the purge.");
             readProviders(from, cdn.providers);
         });
 }
@@ -258,21 +261,23 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
 void readGeo(Fields& spec, std::optional<Geo>& out) {
     spec.object(
         "geo",
-        "What this cluster is among several that run the same application. It is exported only; no "
-        "cluster talks to another.",
+        "Role of this cluster among several that run the same application. Used only for exports; "
+        "the clusters do not communicate.",
         [&](Fields& from) {
             auto& geo = out.emplace();
             from.oneOf("role", geo.role,
                        {{"Active", GeoRole::Active}, {"Standby", GeoRole::Standby}},
-                       "`Active` takes its share of visitors, `Standby` none while others do.");
+                       "`Active` receives its share of the traffic. `Standby` receives none while "
+                       "an active cluster is serving.");
             from.requiredText("region", geo.region, {1, 63}, "name the region of this cluster",
-                              "The region of this cluster, different in each.");
+                              "Region of this cluster. Must be unique among the clusters.");
             from.rule(isLowerName(geo.region, "-"),
                       "`region` must consist of lower-case letters, digits or '-', and begin and "
                       "end with a letter or digit",
                       {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", "region"});
             from.oneOf("dns", geo.dns, {{"None", false}, {"DNSEndpoint", true}},
-                       "How its DNS record is exported; `DNSEndpoint` is ExternalDNS's.");
+                       "Export format of the cluster's DNS record. `DNSEndpoint` is the "
+                       "ExternalDNS resource.");
         });
 }
 

@@ -10,51 +10,51 @@ constexpr size_t kMostHeaders = 16;
 
 void readTarget(Fields& spec, ChaosTarget& out) {
     spec.object(
-        "target", "What is hit, in the application's own terms.",
+        "target", "Selects the pods of the application that the fault targets.",
         [&](Fields& from) {
             from.oneOf("tier", out.tier, {kChaosTiers.begin(), kChaosTiers.end()},
-                       "The tier whose pods are hit.");
+                       "Tier whose pods are targeted.");
             from.oneOf("role", out.role, {"", "Primary", "Replica", "Leader", "Standby", "Any"},
-                       "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` "
-                       "have a `Primary` and its `Replica`s, the other tiers no roles. The queue's "
-                       "is the broker that leads the first of `queues`. `OperatorKill` "
-                       "takes `Leader` (when empty), `Standby` or `Any`.");
+                       "Targets only pods with this role; empty means any. `Database`, `Cache` and "
+                       "`Queue` have the roles `Primary` and `Replica`; other tiers have none. The "
+                       "queue's primary is the broker that leads the first of `queues`. "
+                       "`OperatorKill` accepts `Leader` (the default), `Standby` or `Any`.");
             from.text("zone", out.zone, {.most = 63, .emptyByDefault = true},
-                      "Only pods in this zone; empty means any. `ZoneOutage` and "
-                      "`NetworkPartition` need it.");
+                      "Targets only pods in this zone; empty means any. Required for `ZoneOutage` "
+                      "and `NetworkPartition`.");
             from.integer("count", out.count, 1, 1000,
-                         "How many pods (of a `NodeDrain` or `NodeStop`, nodes), chosen at random "
-                         "from those that fit.");
+                         "Number of pods (nodes for `NodeDrain` and `NodeStop`), chosen at random "
+                         "from those that match.");
         },
         Absent::AllDefaults);
 }
 
 void readFault(Fields& spec, ChaosFault& out) {
     spec.require("fault", "say what is done");
-    spec.object("fault", "What is done to them.", [&](Fields& from) {
+    spec.object("fault", "The fault to inject.", [&](Fields& from) {
         from.require("type", "say what is done, for example `PodKill`");
         from.oneOf("type", out.type,
                    {"PodKill", "ContainerKill", "NodeDrain", "NodeStop", "ZoneOutage",
                     "NetworkPartition", "OperatorKill", "LoadStep"},
-                   "`PodKill` deletes pods. `ContainerKill` makes the kubelet end their container "
-                   "and start it anew. `NodeDrain` cordons a node and evicts the application's "
-                   "pods from it. `NodeStop` cuts a node's power (needs a driver). `ZoneOutage` "
-                   "makes everything of the application in `target.zone` go away and keeps it out. "
-                   "`NetworkPartition` cuts the pods in `target.zone` off. `OperatorKill` kills "
-                   "the operator's leading process. `LoadStep` adds visitors.");
+                   "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their "
+                   "container. `NodeDrain` cordons a node and evicts the application's pods from "
+                   "it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the "
+                   "application's pods from `target.zone` and keeps them out. `NetworkPartition` "
+                   "isolates the pods in `target.zone`. `OperatorKill` kills the operator's "
+                   "leader. `LoadStep` adds request load.");
         from.integer("graceSeconds", out.graceSeconds, 1, kHour,
-                     "How long the pods may take to end, in seconds. Not set: as long as they ask "
-                     "for, as in a rollout or a drain; 1 for `ZoneOutage` and `OperatorKill`. 1 is "
-                     "as good as an abrupt death.");
+                     "Termination grace period of the pods, in seconds. Defaults to their own, as "
+                     "in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is "
+                     "equivalent to a crash.");
         from.integer("durationSeconds", out.durationSeconds, 5, kHour,
-                     "How long a fault lasts that is taken back, in seconds; 60 when not set. It "
-                     "ends by then, whatever happens.");
-        from.oneOf(
-            "method", out.method, {"Composite", "Power"},
-            "How a zone fails. `Composite` (when not set): its nodes are tainted and cordoned, the "
-            "application's pods deleted. `Power`: the driver cuts the power of its nodes.");
+                     "Duration of a sustained fault, in seconds. Defaults to 60. The fault is "
+                     "always reverted by then.");
+        from.oneOf("method", out.method, {"Composite", "Power"},
+                   "How a zone outage is caused. `Composite` (the default) taints and cordons the "
+                   "zone's nodes and deletes the application's pods. `Power` powers the nodes off "
+                   "through the driver.");
         from.integer("requestsPerSecond", out.requestsPerSecond, 1, 10000,
-                     "For `LoadStep`: how many requests per second are added.");
+                     "Requests per second that a `LoadStep` adds.");
         from.serverRule(
             "`graceSeconds` may only be set when `type` is `PodKill`, `NodeDrain`, `ZoneOutage` or "
             "`OperatorKill`",
@@ -74,14 +74,15 @@ void readFault(Fields& spec, ChaosFault& out) {
 
 void readSteadyState(Fields& spec, ChaosSteadyState& out) {
     spec.object(
-        "steadyState", "What must hold before the fault, or the run does not begin.",
+        "steadyState",
+        "Conditions that must hold before the fault. Otherwise the fault is not injected.",
         [&](Fields& from) {
             from.integer("webErrorPercent", out.webErrorPercent, 0, 100,
-                         "At most this share of the run's own requests may fail, in percent.");
+                         "Maximum percentage of the run's requests that may fail.");
             from.boolean("minimumReady", out.minimumReady,
-                         "Whether the tier must have all the pods that are asked for.");
+                         "Whether the web tier must have its desired number of ready pods.");
             from.integer("holdSeconds", out.holdSeconds, 1, 600,
-                         "For how long it must hold, in seconds.");
+                         "How long the conditions must hold, in seconds.");
         },
         Absent::AllDefaults);
 }
@@ -89,7 +90,7 @@ void readSteadyState(Fields& spec, ChaosSteadyState& out) {
 void readLoadHeader(Fields& item, ChaosLoad& out) {
     std::string name;
     std::string value;
-    item.requiredText("name", name, {1, 128}, "name the header", "The name of the header.");
+    item.requiredText("name", name, {1, 128}, "name the header", "Name of the header.");
     item.serverRule("`name` may only contain letters, digits, '-' and '_'",
                     {"self.matches('^[A-Za-z0-9_-]+$')", "name"});
     item.serverRule("`name` may not be `Host`: set `load.host` instead",
@@ -98,8 +99,9 @@ void readLoadHeader(Fields& item, ChaosLoad& out) {
         "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load "
         "generator manages: remove the header",
         {"!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])", "name"});
-    item.requiredText("value", value, {1, 1024}, "give the header a value",
-                      "Its value, sent as written. Anyone who may read the experiment sees it.");
+    item.requiredText(
+        "value", value, {1, 1024}, "give the header a value",
+        "Value of the header, sent verbatim. Visible to anyone who can read the experiment.");
     item.serverRule("`value` may not contain line breaks or other control characters",
                     {"!self.matches('[[:cntrl:]]')", "value"});
     if (!name.empty()) {
@@ -110,29 +112,29 @@ void readLoadHeader(Fields& item, ChaosLoad& out) {
 void readLoad(Fields& spec, ChaosLoad& out) {
     spec.object(
         "load",
-        "The traffic that the run makes itself, from inside the cluster, before, during and after "
-        "the fault.",
+        "Traffic that the run generates from inside the cluster before, during and after the "
+        "fault.",
         [&](Fields& from) {
             from.integer("requestsPerSecond", out.requestsPerSecond, 1, 10000,
                          "HTTP requests per second to the application's public address.");
             from.integer("writesPerSecond", out.writesPerSecond, 1, 1000,
-                         "Records per second that the run writes into the application's database, "
-                         "over connections that stay open, into a table of its own that it removes "
-                         "again. Not set: none.");
+                         "Records per second that the run writes to the application's database "
+                         "over persistent connections. It uses its own table and drops it "
+                         "afterwards. Defaults to none.");
             from.integer(
                 "messagesPerSecond", out.messagesPerSecond, 1, 1000,
-                "Messages per second that the run sends through the application's queue and takes "
-                "out again, in a queue of its own that it removes. Not set: none.");
-            from.text("path", out.path, {1, 1024}, "The path that is asked for.");
+                "Messages per second that the run publishes to and consumes from the application's "
+                "brokers. It uses its own queue and deletes it afterwards. Defaults to none.");
+            from.text("path", out.path, {1, 1024}, "Path of the requests.");
             from.serverRule("`path` must begin with '/'", {"self.startsWith('/')", "path"});
             from.text("host", out.host, {1, 260},
-                      "The `Host` header of the requests. Not set: the `Host` in the application's "
-                      "`web.health.headers`, or else the name of its Service.");
+                      "`Host` header of the requests. Defaults to the `Host` in the application's "
+                      "`web.health.headers`, or else to the name of its Service.");
             from.serverRule(
                 "`host` must be a host name with an optional port, such as `shop.example.com`",
                 {"self.matches('^[][A-Za-z0-9_.:-]+$')", "host"});
             from.list("headers", {.most = kMostHeaders, .key = "name"},
-                      "Further headers of every request.",
+                      "Additional headers of every request.",
                       [&](Fields& item) { readLoadHeader(item, out); });
         },
         Absent::AllDefaults);
@@ -141,50 +143,53 @@ void readLoad(Fields& spec, ChaosLoad& out) {
 void readExpectations(Fields& spec, ChaosExpectations& out) {
     spec.object(
         "expectations",
-        "What must be true of the measurements for the verdict `Resilient`. What is not set is not "
-        "judged.",
+        "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are "
+        "not evaluated.",
         [&](Fields& from) {
             from.integer(
                 "webErrorPercent", out.webErrorPercent, 0, 100,
-                "At most this share of the requests may fail from the fault on, in percent.");
+                "Maximum percentage of requests that may fail, from the start of the fault.");
             from.integer("maxReadOutageSeconds", out.maxReadOutageSeconds, 1, kHour,
-                         "No longer than this may pass between two good answers, in seconds.");
+                         "Maximum time between two successful responses, in seconds.");
             from.integer("redundancyRestoredSeconds", out.redundancyRestoredSeconds, 1, kHour,
-                         "The tier must be whole again, with as many serving pods as before, "
-                         "within this time, in seconds; of a fault that lasts, after its end.");
-            from.oneOf("failover", out.failover, {"Required", "Forbidden", "Ignore"},
-                       "Whether another pod must become the primary of the tier (`Required`), must "
-                       "not (`Forbidden`), or may. For `Database` and `Cache`.");
+                         "Maximum time until the tier has as many serving pods as before, in "
+                         "seconds. For a sustained fault, counted from its end.");
+            from.oneOf(
+                "failover", out.failover, {"Required", "Forbidden", "Ignore"},
+                "Whether another pod must become the tier's primary (`Required`), must not "
+                "(`Forbidden`), or may (`Ignore`). Applies to `Database`, `Cache` and `Queue`.");
             from.integer("maxWriteOutageSeconds", out.maxWriteOutageSeconds, 1, kHour,
-                         "No longer than this may pass between two acknowledged writes, in "
-                         "seconds. Needs `load.writesPerSecond`.");
+                         "Maximum time between two acknowledged writes, in seconds. Requires "
+                         "`load.writesPerSecond`.");
             from.integer("lostWrites", out.lostWrites, 0, 1000000,
-                         "At most so many acknowledged writes may be missing when everything is "
-                         "read back at the end. Needs `load.writesPerSecond`.");
+                         "Maximum number of acknowledged writes that may be missing when all "
+                         "records are read back at the end. Requires `load.writesPerSecond`.");
             from.object(
-                "autoscaling", "What the autoscaler of the web tier must do, or must not.",
+                "autoscaling", "Expected behavior of the web tier's autoscaler.",
                 [&](Fields& scaling) {
                     auto& asked = out.autoscaling;
-                    scaling.oneOf("scaling", asked.scaling, {"Required", "Forbidden", "Ignore"},
-                                  "Whether it must ask for more replicas (`Required`), must change "
-                                  "nothing (`Forbidden`), or may do either.");
+                    scaling.oneOf(
+                        "scaling", asked.scaling, {"Required", "Forbidden", "Ignore"},
+                        "Whether the autoscaler must scale up (`Required`), must not change the "
+                        "replica count (`Forbidden`), or may do either (`Ignore`).");
                     scaling.integer("reactWithinSeconds", asked.reactWithinSeconds, 1, kHour,
-                                    "It must ask for more replicas within this time after the "
-                                    "added load began, in seconds.");
-                    scaling.integer("settleWithinSeconds", asked.settleWithinSeconds, 1, kHour,
-                                    "All replicas asked for must be ready and answers fast again "
-                                    "within this time after the added load began, in seconds.");
+                                    "Maximum time from the start of the added load until the "
+                                    "autoscaler requests more replicas, in seconds.");
+                    scaling.integer(
+                        "settleWithinSeconds", asked.settleWithinSeconds, 1, kHour,
+                        "Maximum time from the start of the added load until all requested "
+                        "replicas are ready and latency is back to normal, in seconds.");
                 },
                 Absent::AllDefaults);
             from.object(
                 "queue",
-                "What must be true of the messages that the run sends itself. Needs "
+                "Criteria for the messages that the run publishes. Requires "
                 "`load.messagesPerSecond`.",
                 [&](Fields& queue) {
                     queue.integer("lostMessages", out.queue.lostMessages, 0, 1000000,
-                                  "At most so many confirmed messages may never arrive.");
+                                  "Maximum number of confirmed messages that are never delivered.");
                     queue.integer("maxDuplicates", out.queue.maxDuplicates, 0, 1000000,
-                                  "At most so many may arrive once more.");
+                                  "Maximum number of duplicate deliveries.");
                 },
                 Absent::AllDefaults);
         },
@@ -193,22 +198,27 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
 
 void readSafety(Fields& spec, ChaosSafety& out) {
     spec.object(
-        "safety", "What the run may not do.",
+        "safety", "Safety limits of the run.",
         [&](Fields& from) {
-            from.boolean("dryRun", out.dryRun, "Only choose targets and predict; touch nothing.");
-            from.integer("maxTargets", out.maxTargets, 1, 1000, "Never hit more pods than this.");
+            from.boolean("dryRun", out.dryRun,
+                         "If true, only chooses targets and predicts the outcome, without "
+                         "injecting the fault.");
+            from.integer("maxTargets", out.maxTargets, 1, 1000, "Maximum number of target pods.");
             from.integer("maxTargetsPercent", out.maxTargetsPercent, 1, 100,
-                         "Never hit more than this share of the tier's pods, in percent.");
-            from.boolean("expectOutage", out.expectOutage,
-                         "Go on although the pods that remain are fewer than the tier's minimum.");
+                         "Maximum percentage of the tier's pods that may be targeted.");
+            from.boolean(
+                "expectOutage", out.expectOutage,
+                "If true, proceeds even if fewer pods than the tier's minimum would remain.");
             from.boolean("allowSharedNodes", out.allowSharedNodes,
-                         "Switch nodes off or cut them off although pods of others are on them. "
-                         "Never those of the control plane, nor that of the only chaos process.");
+                         "Allows powering off or disconnecting nodes that run pods of other "
+                         "workloads. Control plane nodes and the node of the only chaos controller "
+                         "are always excluded.");
             from.integer("abortAfterSeconds", out.abortAfterSeconds, 30, 86400,
-                         "The run ends after this time, whatever happens, in seconds.");
-            from.integer("abortErrorPercent", out.abortErrorPercent, 1, 100,
-                         "Take the fault back at once when more than this share of the requests of "
-                         "the last five seconds failed, in percent. Not set: hold it to the end.");
+                         "Hard time limit of the run, in seconds.");
+            from.integer(
+                "abortErrorPercent", out.abortErrorPercent, 1, 100,
+                "Reverts the fault immediately if more than this percentage of the requests in the "
+                "last five seconds failed. If unset, the fault lasts its full duration.");
         },
         Absent::AllDefaults);
 }
@@ -216,23 +226,22 @@ void readSafety(Fields& spec, ChaosSafety& out) {
 void readRunToken(Fields& spec) {
     std::string token;  // another value is another generation, which is all that it means
     spec.text("runToken", token, {0, 128},
-              "Change it, and the experiment is run again as it is: another value is another "
-              "generation, and means nothing else. `kubectl scalableapp chaos run` sets it each "
-              "time that it is called.");
+              "Changing this value creates a new generation, which reruns the experiment. The "
+              "value has no other meaning. `kubectl scalableapp chaos run` sets it on every call.");
 }
 
 }  // namespace
 
 void readChaosSpec(Fields& spec, ChaosExperimentSpec& out) {
     spec.requiredText("app", out.app, {1, 40}, "name a ScalableApp",
-                      "The ScalableApp to try, in the same namespace. It must carry the label "
-                      "`scalableapp.dev/chaos: allowed`: nothing else is ever touched.");
+                      "Name of the ScalableApp to test, in the same namespace. Only applications "
+                      "with the label `scalableapp.dev/chaos: allowed` can be targeted.");
     spec.integer("runs", out.runs, 1, 100,
-                 "How many runs are made of this generation, one after the other, for statistics "
-                 "over them. One that is aborted is the last.");
+                 "Number of sequential runs of this generation, for statistics. An aborted run "
+                 "ends the series.");
     spec.boolean("control", out.control,
-                 "Whether a run with the same load and without the fault is made before them. "
-                 "Where it is not Resilient, no other follows.");
+                 "If true, starts with a control run that has the same load but no fault. Unless "
+                 "it is `Resilient`, no other run follows.");
     readTarget(spec, out.target);
     readFault(spec, out.fault);
     readSteadyState(spec, out.steadyState);
@@ -261,7 +270,8 @@ base::Result<ChaosExperimentSpec> parseChaosSpec(const base::Json& object) {
     problem.refuseUnknown = false;
     problem.trusting = true;
     Fields root(object, "", problem);
-    root.object("spec", "What is tried.", [&](Fields& spec) { readChaosSpec(spec, out); });
+    root.object("spec", "Specification of the experiment.",
+                [&](Fields& spec) { readChaosSpec(spec, out); });
     if (out.app.empty()) {
         return base::fail("spec.app: names no ScalableApp");
     }
@@ -275,15 +285,17 @@ base::Json describeChaosExperiment(Problem& problem) {
     return describe(
         [](Fields& root) {
             root.require("spec", "say what is tried");
-            root.object("spec", "What is tried. A change starts a new run.", [](Fields& spec) {
-                ChaosExperimentSpec out;
-                readChaosSpec(spec, out);
-                readRunToken(spec);
-                int64_t kept = kDefaultRunsHistory;
-                spec.integer("runsHistoryLimit", kept, 0, 1000,
-                             "How many ended runs of earlier generations are kept. Those of this "
-                             "one all are, for the statistics.");
-            });
+            root.object("spec", "Specification of the experiment. A change starts a new run.",
+                        [](Fields& spec) {
+                            ChaosExperimentSpec out;
+                            readChaosSpec(spec, out);
+                            readRunToken(spec);
+                            int64_t kept = kDefaultRunsHistory;
+                            spec.integer(
+                                "runsHistoryLimit", kept, 0, 1000,
+                                "Number of finished runs of earlier generations to retain. All "
+                                "runs of the current generation are retained for the statistics.");
+                        });
             root.serverRule(
                 "metadata.name must be at most 40 characters: other names are made from it",
                 {"self.metadata.name.size() <= 40"});
@@ -295,7 +307,7 @@ base::Json describeChaosRun(Problem& problem) {
     return describe(
         [](Fields& root) {
             root.require("spec", "say what is tried");
-            root.object("spec", "What is tried, as the experiment said when the run was made.",
+            root.object("spec", "Specification of the experiment at the time the run was created.",
                         [](Fields& spec) {
                             ChaosExperimentSpec out;
                             readChaosSpec(spec, out);

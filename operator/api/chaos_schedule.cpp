@@ -28,70 +28,72 @@ void readQuietHours(Fields& spec, std::vector<QuietHours>& out) {
     static const char* kTime = "^([01][0-9]|2[0-3]):[0-5][0-9]$";
     static const char* kTimeOrEnd = "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$";
     static const char* kDate = "^[0-9]{4}-[0-9]{2}-[0-9]{2}$";
-    spec.list(
-        "quietHours", {.most = 64},
-        "When nothing may begin. A time that falls into one of them is skipped.",
-        [&](Fields& item) {
-            QuietHours quiet;
-            item.text("name", quiet.name, {0, 63}, "What they are called, for people.");
-            item.words(
-                "days", quiet.days, {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"},
-                "Only on these days of the week; of hours over midnight, the day they begin on.");
-            std::string begin = "00:00";
-            std::string end = "24:00";
-            item.text("from", begin, {.most = 5, .pattern = kTime}, "From this time of day.");
-            item.text("to", end, {.most = 5, .pattern = kTimeOrEnd},
-                      "Until before this time of day, of the next day if it is not after `from`.");
-            item.text("fromDate", quiet.fromDate, {.most = 10, .pattern = kDate},
-                      "From this date on.");
-            item.text("toDate", quiet.toDate, {.most = 10, .pattern = kDate},
-                      "Until this date, inclusive.");
-            item.serverRule(
-                "`fromDate` must not be after `toDate`",
-                {"!has(self.fromDate) || !has(self.toDate) || self.fromDate <= self.toDate"});
-            auto fromMinute = minutes(begin);
-            auto toMinute = minutes(end);
-            if (!fromMinute || !toMinute) {
-                item.problem().add(item.path() + ": from and to are times of day as 22:00");
-                return;
-            }
-            quiet.fromMinute = *fromMinute;
-            quiet.toMinute = *toMinute;
-            out.push_back(std::move(quiet));
-        });
+    spec.list("quietHours", {.most = 64},
+              "Time windows in which no run starts. Scheduled times within them are skipped.",
+              [&](Fields& item) {
+                  QuietHours quiet;
+                  item.text("name", quiet.name, {0, 63}, "Descriptive name of the window.");
+                  item.words("days", quiet.days, {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"},
+                             "Days of the week on which the window applies. A window that spans "
+                             "midnight belongs to the day on which it starts.");
+                  std::string begin = "00:00";
+                  std::string end = "24:00";
+                  item.text("from", begin, {.most = 5, .pattern = kTime},
+                            "Time of day at which the window starts.");
+                  item.text("to", end, {.most = 5, .pattern = kTimeOrEnd},
+                            "Time of day at which the window ends, exclusive. If not after `from`, "
+                            "it is on the next day.");
+                  item.text("fromDate", quiet.fromDate, {.most = 10, .pattern = kDate},
+                            "First date on which the window applies.");
+                  item.text("toDate", quiet.toDate, {.most = 10, .pattern = kDate},
+                            "Last date on which the window applies, inclusive.");
+                  item.serverRule(
+                      "`fromDate` must not be after `toDate`",
+                      {"!has(self.fromDate) || !has(self.toDate) || self.fromDate <= self.toDate"});
+                  auto fromMinute = minutes(begin);
+                  auto toMinute = minutes(end);
+                  if (!fromMinute || !toMinute) {
+                      item.problem().add(item.path() + ": from and to are times of day as 22:00");
+                      return;
+                  }
+                  quiet.fromMinute = *fromMinute;
+                  quiet.toMinute = *toMinute;
+                  out.push_back(std::move(quiet));
+              });
 }
 
 void readSchedule(Fields& spec, ChaosScheduleSpec& out, ChaosExperimentSpec& experiment) {
-    spec.requiredText("schedule", out.schedule, {1, 200}, "give a cron line",
-                      "Five fields: minute, hour, day of month, month, day of week, as in `0 11 * "
-                      "* MON-FRI`; or one of @yearly @monthly @weekly @daily @hourly.");
+    spec.requiredText(
+        "schedule", out.schedule, {1, 200}, "give a cron line",
+        "Cron expression with five fields (minute, hour, day of month, month, day of week), such "
+        "as `0 11 * * MON-FRI`, or one of @yearly, @monthly, @weekly, @daily and @hourly.");
     spec.serverRule("a time zone does not belong into `schedule`: use `timeZone`",
                     {"!self.contains('TZ=')", "schedule"});
-    spec.text("timeZone", out.timeZone, {1, 64},
-              "The time zone of the cron line and of the quiet hours, by its IANA name as "
-              "`Europe/Berlin`; UTC when not set.");
+    spec.text(
+        "timeZone", out.timeZone, {1, 64},
+        "IANA time zone of `schedule` and `quietHours`, such as `Europe/Berlin`. Defaults to UTC.");
     spec.integer("startingDeadlineSeconds", out.startingDeadlineSeconds, 10, kWeek,
-                 "A run that could not be started in time is still started this long after it, in "
-                 "seconds. Not set, at any time until the next.");
+                 "Deadline for starting a run that missed its scheduled time, in seconds. If "
+                 "unset, the run may start until the next scheduled time.");
     spec.oneOf("concurrencyPolicy", out.concurrencyPolicy, {"Allow", "Forbid", "Replace"},
-               "What to do when it is time and a run goes on: wait for it (`Forbid`), start "
-               "another all the same (`Allow`; runs of one application still wait for each other), "
-               "or end it first (`Replace`).");
+               "Action when a run is due while another is active. `Forbid` waits for the active "
+               "run. `Allow` starts another, although runs of the same application still wait for "
+               "each other. `Replace` aborts the active run first.");
     spec.boolean("suspend", out.suspend,
-                 "Start nothing. Times that pass meanwhile are not made up for.");
+                 "If true, no runs start. Times missed while suspended are not caught up.");
     readQuietHours(spec, out.quietHours);
     spec.integer("cooldownSeconds", out.cooldownSeconds, 0, kWeek,
-                 "Skip a time unless the last run ended, and the application has been Ready, for "
-                 "this long, in seconds, and the last run is not `Failed` (delete that run to go "
-                 "on). 0 asks for none of it.");
+                 "Skips a scheduled time unless the last run ended at least this many seconds ago "
+                 "and the application has been Ready for as long. Also skips it if the last run is "
+                 "`Failed`; delete that run to continue. 0 disables these checks.");
     spec.integer("successfulRunsHistoryLimit", out.successfulRunsHistoryLimit, 0, 100,
-                 "How many runs are kept that were `Resilient`.");
+                 "Number of `Resilient` runs to retain.");
     spec.integer("failedRunsHistoryLimit", out.failedRunsHistoryLimit, 0, 100,
-                 "How many runs are kept that were not.");
+                 "Number of runs with any other verdict to retain.");
     spec.require("experiment", "say what is run");
     spec.object("experiment",
-                "What is run, as in the spec of a ChaosExperiment, once each time: `runs` and "
-                "`control` are an experiment's.",
+                "Experiment to run once at each scheduled time. Same as the spec of a "
+                "ChaosExperiment, except that `runs` and `control` cannot be set.",
                 [&](Fields& from) {
                     readChaosSpec(from, experiment);
                     from.serverRule(
@@ -110,7 +112,7 @@ base::Result<ChaosScheduleSpec> parseChaosSchedule(const base::Json& object) {
     problem.refuseUnknown = false;
     problem.trusting = true;
     Fields root(object, "", problem);
-    root.object("spec", "What is run, and when.",
+    root.object("spec", "Specification of the schedule and its experiment.",
                 [&](Fields& spec) { readSchedule(spec, out, experiment); });
     out.app = experiment.app;
     if (problem.found()) {
@@ -134,11 +136,12 @@ base::Json describeChaosSchedule(Problem& problem) {
     return describe(
         [](Fields& root) {
             root.require("spec", "say what is run, and when");
-            root.object("spec", "What is run, and when.", [](Fields& spec) {
-                ChaosScheduleSpec out;
-                ChaosExperimentSpec experiment;
-                readSchedule(spec, out, experiment);
-            });
+            root.object("spec", "Specification of the schedule and its experiment.",
+                        [](Fields& spec) {
+                            ChaosScheduleSpec out;
+                            ChaosExperimentSpec experiment;
+                            readSchedule(spec, out, experiment);
+                        });
             root.serverRule(
                 "metadata.name must be at most 40 characters: other names are made from it",
                 {"self.metadata.name.size() <= 40"});

@@ -17,19 +17,17 @@ void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
               {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', "
                "'task'])",
                "name"});
-    item.text(
-        "image", out.image, {1, 512},
-        "The container image. The application's when not given, and then with its environment "
-        "and volumes.");
-    item.texts("command", out.command, 64, 4096, "Replaces the image's entry point.");
-    item.texts("args", out.args, 64, 4096,
-               "Arguments of the command, or of the image's entry point.");
+    item.text("image", out.image, {1, 512},
+              "Container image. If unset, the container uses the application's image, environment "
+              "and volumes.");
+    item.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
+    item.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
     readEnv(item, out.env, bounds.variables);
     readEnvFrom(item, out.envFrom);
     readVolumeMounts(item, out.volumeMounts);
-    readResources(item, out.resources, "What it asks for and may use.");
+    readResources(item, out.resources, "Resource requests and limits of the container.");
     item.integer("runAsUser", out.runAsUser, 1, 2147483647,
-                 "The user that it runs as, for an image that would run as root.");
+                 "User ID of the container, for an image that would otherwise run as root.");
 }
 
 void readContainers(Fields& pod, const char* name, std::string_view about,
@@ -66,15 +64,15 @@ constexpr const char* kUnknownVolume =
 void readEnvFrom(Fields& container, std::vector<EnvSource>& out) {
     container.list(
         "envFrom", {.most = 16},
-        "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` "
-        "has too is that of `env`.",
+        "Secrets and ConfigMaps whose keys become environment variables. A variable of the same "
+        "name in `env` takes precedence.",
         [&](Fields& item) {
             EnvSource source;
             source.secret = readReference(item, "secretRef", "name",
-                                          "A Secret of the same namespace.", "Secret");
+                                          "A Secret in the same namespace.", "Secret");
             source.configMap = readReference(item, "configMapRef", "name",
-                                             "A ConfigMap of the same namespace.", "ConfigMap");
-            item.text("prefix", source.prefix, {0, 64}, "Put before the name of each variable.");
+                                             "A ConfigMap in the same namespace.", "ConfigMap");
+            item.text("prefix", source.prefix, {0, 64}, "Prefix added to each variable name.");
             item.rule(source.secret.empty() != source.configMap.empty(),
                       "an item of `envFrom` must have exactly one of `secretRef` and "
                       "`configMapRef`",
@@ -89,12 +87,12 @@ void readFurtherContainers(Fields& pod, PodParts& out) {
 
 void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {
     readContainers(pod, "initContainers",
-                   "Containers that run to their end, one after the other, before the application "
-                   "starts in this pod. What is to run once for all pods belongs into `migration`.",
+                   "Containers that run to completion, in order, before the application starts in "
+                   "each pod. Use `migration` for a task that must run once for all pods.",
                    out.initContainers, bounds);
     readContainers(pod, "sidecars",
-                   "Containers that run beside the application. They start before it and before "
-                   "`initContainers`, and end after it.",
+                   "Containers that run alongside the application. They start before it and before "
+                   "`initContainers`, and stop after it.",
                    out.sidecars, bounds);
     pod.rule(differentNames(out),
              "`name` of each of `initContainers` and `sidecars` must be another one: rename one of "
@@ -112,24 +110,23 @@ void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {
 }
 
 void readPorts(Fields& web, std::vector<Port>& out) {
-    web.list(
-        "ports", {.most = 8, .key = "name"},
-        "Further ports that containers of the pods listen on, for metrics or gRPC. The Service "
-        "`<name>-ports` leads to them, whatever stands before the web tier, and from inside "
-        "the cluster only.",
-        [&](Fields& item) {
-            Port port;
-            item.requiredText("name", port.name, {1, 15}, "name the port, for example `metrics`",
-                              "Name of the port.");
-            bool letter = !port.name.empty() && port.name.front() >= 'a';
-            item.rule(isLabel(port.name) && letter && port.name != "http",
-                      "`name` of a port must consist of lower-case letters, digits or '-', "
-                      "begin with a letter, and may not be `http`: that is `port`",
-                      {"self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && self != 'http'", "name"});
-            item.require("port", "say which port it is");
-            item.integer("port", port.port, 1, 65535, "The port.");
-            out.push_back(std::move(port));
-        });
+    web.list("ports", {.most = 8, .key = "name"},
+             "Additional container ports, such as for metrics or gRPC. The Service `<name>-ports` "
+             "exposes them inside the cluster only, bypassing any tier in front of the web tier.",
+             [&](Fields& item) {
+                 Port port;
+                 item.requiredText("name", port.name, {1, 15},
+                                   "name the port, for example `metrics`", "Name of the port.");
+                 bool letter = !port.name.empty() && port.name.front() >= 'a';
+                 item.rule(
+                     isLabel(port.name) && letter && port.name != "http",
+                     "`name` of a port must consist of lower-case letters, digits or '-', "
+                     "begin with a letter, and may not be `http`: that is `port`",
+                     {"self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && self != 'http'", "name"});
+                 item.require("port", "say which port it is");
+                 item.integer("port", port.port, 1, 65535, "Port number.");
+                 out.push_back(std::move(port));
+             });
     std::set<int64_t> numbers;
     web.rule(std::all_of(out.begin(), out.end(),
                          [&](const Port& one) { return numbers.insert(one.port).second; }),

@@ -25,14 +25,14 @@ bool isControl(unsigned char c) {
 void readParameters(Fields& database, std::vector<NameValue>& out) {
     database.list(
         "parameters", {.most = 64, .key = "name"},
-        "Settings of PostgreSQL. Those that only count after a restart bring one, member by "
-        "member.",
+        "PostgreSQL settings. Changing one that requires a restart restarts the members one at a "
+        "time.",
         [&](Fields& item) {
             NameValue parameter;
             item.require("name", "name a setting of PostgreSQL, for example `work_mem`");
             item.oneOf("name", parameter.name, allowedParameters(), "Name of the setting.");
             item.requiredText("value", parameter.value, {1, 256}, "give its value",
-                              "Its value, as in postgresql.conf and without quotes.");
+                              "Value of the setting, as in postgresql.conf but without quotes.");
             item.rule(
                 parameter.value.find_first_of("'\\\n\r") == std::string::npos,
                 "`value` must not have quotes, backslashes or line ends",
@@ -54,31 +54,35 @@ void readParameters(Fields& database, std::vector<NameValue>& out) {
 void readDatabase(Fields& spec, std::optional<Database>& out) {
     spec.object(
         "database",
-        "PostgreSQL, replicated and failing over by itself. Its address and log-in reach the "
-        "application's pods as DATABASE_URL and DATABASE_RO_URL, and under /bindings/database.",
+        "PostgreSQL with replication and automatic failover. The application's pods receive its "
+        "address and credentials as DATABASE_URL and DATABASE_RO_URL, and under "
+        "/bindings/database.",
         [&](Fields& from) {
             auto& database = out.emplace();
             std::string engine = "PostgreSQL";
-            from.oneOf("engine", engine, {"PostgreSQL"}, "The kind of database.");
-            from.text("image", database.image, {1, 512},
-                      "An image with PostgreSQL's programs, 14 or later. Of another major version, "
-                      "or another system, it cannot read the data that is there.");
-            from.integer("replicas", database.replicas, 0, 4,
-                         "Standbys beside the primary. One of them takes over when the primary is "
-                         "lost; with 0 the database waits for its only pod.");
-            readStorage(from, database.storage, "The volume of each member.");
-            readResources(from, database.resources,
-                          "Requests and limits of each member, for all of its containers.");
-            from.oneOf("durability", database.durability,
-                       {{"Synchronous", Durability::Synchronous},
-                        {"PreferSynchronous", Durability::PreferSynchronous},
-                        {"Asynchronous", Durability::Asynchronous}},
-                       "What a commit waits for. `Synchronous` until a standby has it too, "
-                       "`PreferSynchronous` the same as long as there is one, `Asynchronous` for "
-                       "the primary alone, whose crash then loses up to 1 MiB of WAL and the last "
-                       "second. When not given, "
-                       "`Synchronous` from two standbys up and `PreferSynchronous` with one, whose "
-                       "loss would stop every write otherwise.");
+            from.oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
+            from.text(
+                "image", database.image, {1, 512},
+                "Container image with the binaries of PostgreSQL 14 or later. An image with a "
+                "different major version or operating system cannot read the existing data.");
+            from.integer(
+                "replicas", database.replicas, 0, 4,
+                "Number of standbys in addition to the primary. One takes over when the primary "
+                "fails. With 0, the database is unavailable until its only pod is back.");
+            readStorage(from, database.storage, "The PVC of each member.");
+            readResources(
+                from, database.resources,
+                "Resource requests and limits of each member, for all of its containers.");
+            from.oneOf(
+                "durability", database.durability,
+                {{"Synchronous", Durability::Synchronous},
+                 {"PreferSynchronous", Durability::PreferSynchronous},
+                 {"Asynchronous", Durability::Asynchronous}},
+                "When a commit is acknowledged. `Synchronous` waits until a standby has it. "
+                "`PreferSynchronous` does so while a standby is available. `Asynchronous` waits "
+                "only for the primary, whose crash can lose up to 1 MiB of WAL plus the last "
+                "second of writes. Defaults to `Synchronous` with two or more standbys, and to "
+                "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
             from.rule(
                 database.replicas > 0 || database.durability != Durability::Synchronous,
                 "`durability: Synchronous` needs `replicas` of 1 or more: without a standby there "
@@ -86,8 +90,8 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
             readParameters(from, database.parameters);
             readOverrides(from, database.overrides,
-                          "Further settings of the members' pods. A change replaces the members "
-                          "one by one. `serviceAccountName` cannot be set.");
+                          "Additional settings for the members' pods. A change replaces the "
+                          "members one at a time. `serviceAccountName` cannot be set.");
             from.rule(
                 database.overrides.serviceAccountName.empty(),
                 "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that "

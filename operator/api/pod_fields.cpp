@@ -34,17 +34,17 @@ void readPairs(Fields& from, const char* name, std::string_view about, const std
 
 void readTolerations(Fields& overrides, std::vector<Toleration>& out) {
     overrides.list(
-        "tolerations", {.most = 32}, "Taints of nodes that the pods put up with.",
-        [&](Fields& item) {
+        "tolerations", {.most = 32}, "Node taints that the pods tolerate.", [&](Fields& item) {
             Toleration toleration;
-            item.text("key", toleration.key, {0, 317}, "Key of the taint; none means every taint.");
+            item.text("key", toleration.key, {0, 317},
+                      "Key of the taint. Empty matches all taints.");
             item.oneOf("operator", toleration.operator_, {"Equal", "Exists"},
                        "How key and value are compared.");
             item.text("value", toleration.value, {0, 63}, "Value of the taint.");
             item.oneOf("effect", toleration.effect, {"NoSchedule", "PreferNoSchedule", "NoExecute"},
-                       "Effect of the taint; none means every effect.");
+                       "Effect of the taint. Empty matches all effects.");
             item.integer("tolerationSeconds", toleration.tolerationSeconds, 0, 604800,
-                         "How long a `NoExecute` taint is put up with, in seconds.");
+                         "How long a `NoExecute` taint is tolerated, in seconds.");
             item.rule(!toleration.key.empty() || toleration.operator_ == "Exists",
                       "a toleration without `key` must have `operator: Exists`",
                       {"(has(self.key) && self.key != '') || (has(self.operator) && self.operator "
@@ -96,10 +96,10 @@ bool isPodField(const std::string& path) {
 }
 
 void readOwnFields(Fields& source, EnvVar& out) {
-    source.object("fieldRef", "Something that the pod itself says.", [&](Fields& from) {
+    source.object("fieldRef", "Selects a field of the pod.", [&](Fields& from) {
         from.requiredText("fieldPath", out.fieldRef, {1, 128},
                           "name the field, for example `metadata.name`",
-                          "The field, for example `metadata.name` or `status.podIP`.");
+                          "Path of the field, such as `metadata.name` or `status.podIP`.");
         from.rule(
             isPodField(out.fieldRef),
             "`fieldPath` must be one that the environment can have, for example "
@@ -108,12 +108,13 @@ void readOwnFields(Fields& source, EnvVar& out) {
              "spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')",
              "fieldPath"});
     });
-    source.object("resourceFieldRef", "What the container asks for or may use.", [&](Fields& from) {
-        from.require("resource", "name it, for example `limits.memory`");
-        from.oneOf("resource", out.resourceFieldRef,
-                   {"limits.cpu", "limits.memory", "requests.cpu", "requests.memory"},
-                   "Which amount: cpu in whole cores, memory in bytes.");
-    });
+    source.object("resourceFieldRef", "Selects a resource request or limit of the container.",
+                  [&](Fields& from) {
+                      from.require("resource", "name it, for example `limits.memory`");
+                      from.oneOf("resource", out.resourceFieldRef,
+                                 {"limits.cpu", "limits.memory", "requests.cpu", "requests.memory"},
+                                 "Resource to select. CPU is in whole cores, memory in bytes.");
+                  });
 }
 
 bool requestsFit(const Resources& resources) {
@@ -132,9 +133,9 @@ void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::str
         item.requiredText("name", variable.name, {1, 256}, "name the variable",
                           "Name of the variable.");
         item.text("value", variable.value, {0, 32768},
-                  "The value itself. Put what is secret into a Secret and refer to it.");
+                  "Literal value. For sensitive data, reference a Secret instead.");
         bool referred = false;
-        item.object("valueFrom", "Where the value is read from.", [&](Fields& source) {
+        item.object("valueFrom", "Source of the value.", [&](Fields& source) {
             referred = true;
             variable.secretKeyRef = readKey(source, "secretKeyRef", "Secret");
             variable.configMapKeyRef = readKey(source, "configMapKeyRef", "ConfigMap");
@@ -167,10 +168,9 @@ void readEnv(Fields& from, std::vector<EnvVar>& out) {
 }
 
 void readEnv(Fields& from, std::vector<EnvVar>& out, size_t most) {
-    readVariables(
-        from, out, most,
-        "Environment variables, as a value or by reference to a Secret or ConfigMap of the "
-        "same namespace, or to what the pod says of itself.");
+    readVariables(from, out, most,
+                  "Environment variables, as literal values or references to a pod field or to a "
+                  "Secret or ConfigMap in the same namespace.");
 }
 
 void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about) {
@@ -182,16 +182,16 @@ void readStorage(Fields& tier, Storage& out, std::string_view about) {
         "storage", about,
         [&](Fields& from) {
             from.integer("sizeGiB", out.sizeGiB, 1, 65536,
-                         "Its size, in GiB. It can be raised where the storage class allows "
-                         "growth, and never lowered.");
+                         "Size of the PVC, in GiB. Can be increased if the StorageClass allows "
+                         "expansion, but never decreased.");
             from.serverRule(
                 "`sizeGiB` may not become smaller: volumes only grow; set at least the size that "
                 "it had",
                 {"self >= oldSelf", "sizeGiB"});
             from.text("storageClassName", out.storageClassName,
                       {.most = 253, .emptyByDefault = true},
-                      "The class it is made with; the cluster's default when not given. It cannot "
-                      "be changed.");
+                      "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be "
+                      "changed.");
             from.serverRule(
                 "`storageClassName` may not change: volumes stay where they are; set the class "
                 "that it had",
@@ -203,8 +203,8 @@ void readStorage(Fields& tier, Storage& out, std::string_view about) {
 void readResources(Fields& tier, Resources& out, std::string_view about) {
     tier.object("resources", about, [&](Fields& from) {
         from.quantities("requests", out.requests,
-                        "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5.");
-        from.quantities("limits", out.limits, "The most that each pod may use, by resource name.");
+                        "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5.");
+        from.quantities("limits", out.limits, "Maximum resources that each pod may use, by name.");
         from.rule(
             requestsFit(out),
             "`requests` must not be greater than `limits`: lower the request or raise the limit",
@@ -230,24 +230,22 @@ void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
         readPairs(from, "annotations", "Additional annotations of the pods.", "annotation", 4096,
                   out.annotations);
         from.textMap("nodeSelector", out.nodeSelector, 32, 63,
-                     "The pods run on nodes with these labels only.");
+                     "Labels that a node must have to run the pods.");
         readTolerations(from, out.tolerations);
         from.text("serviceAccountName", out.serviceAccountName, {0, 253},
                   "The ServiceAccount of the pods; its token is not mounted.");
         from.list("imagePullSecrets", {.most = 8, .key = "name"},
-                  "Secrets with the credentials of the image's registry.", [&](Fields& item) {
+                  "Secrets with credentials for the image registry.", [&](Fields& item) {
                       item.requiredText("name", out.imagePullSecrets.emplace_back(), kReference,
                                         "name the Secret", "Name of the Secret.");
                   });
         from.jsonObject(
             "podTemplatePatch", out.podTemplatePatch, 16384,
-            "A strategic merge patch of the pod template, for what no field covers, as an object "
-            "or "
-            "as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment "
-            "and the like are merged by their key (`kubectl scalableapp plan` shows the "
-            "containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes "
-            "away. "
-            "Labels that select the pods cannot be changed.");
+            "Strategic merge patch of the pod template, for settings that no field covers. An "
+            "object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, "
+            "volumes, environment variables and similar lists are merged by key (`kubectl "
+            "scalableapp plan` shows the container names); other lists are replaced. null or "
+            "\"$patch\": \"delete\" removes an entry. Selector labels cannot be changed.");
     });
 }
 

@@ -24,8 +24,8 @@ void readName(Fields& item, std::string& out) {
 // URL's path.
 void readBrokerName(Fields& item, std::string& out) {
     item.text("brokerName", out, {1, 200},
-              "The queue's name in RabbitMQ, such as `task_queue` or `Orders.created`; `name` when "
-              "not given.");
+              "Name of the queue in RabbitMQ, such as `task_queue` or `Orders.created`. Defaults "
+              "to `name`.");
     item.rule(std::all_of(out.begin(), out.end(),
                           [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; }),
               "`brokerName` must consist of printable ASCII characters other than space, double "
@@ -92,14 +92,14 @@ void readParameters(Fields& queue, std::vector<NameValue>& out) {
     }
     std::sort(names.begin(), names.end());
     queue.list("parameters", {.most = 16, .key = "name"},
-               "Settings of rabbitmq.conf. A change restarts the brokers, one at a time.",
+               "Settings for rabbitmq.conf. A change restarts the brokers one at a time.",
                [&](Fields& item) {
                    NameValue parameter;
                    item.require("name",
                                 "name a setting of RabbitMQ, for example `max_message_size`");
                    item.oneOf("name", parameter.name, names, "Name of the setting.");
                    item.requiredText("value", parameter.value, {1, 16}, "give its value",
-                                     "Its value, as in rabbitmq.conf.");
+                                     "Value of the setting, as in rabbitmq.conf.");
                    for (const auto& known : kNumberParameters) {
                        checkNumber(item, parameter, known);
                    }
@@ -117,16 +117,17 @@ void readParameters(Fields& queue, std::vector<NameValue>& out) {
 void readQueue(Fields& spec, std::optional<Queue>& out) {
     spec.object(
         "queue",
-        "RabbitMQ with replicated queues, each with a queue for its dead letters. Its address and "
-        "log-in reach the application's pods as QUEUE_URL, and under /bindings/queue.",
+        "RabbitMQ with replicated queues, each with a dead-letter queue. The application's pods "
+        "receive its address and credentials as QUEUE_URL, and under /bindings/queue.",
         [&](Fields& from) {
             auto& queue = out.emplace();
             std::string engine = "RabbitMQ";
-            from.oneOf("engine", engine, {"RabbitMQ"}, "The kind of message broker.");
-            from.text("image", queue.image, {1, 512}, "RabbitMQ 3.10 or later.");
-            from.integer(
-                "replicas", queue.replicas, 1, 3,
-                "Brokers. With 3 one may be lost; a single one is a single point of failure.");
+            from.oneOf("engine", engine, {"RabbitMQ"}, "Message broker engine.");
+            from.text("image", queue.image, {1, 512},
+                      "Container image with RabbitMQ 3.10 or later.");
+            from.integer("replicas", queue.replicas, 1, 3,
+                         "Number of brokers. Three tolerate the loss of one; a single broker is a "
+                         "single point of failure.");
             from.rule(queue.replicas != 2,
                       "`replicas` must be 1 or 3: of two brokers neither has a majority alone",
                       {"self != 2", "replicas"});
@@ -134,26 +135,26 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                 "`replicas` may not become smaller: every broker has data, and a majority of them "
                 "is needed; set the number that it had",
                 {"self >= oldSelf", "replicas"});
-            readStorage(from, queue.storage, "The volume of each broker.");
-            readResources(from, queue.resources, "What each broker asks for and may use.");
+            readStorage(from, queue.storage, "The PVC of each broker.");
+            readResources(from, queue.resources, "Resource requests and limits of each broker.");
             from.require("queues", "name at least one queue, for example `orders`");
             from.list(
                 "queues", {.most = 32, .key = "name", .least = 1},
-                "The queues. What arrives in one of them is kept by a majority of the brokers.",
+                "Queues to declare. Each message is stored on a majority of the brokers.",
                 [&](Fields& item) {
                     MessageQueue one;
                     readName(item, one.name);
                     readBrokerName(item, one.brokerName);
-                    item.integer(
-                        "deliveryLimit", one.deliveryLimit, 1, 1000,
-                        "How often a message is redelivered after `basic.reject` or a lost "
-                        "connection before it goes to the dead letters. RabbitMQ 4.3 does not "
-                        "count `basic.nack`.");
+                    item.integer("deliveryLimit", one.deliveryLimit, 1, 1000,
+                                 "Number of times a message is redelivered after `basic.reject` or "
+                                 "a lost connection before it is dead-lettered. RabbitMQ 4.3 does "
+                                 "not count `basic.nack`.");
                     item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
-                                 "How long a message may wait before it goes to the dead letters, "
-                                 "in seconds; for ever with 0.");
-                    item.integer("maxLength", one.maxLength, 1, 100000000,
-                                 "Messages that may wait; publishers are refused beyond it.");
+                                 "How long a message may wait before it is dead-lettered, in "
+                                 "seconds. 0 means no limit.");
+                    item.integer(
+                        "maxLength", one.maxLength, 1, 100000000,
+                        "Maximum number of waiting messages. Further publishes are rejected.");
                     queue.queues.push_back(std::move(one));
                 });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",

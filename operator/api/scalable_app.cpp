@@ -39,13 +39,13 @@ bool validHealthPath(const std::string& path) {
 }
 
 void readAutoscaling(Fields& from, Autoscaling& out) {
-    from.integer("minReplicas", out.minReplicas, 1, kMaxReplicas, "Never fewer pods than this.");
+    from.integer("minReplicas", out.minReplicas, 1, kMaxReplicas, "Minimum number of pods.");
     from.require("maxReplicas", "say how many pods there may be at most");
-    from.integer("maxReplicas", out.maxReplicas, 1, kMaxReplicas, "Never more pods than this.");
+    from.integer("maxReplicas", out.maxReplicas, 1, kMaxReplicas, "Maximum number of pods.");
     from.integer("targetCPUUtilizationPercent", out.targetCPUUtilizationPercent, 1, 100,
-                 "The use of cpu, in percent of the request, that scaling aims at.");
+                 "Target CPU utilization, as a percentage of the CPU request.");
     from.integer("scaleDownStabilizationSeconds", out.scaleDownStabilizationSeconds, 0, 3600,
-                 "Load must have been low for this long before pods are removed, in seconds.");
+                 "How long load must stay low before a scale-down, in seconds.");
     from.rule(out.minReplicas <= out.maxReplicas,
               "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower "
               "`minReplicas`",
@@ -54,25 +54,25 @@ void readAutoscaling(Fields& from, Autoscaling& out) {
 
 // They end up in the configuration of proxies, where a line break would begin a directive.
 void readHealthHeaders(Fields& health, std::vector<NameValue>& out) {
-    health.list(
-        "headers", {.most = 8, .key = "name"},
-        "HTTP headers of every health check: Kubernetes' probes, the load balancer's and the "
-        "edge's. Set `Host` for an application that checks it, such as Django.",
-        [&](Fields& item) {
-            auto& header = out.emplace_back();
-            item.requiredText("name", header.name, {1, 64}, "name the header, for example `Host`",
-                              "Name of the header.");
-            item.requiredText("value", header.value, {1, 1024}, "give it a value",
-                              "Value of the header.");
-            item.rule(std::all_of(header.name.begin(), header.name.end(),
-                                  [](char c) { return isLetter(c) || isDigit(c) || c == '-'; }),
-                      "`name` of a header must consist of letters, digits and '-'",
-                      {"self.matches('^[A-Za-z0-9-]+$')", "name"});
-            item.rule(std::all_of(header.value.begin(), header.value.end(),
-                                  [](char c) { return c >= ' ' && c <= '~'; }),
-                      "`value` of a header must be one line of printable ASCII characters",
-                      {"self.matches('^[ -~]+$')", "value"});
-        });
+    health.list("headers", {.most = 8, .key = "name"},
+                "HTTP headers sent with every health check by the kubelet, the load balancers and "
+                "the edges. Set `Host` for an application that validates it, such as Django.",
+                [&](Fields& item) {
+                    auto& header = out.emplace_back();
+                    item.requiredText("name", header.name, {1, 64},
+                                      "name the header, for example `Host`", "Name of the header.");
+                    item.requiredText("value", header.value, {1, 1024}, "give it a value",
+                                      "Value of the header.");
+                    item.rule(
+                        std::all_of(header.name.begin(), header.name.end(),
+                                    [](char c) { return isLetter(c) || isDigit(c) || c == '-'; }),
+                        "`name` of a header must consist of letters, digits and '-'",
+                        {"self.matches('^[A-Za-z0-9-]+$')", "name"});
+                    item.rule(std::all_of(header.value.begin(), header.value.end(),
+                                          [](char c) { return c >= ' ' && c <= '~'; }),
+                              "`value` of a header must be one line of printable ASCII characters",
+                              {"self.matches('^[ -~]+$')", "value"});
+                });
 }
 
 void readHealth(Fields& web, Health& out) {
@@ -81,45 +81,44 @@ void readHealth(Fields& web, Health& out) {
         "any other character as '%' and two hexadecimal digits";
     web.object(
         "health",
-        "How the application says that it can serve. An answer of 200 to 399 makes a pod ready; a "
-        "pod that stays silent for a minute is restarted. The answer should speak of this process "
-        "only, not of what it depends on.",
+        "Health check of the application. A status of 200 to 399 makes a pod ready; a pod that "
+        "does not respond for a minute is restarted. The check should cover only the process "
+        "itself, not its dependencies.",
         [&](Fields& from) {
-            from.text("path", out.path, {1, 1024}, "The path that is asked with HTTP GET.");
+            from.text("path", out.path, {1, 1024}, "Path to check with HTTP GET.");
             from.serverRule(kPathRule,
                             {"self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')", "path"});
             if (!validHealthPath(out.path)) {
                 from.problem().add(from.pathOf("path") + ": Invalid value: " +
                                    base::dumpJson(out.path) + ": " + kPathRule);
             }
-            from.text("livenessPath", out.livenessPath, {1, 1024},
-                      "A path that says that the process lives, where `path` says more. Then only "
-                      "this one has a pod restarted, and only `path` takes it out of traffic.");
+            from.text(
+                "livenessPath", out.livenessPath, {1, 1024},
+                "Separate path for the liveness probe, if `path` checks more than liveness. When "
+                "set, only this check restarts a pod, and only `path` removes it from traffic.");
             from.rule(out.livenessPath.empty() || validHealthPath(out.livenessPath),
                       "`livenessPath` must begin with '/' and consist of letters, digits and "
                       "-._~!&()*+,=:@%/?",
                       {"self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')", "livenessPath"});
             from.integer("startupSeconds", out.startupSeconds, 1, 3600,
-                         "How long a pod may take to give its first good answer, in seconds.");
+                         "How long a pod may take to pass its first check, in seconds.");
             readHealthHeaders(from, out.headers);
         },
         Absent::AllDefaults);
 }
 
 void readWeb(Fields& from, Web& out) {
-    from.requiredText(
-        "image", out.image, {1, 512}, "name the container image of the application",
-        "The container image. It must answer HTTP on `port` and have a numeric USER other than "
-        "root, unless `spec.runAsUser` is set.");
+    from.requiredText("image", out.image, {1, 512}, "name the container image of the application",
+                      "Container image. It must serve HTTP on `port` and, unless `spec.runAsUser` "
+                      "is set, have a numeric non-root USER.");
     from.rule(out.image.find_first_of(" \t\r\n\v\f") == std::string::npos,
               "`image` must be an image reference without spaces, for example `shop:1`",
               {"!self.matches('[[:space:]]')", "image"});
-    from.texts("command", out.command, 64, 4096, "Replaces the image's entry point.");
-    from.texts("args", out.args, 64, 4096,
-               "Arguments of the command, or of the image's entry point.");
-    from.integer(
-        "port", out.port, 1, 65535,
-        "The port that the application listens on. Use one above 1023, it does not run as root.");
+    from.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
+    from.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
+    from.integer("port", out.port, 1, 65535,
+                 "Port that the application listens on. Use a port above 1023, because it does not "
+                 "run as root.");
     readPorts(from, out.ports);
     readEnv(from, out.env);
     readEnvFrom(from, out.parts.envFrom);
@@ -127,25 +126,25 @@ void readWeb(Fields& from, Web& out) {
     readFurtherContainers(from, out.parts);
     readResources(
         from, out.resources,
-        "What each pod asks for and may use. With `autoscaling` and no request for cpu, 100m is "
-        "asked for: the autoscaler measures use against the request. Pods that run get other "
-        "amounts of cpu and memory in place, where the cluster can; else the tier rolls.");
+        "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to "
+        "100m, because utilization is measured against it. CPU and memory changes resize running "
+        "pods in place if the cluster supports it, and otherwise cause a rollout.");
     from.integer("replicas", out.replicas, 0, kMaxReplicas,
-                 "How many pods, when there is no `autoscaling`. 2 when neither is given (see "
-                 "`status.effective`). `kubectl scale` changes it where it is set.");
-    from.object("autoscaling", "Adds and removes pods by their use of cpu.",
+                 "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set "
+                 "(see `status.effective`). If this field is set, `kubectl scale` can change it.");
+    from.object("autoscaling", "Scales the number of pods by CPU utilization.",
                 [&](Fields& scaling) { readAutoscaling(scaling, out.autoscaling.emplace()); });
     from.rule(!(out.replicas && out.autoscaling),
               "`replicas` may not be set together with `autoscaling`: remove one of them",
               {"!(has(self.replicas) && has(self.autoscaling))"});
     readHealth(from, out.health);
     from.integer("drainSeconds", out.drainSeconds, 0, 3600,
-                 "How long a pod that is to go still serves while traffic is led away from it, in "
-                 "seconds. Only then it gets SIGTERM, and 30 more seconds to finish.");
+                 "How long a terminating pod keeps serving while traffic is drained from it, in "
+                 "seconds. It then receives SIGTERM and has 30 more seconds to exit.");
     from.boolean("restartOnConfigChange", out.restartOnConfigChange,
-                 "Whether a changed ConfigMap that web pods or workers use reaches them by a "
-                 "rollout. A changed Secret does so too, where the operator may watch Secrets.");
-    readOverrides(from, out.overrides, "What is put onto the pods beyond the fields above.");
+                 "Whether a change to a ConfigMap that web pods or workers use triggers a rollout. "
+                 "Also applies to Secrets if the operator has RBAC permission to watch them.");
+    readOverrides(from, out.overrides, "Additional settings for the web pods.");
 }
 
 // The autoscaler of each zone keeps at least one pod.
@@ -162,26 +161,26 @@ bool saysHowBalancersAre(Fields& spec, const LoadBalancer& read) {
 void readSpec(Fields& spec, ScalableApp& out) {
     spec.oneOf("management", out.management,
                {{"Manage", Management::Manage}, {"Observe", Management::Observe}},
-               "`Manage` makes and repairs the objects of this application. `Observe` touches "
-               "nothing and only reports a status: `Paused` is True, and `Ready` False while "
-               "something is not as the spec asks for it.");
+               "`Manage` creates and repairs the application's objects. `Observe` changes nothing "
+               "and only reports status: `Paused` is True, and `Ready` is False while the cluster "
+               "differs from the spec.");
     spec.oneOf("deletionPolicy", out.deletionPolicy,
                {{"Retain", DeletionPolicy::Retain}, {"Delete", DeletionPolicy::Delete}},
-               "What happens to the volumes of databases, caches and queues when their clause, or "
-               "the application, is removed: with `Retain` they stay, and a tier of the same name "
-               "finds its data again.");
+               "What happens to the PVCs of the database, cache and queue when their section or "
+               "the application is removed. `Retain` keeps them, and a new tier of the same name "
+               "reuses the data.");
     spec.integer("progressDeadlineSeconds", out.progressDeadlineSeconds, 30, 86400,
-                 "How long a step towards the spec may take before the application counts as "
-                 "stalled, in seconds.");
+                 "How long a step towards the desired state may take before the application is "
+                 "reported as stalled, in seconds.");
     readEnv(spec, out.env,
             "Environment variables of every process: web, workers, migration and jobs. A variable "
-            "of the same name in a process's own `env` wins.");
+            "of the same name in a process's own `env` takes precedence.");
     readEnvFrom(spec, out.envFrom);
     spec.integer("runAsUser", out.runAsUser, 1, 2147483647,
-                 "The numeric user ID of every process: web, workers, migration and jobs. Needed "
-                 "when the image's USER is a name, such as `node`, or root.");
+                 "Numeric user ID of every process: web, workers, migration and jobs. Required if "
+                 "the image's USER is root or a name, such as `node`.");
     spec.require("web", "describe the web tier, at least its `image`");
-    spec.object("web", "The stateless web tier. Any pod answers any request.",
+    spec.object("web", "The stateless web tier. Any pod can serve any request.",
                 [&](Fields& web) { readWeb(web, out.web); });
     readZones(spec, out.name, out.zones);
     readLoadBalancer(spec, out.loadBalancer);
@@ -233,7 +232,8 @@ void readMetadata(const base::Json& object, Problem& problem, ScalableApp& out) 
 
 void readRoot(Fields& root, ScalableApp& out) {
     root.require("spec", "say what is wanted, at least `web.image`");
-    root.object("spec", "What is asked for.", [&](Fields& spec) { readSpec(spec, out); });
+    root.object("spec", "Desired state of the application.",
+                [&](Fields& spec) { readSpec(spec, out); });
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
     root.serverRule(kLongJobNames, {"!has(self.spec.jobs) || self.spec.jobs.all(job, "
                                     "size(self.metadata.name) + size(job.name) <= 47)"});

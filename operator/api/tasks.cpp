@@ -13,7 +13,7 @@ constexpr int64_t kDay = 86400;
 void readCommand(Fields& from, std::vector<std::string>& out) {
     from.require("command", "say what is to run, for example `[bin/migrate]`");
     from.texts("command", out, 64, 4096,
-               "The program and its arguments, in the application's image.");
+               "Command and arguments to run in the application's image.");
     from.rule(!out.empty(), "`command` must have at least the name of a program",
               {"size(self) > 0", "command"});
 }
@@ -21,7 +21,7 @@ void readCommand(Fields& from, std::vector<std::string>& out) {
 void readSettings(Fields& from, TaskSettings& out) {
     readEnv(from, out.env, "Environment variables in addition to `spec.env` and `web.env`.");
     readResources(from, out.resources,
-                  "Requests and limits of the pod; `web.resources` if not set.");
+                  "Resource requests and limits of the pod. Defaults to `web.resources`.");
     readOverrides(from, out.overrides, kOverridesBesideWeb);
 }
 
@@ -39,31 +39,29 @@ bool isSchedule(const std::string& text) {
 }  // namespace
 
 void readMigration(Fields& spec, std::optional<Migration>& out) {
-    spec.object(
-        "migration",
-        "What has to be done once before the first pod of each release (another `web.image` or "
-        "another command), as a change of the database's schema. It runs with the image, "
-        "environment, volumes and bindings of the web tier. Until it is done the pods there are "
-        "stay; when it fails the release goes no further.",
-        [&](Fields& from) {
-            auto& migration = out.emplace();
-            readCommand(from, migration.command);
-            from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
-                         "A migration that takes longer has failed, in seconds.");
-            readSettings(from, migration.settings);
-        });
+    spec.object("migration",
+                "Task that runs once before the first pod of each release (a new `web.image` or "
+                "command), such as a database schema migration. It uses the web tier's image, "
+                "environment, volumes and bindings. Existing pods keep running until it completes. "
+                "If it fails, the release stops.",
+                [&](Fields& from) {
+                    auto& migration = out.emplace();
+                    readCommand(from, migration.command);
+                    from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
+                                 "Time after which the migration counts as failed, in seconds.");
+                    readSettings(from, migration.settings);
+                });
 }
 
 void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
     spec.list(
         "jobs", {.most = 16, .key = "name"},
-        "What runs on a schedule, with the image, environment, volumes and bindings of the web "
-        "tier.",
+        "Scheduled jobs. They use the web tier's image, environment, volumes and bindings.",
         [&](Fields& item) {
             Job job;
             item.requiredText("name", job.name, {1, kLongestJobNames - 1},
                               "name the job, for example `report`",
-                              "Name of the job; part of the names of its objects.");
+                              "Name of the job, used in the names of its objects.");
             item.rule(
                 isLabel(job.name),
                 "`name` of a job must consist of lower-case letters, digits or '-', and begin "
@@ -71,23 +69,23 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
                 {kLabelCel, "name"});
             item.rule(appName.size() + job.name.size() <= kLongestJobNames, kLongJobNames,
                       kSaidElsewhere);
-            item.requiredText(
-                "schedule", job.schedule, {1, 200}, "say when it runs, for example `0 6 * * *`",
-                "Five fields: minute, hour, day of month, month, day of week, as in `0 "
-                "6 * * MON-FRI`; or one of @yearly @monthly @weekly @daily @hourly.");
+            item.requiredText("schedule", job.schedule, {1, 200},
+                              "say when it runs, for example `0 6 * * *`",
+                              "Cron expression with five fields (minute, hour, day of month, "
+                              "month, day of week), such as `0 6 * * MON-FRI`, or one of @yearly, "
+                              "@monthly, @weekly, @daily and @hourly.");
             item.rule(isSchedule(job.schedule),
                       "`schedule` must have five fields, for example `0 6 * * *`",
                       {"self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')", "schedule"});
             item.text(
                 "timeZone", job.timeZone, {1, 64},
-                "The time zone of the schedule by its IANA name, as `Europe/Berlin`; as a rule "
-                "UTC when not given.");
+                "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC.");
             readCommand(item, job.command);
             item.integer("timeoutSeconds", job.timeoutSeconds, 1, 7 * kDay,
-                         "A run that takes longer is stopped and has failed, in seconds. Retries "
-                         "and waiting for a node count.");
+                         "Time after which a run is stopped and counts as failed, in seconds. "
+                         "Includes retries and time spent waiting for a node.");
             item.integer("retries", job.retries, 0, 10,
-                         "How often a failed run is started again. Use 0 for a job that must not "
+                         "Number of times a failed run is retried. Use 0 for a job that must not "
                          "run twice.");
             readSettings(item, job.settings);
             out.push_back(std::move(job));

@@ -40,20 +40,19 @@ void readExposure(Fields& from, LoadBalancer& out) {
                 {"LoadBalancer", Exposure::LoadBalancer},
                 {"Ingress", Exposure::Ingress},
                 {"Gateway", Exposure::Gateway}},
-               "How requests from outside come in. `ClusterIP`: not at all. `LoadBalancer`: the "
-               "platform gives the public Service an address, for plain HTTP on port 80. "
-               "`Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an HTTPRoute of the "
-               "Gateway API for `host`; the cluster must have that API.");
-    from.text("host", out.host, {1, 253}, "The DNS name that `Ingress` and `Gateway` answer to.");
-    from.texts(
-        "hosts", out.hosts, 16, 253,
-        "Further names that they answer to, as `www.shop.example`; `*.shop.example` stands "
-        "for every name with one more part. The certificate has to be good for all of them.");
+               "How the application is exposed outside the cluster. `ClusterIP`: not exposed. "
+               "`LoadBalancer`: the platform assigns the public Service an address, for plain HTTP "
+               "on port 80. `Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an "
+               "HTTPRoute for `host`; requires the Gateway API.");
+    from.text("host", out.host, {1, 253}, "DNS name that the Ingress or Gateway serves.");
+    from.texts("hosts", out.hosts, 16, 253,
+               "Additional DNS names to serve, such as `www.shop.example`. The wildcard in "
+               "`*.shop.example` matches one label. The certificate must be valid for all names.");
     from.different("hosts", out.hosts);
     from.text("tlsSecretName", out.tlsSecretName, {1, 253},
-              "A Secret of the same namespace (type kubernetes.io/tls) with the certificate for "
-              "`host`. With it requests come by HTTPS. A Gateway sends plain HTTP there; whether "
-              "an Ingress does is a setting of its controller.");
+              "Secret of type kubernetes.io/tls in the same namespace, with the certificate for "
+              "`host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that "
+              "depends on the controller's settings.");
     from.rule(out.host.empty() || validHost(out.host),
               "`host` must be a DNS name in lower case, for example `shop.example.com`",
               {"self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-"
@@ -77,9 +76,9 @@ void readExposure(Fields& from, LoadBalancer& out) {
               {"!has(self.hosts) || size(self.hosts) == 0 || (has(self.host) && "
                "!(self.host in self.hosts))"});
     readAnnotations(from, out.annotations,
-                    "Annotations of the object by which requests come in, for its controller: of "
-                    "the Ingress or the Gateway (of the HTTPRoute, where the Gateway is shared), "
-                    "else of the public Service.");
+                    "Annotations for the controller that exposes the application. They are set on "
+                    "the Ingress or Gateway (on the HTTPRoute if the Gateway is shared), or "
+                    "otherwise on the public Service.");
     from.rule(byName || out.tlsSecretName.empty(),
               "`tlsSecretName` may only be set when `exposure` is `Ingress` or `Gateway`",
               {"self.exposure in ['Ingress', 'Gateway'] || !has(self.tlsSecretName)"});
@@ -87,38 +86,37 @@ void readExposure(Fields& from, LoadBalancer& out) {
 
 void readBreaker(Fields& from, CircuitBreaker& out) {
     from.integer("errorRatePercent", out.errorRatePercent, 1, 100,
-                 "Opens when this share of the answers within the window are errors, in percent.");
+                 "Percentage of error responses within the window that opens the breaker.");
     from.integer("windowSeconds", out.windowSeconds, 1, 300,
-                 "The window in which answers are counted, in seconds.");
+                 "Window over which responses are counted, in seconds.");
     from.integer("minimumRequests", out.minimumRequests, 1, 100000,
-                 "With fewer answers within the window it does not open.");
+                 "Minimum number of responses within the window before the breaker can open.");
     from.integer("openSeconds", out.openSeconds, 1, 3600,
-                 "How long it stays open before it lets probes through, in seconds.");
-    from.integer("halfOpenRequests", out.halfOpenRequests, 1, 100,
-                 "So many requests are let through as probes; it closes when all of them succeed "
-                 "and opens again when one fails.");
+                 "How long the breaker stays open before it allows trial requests, in seconds.");
+    from.integer(
+        "halfOpenRequests", out.halfOpenRequests, 1, 100,
+        "Number of trial requests. The breaker closes if all succeed, and reopens if one fails.");
 }
 
 void readBulkhead(Fields& from, Bulkhead& out) {
     from.require("maxConcurrentRequests", "say how many requests a pod may work on");
-    from.integer(
-        "maxConcurrentRequests", out.maxConcurrentRequests, 2, 100000,
-        "Requests that one web pod works on at a time. Each HAProxy pod has its share of them.");
+    from.integer("maxConcurrentRequests", out.maxConcurrentRequests, 2, 100000,
+                 "Maximum number of concurrent requests per web pod. The limit is divided among "
+                 "the HAProxy pods.");
     from.integer("maxPendingRequests", out.maxPendingRequests, 0, 100000,
-                 "Requests that wait for a web pod; further ones are refused at once. Each HAProxy "
-                 "pod has its share of them.");
+                 "Maximum number of requests waiting for a web pod; more are rejected immediately. "
+                 "The limit is divided among the HAProxy pods.");
 }
 
 void readRetry(Fields& from, Retry& out) {
-    from.integer("attempts", out.attempts, 1, 10, "How often a request is tried again.");
+    from.integer("attempts", out.attempts, 1, 10, "Maximum number of retries per request.");
     from.integer("baseMilliseconds", out.baseMilliseconds, 0, 10000,
-                 "The wait before the first retry, in milliseconds; before each further one twice "
-                 "as long. A random part of up to a half is taken off, so that many do not come at "
-                 "once. 0 tries again at once.");
+                 "Backoff before the first retry, in milliseconds. It doubles with each retry, "
+                 "minus up to 50% random jitter to spread retries out. 0 retries immediately.");
     from.integer("maxMilliseconds", out.maxMilliseconds, 0, 60000,
-                 "The longest wait before a retry, in milliseconds.");
+                 "Maximum backoff before a retry, in milliseconds.");
     from.integer("budgetPercent", out.budgetPercent, 1, 100,
-                 "Retries may add this much to the requests in the long run, in percent.");
+                 "Long-term limit on retries, as a percentage of requests.");
     from.rule(out.baseMilliseconds <= out.maxMilliseconds,
               "`baseMilliseconds` must not be greater than `maxMilliseconds` (1000 when not "
               "given): the first wait would be above the longest",
@@ -126,35 +124,35 @@ void readRetry(Fields& from, Retry& out) {
 }
 
 void readAnswer(Fields& from, StaticResponse& out) {
-    from.integer("statusCode", out.statusCode, 200, 599, "Status of the answer.");
-    from.text("body", out.body, {0, 4096}, "Text of the answer.");
+    from.integer("statusCode", out.statusCode, 200, 599, "HTTP status code of the response.");
+    from.text("body", out.body, {0, 4096}, "Body of the response.");
     from.rule(out.body.size() <= kMostAnswerBytes,
               "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not give "
               "it out; shorten it",
               {"size(bytes(self)) <= 12288", "body"});
     from.integer("retryAfterSeconds", out.retryAfterSeconds, 0, 86400,
-                 "When clients may ask again (Retry-After), in seconds; 0 says nothing of it.");
+                 "Value of the Retry-After header, in seconds. 0 omits the header.");
 }
 
 }  // namespace
 
 void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out) {
     spec.list("zones", {.most = kMaxZones, .key = "name"},
-              "The zones that pods run in: each gets its share by weight, in a Deployment of its "
-              "own that is bound to it. A zone that has lost all its pods while the others are "
-              "whole has its share with them until it is back. Requests that a Service leads to "
-              "web pods or to edges stay in their zone while it has some; a load balancer spreads "
-              "them over the pods of all zones. Without it pods spread softly over what there is.",
+              "Zones that the pods run in. Each gets a share of the pods by weight, in its own "
+              "Deployment pinned to the zone. If a zone loses all its pods while the others are "
+              "healthy, they take over its share until it recovers. Services route requests to web "
+              "pods or edges in the same zone while it has any; a load balancer spreads them over "
+              "all zones. If unset, pods are spread on a best-effort basis.",
               [&](Fields& item) {
                   Zone zone;
                   item.requiredText(
                       "name", zone.name, {1, kMaxNames},
                       "name the zone as its nodes do in topology.kubernetes.io/zone",
-                      "The zone, as its nodes name it in the label topology.kubernetes.io/zone.");
+                      "Name of the zone, as in the node label topology.kubernetes.io/zone.");
                   item.integer("weight", zone.weight, 0, 1000,
-                               "Its share of pods and of traffic, beside the weights of the "
-                               "others. 0 drains the zone: first the other zones get its share of "
-                               "pods, then its traffic goes, then its pods.");
+                               "Share of pods and traffic, relative to the weights of the other "
+                               "zones. 0 drains the zone: the other zones scale up, then the "
+                               "traffic moves, then the zone's pods are deleted.");
                   item.rule(validZoneName(zone.name),
                             "`name` of a zone must consist of lower-case letters, digits or '-', "
                             "and begin and end with a letter or digit",
@@ -173,12 +171,12 @@ void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out)
 void readLoadBalancer(Fields& spec, LoadBalancer& out) {
     spec.object(
         "loadBalancer",
-        "How requests come to the web tier. A plain Service, until `algorithm` or a clause of "
-        "`resilience` is set: then HAProxy pods stand in front of the web pods.",
+        "How requests reach the web tier. By default, a plain Service routes them. Setting "
+        "`algorithm` or a field of `resilience` puts HAProxy pods in front of the web pods.",
         [&](Fields& from) {
             from.text("image", out.image, {1, 512},
-                      "HAProxy 2.6 or later, with a port above 1023, a user that is not root, and "
-                      "a shell.");
+                      "Container image with HAProxy 2.6 or later and a shell. It must run as a "
+                      "non-root user, on a port above 1023.");
             if (out.image == kFormerHaproxyImage) {
                 out.image = kHaproxyImage;
             }
@@ -188,52 +186,51 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
                  {"WeightedRoundRobin", Algorithm::WeightedRoundRobin},
                  {"LeastConnections", Algorithm::LeastConnections},
                  {"SourceIPHash", Algorithm::SourceIPHash}},
-                "How a web pod is chosen. `RoundRobin`: one after the other. `WeightedRoundRobin`: "
-                "first a zone by its weight, then its pods one after the other. "
-                "`LeastConnections`: the one with the fewest requests under way. `SourceIPHash`: a "
-                "client keeps its pod; a pod that comes or goes moves few clients. With `exposure: "
-                "LoadBalancer` only nodes with a pod of the outermost tier then take requests from "
-                "outside (`externalTrafficPolicy: Local`): others hide who asks.");
-            from.integer("replicas", out.replicas, 2, 32, "How many HAProxy pods.");
+                "How a web pod is chosen. `RoundRobin`: each pod in turn. `WeightedRoundRobin`: a "
+                "zone by weight, then each of its pods in turn. `LeastConnections`: the pod with "
+                "the fewest requests in flight. `SourceIPHash`: the same pod for each client; "
+                "adding or removing a pod moves few clients. With `SourceIPHash` and `exposure: "
+                "LoadBalancer`, only nodes with a pod of the outermost tier accept external "
+                "requests (`externalTrafficPolicy: Local`), to preserve client addresses.");
+            from.integer("replicas", out.replicas, 2, 32, "Number of HAProxy pods.");
             readResources(from, out.resources,
-                          "What each HAProxy pod asks for and may use. What is not given is 100m "
-                          "cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the "
-                          "request if that is larger.");
-            readOverrides(from, out.overrides,
-                          "What is put onto the HAProxy pods beyond the fields above.");
+                          "Resource requests and limits of each HAProxy pod. Requests default to "
+                          "100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request "
+                          "if that is larger.");
+            readOverrides(from, out.overrides, "Additional settings for the HAProxy pods.");
             readExposure(from, out);
         });
 }
 
 void readResilience(Fields& spec, const LoadBalancer& loadBalancer, Resilience& out) {
     spec.object(
-        "resilience",
-        "What the HAProxy pods do when web pods are slow, fail or have too much to do.",
+        "resilience", "How the HAProxy pods handle slow, failing or overloaded web pods.",
         [&](Fields& from) {
             from.integer("timeoutSeconds", out.timeoutSeconds, 1, 3600,
-                         "How long a web pod may take for its answer, and a request may wait for a "
-                         "pod, in seconds; 60 when not given.");
+                         "How long a web pod may take to respond, and how long a request may wait "
+                         "for a pod, in seconds. Defaults to 60.");
             from.object(
                 "circuitBreaker",
-                "Answers at once, without asking the web tier, while too many of its answers are "
-                "errors (500 and above, or none). Each HAProxy pod judges by the requests it has "
-                "seen itself.",
+                "Responds immediately, without forwarding to the web tier, while its error rate is "
+                "too high. An error is a status of 500 or above, or no response. Each HAProxy pod "
+                "counts only its own requests.",
                 [&](Fields& breaker) { readBreaker(breaker, out.circuitBreaker.emplace()); });
-            from.object("bulkhead", "Bounds what the web tier has to work on at a time.",
+            from.object("bulkhead", "Limits the number of concurrent requests to the web tier.",
                         [&](Fields& bulkhead) { readBulkhead(bulkhead, out.bulkhead.emplace()); });
-            from.object("retry",
-                        "Asks another web pod when one answers 500, 502, 503 or 504, or breaks off "
-                        "without an answer. Only GET, HEAD, OPTIONS, PUT, DELETE and TRACE, and "
-                        "within `timeoutSeconds` of its arrival. A pod that does not even accept "
-                        "the connection is passed over for every method, at once.",
-                        [&](Fields& retry) { readRetry(retry, out.retry.emplace()); });
-            from.object("degradation", "What is answered when the web tier cannot be asked.",
-                        [&](Fields& degradation) {
-                            degradation.object("staticResponse", "One answer for every request.",
-                                               [&](Fields& answer) {
-                                                   readAnswer(answer, out.staticResponse.emplace());
-                                               });
-                        });
+            from.object(
+                "retry",
+                "Retries a request on another web pod after a 500, 502, 503 or 504, or if the "
+                "connection closes without a response. Applies only to GET, HEAD, OPTIONS, PUT, "
+                "DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that "
+                "does not accept the connection is skipped immediately, for every method.",
+                [&](Fields& retry) { readRetry(retry, out.retry.emplace()); });
+            from.object(
+                "degradation", "Fallback for when the web tier is unavailable.",
+                [&](Fields& degradation) {
+                    degradation.object(
+                        "staticResponse", "Fixed response returned for every request.",
+                        [&](Fields& answer) { readAnswer(answer, out.staticResponse.emplace()); });
+                });
             from.rule(!out.retry || !out.timeoutSeconds ||
                           out.retry->baseMilliseconds < *out.timeoutSeconds * 1000,
                       "`retry.baseMilliseconds` must be less than `timeoutSeconds`: no retry would "

@@ -38,25 +38,25 @@ bool haveDifferentPaths(const std::vector<Volume>& volumes) {
 // Where the container sees it, beside the path itself.
 void readPlace(Fields& item, VolumeMount& out) {
     item.text("subPath", out.subPath, {0, kLongestPath},
-              "Only this file or folder of the volume, not all of it.");
-    item.boolean("readOnly", out.readOnly, "Nothing can be written into it.");
+              "File or directory within the volume to mount instead of its root.");
+    item.boolean("readOnly", out.readOnly, "If true, the volume is mounted read-only.");
 }
 
 void readEmptyDir(Fields& item, std::optional<EmptyDir>& out) {
-    item.object("emptyDir", "An empty folder that lasts as long as the pod.", [&](Fields& from) {
-        auto& folder = out.emplace();
-        std::string medium;
-        from.oneOf(
-            "medium", medium, {"Memory"},
-            "In memory, where it counts against the pod's limit; on the node's disk when not "
-            "given.");
-        folder.inMemory = medium == "Memory";
-        from.text("sizeLimit", folder.sizeLimit, {1, 32},
-                  "A pod that has more in it is evicted, for example 64Mi.");
-        from.rule(folder.sizeLimit.empty() || isPlainSize(folder.sizeLimit),
-                  "`sizeLimit` must be a size, for example 64Mi",
-                  {"self.matches('^[0-9]+([kMGTPE]|[KMGTPE]i)?$')", "sizeLimit"});
-    });
+    item.object("emptyDir", "An empty directory that shares the pod's lifetime.",
+                [&](Fields& from) {
+                    auto& folder = out.emplace();
+                    std::string medium;
+                    from.oneOf("medium", medium, {"Memory"},
+                               "Storage medium. `Memory` counts against the pod's memory limit. "
+                               "Defaults to the node's disk.");
+                    folder.inMemory = medium == "Memory";
+                    from.text("sizeLimit", folder.sizeLimit, {1, 32},
+                              "Maximum size, such as 64Mi. A pod that exceeds it is evicted.");
+                    from.rule(folder.sizeLimit.empty() || isPlainSize(folder.sizeLimit),
+                              "`sizeLimit` must be a size, for example 64Mi",
+                              {"self.matches('^[0-9]+([kMGTPE]|[KMGTPE]i)?$')", "sizeLimit"});
+                });
 }
 
 }  // namespace
@@ -73,7 +73,8 @@ std::string readReference(Fields& from, const char* field, const char* key,
 void readVolumes(Fields& pod, std::vector<Volume>& out) {
     pod.list(
         "volumes", {.most = 32, .key = "name"},
-        "Files beside the image: each volume says what it is and where the application sees it.",
+        "Volumes of the pods, each with its source and its mount path in the application's "
+        "container.",
         [&](Fields& item) {
             Volume volume;
             item.requiredText("name", volume.mount.name, {1, 63}, "name the volume",
@@ -85,19 +86,19 @@ void readVolumes(Fields& pod, std::vector<Volume>& out) {
                        "!self.startsWith('binding-')",
                        "name"});
             item.text("mountPath", volume.mount.mountPath, {1, kLongestPath},
-                      "Where the application sees it; without it only further containers do.");
+                      "Mount path in the application's container. If unset, only init containers "
+                      "and sidecars can mount the volume.");
             item.rule(volume.mount.mountPath.empty() || isMountPath(volume.mount.mountPath),
                       kPathRule, {kPathCel, "mountPath"});
             readPlace(item, volume.mount);
-            volume.configMap = readReference(item, "configMap", "name",
-                                             "The keys of a ConfigMap, as files.", "ConfigMap");
+            volume.configMap = readReference(
+                item, "configMap", "name", "Mounts the keys of a ConfigMap as files.", "ConfigMap");
             volume.secret = readReference(item, "secret", "secretName",
-                                          "The keys of a Secret, as files.", "Secret");
-            volume.claim =
-                readReference(item, "persistentVolumeClaim", "claimName",
-                              "A claim that is there already. Pods on several nodes can share "
-                              "it only where its access mode lets them.",
-                              "PersistentVolumeClaim");
+                                          "Mounts the keys of a Secret as files.", "Secret");
+            volume.claim = readReference(item, "persistentVolumeClaim", "claimName",
+                                         "An existing PVC. Pods on different nodes can share it "
+                                         "only if its access mode allows that.",
+                                         "PersistentVolumeClaim");
             readEmptyDir(item, volume.emptyDir);
             int kinds = (volume.configMap.empty() ? 0 : 1) + (volume.secret.empty() ? 0 : 1) +
                         (volume.claim.empty() ? 0 : 1) + (volume.emptyDir ? 1 : 0);
@@ -117,13 +118,13 @@ void readVolumes(Fields& pod, std::vector<Volume>& out) {
 
 void readVolumeMounts(Fields& container, std::vector<VolumeMount>& out) {
     container.list("volumeMounts", {.most = 16, .key = "mountPath"},
-                   "Which of `volumes` it sees, and where.", [&](Fields& item) {
+                   "Entries of `volumes` to mount in the container.", [&](Fields& item) {
                        VolumeMount mount;
                        item.requiredText("name", mount.name, {1, 63}, "name one of `volumes`",
                                          "Name of the volume.");
                        item.requiredText("mountPath", mount.mountPath, {1, kLongestPath},
                                          "say where the container sees it",
-                                         "Where the container sees it.");
+                                         "Mount path in the container.");
                        item.rule(isMountPath(mount.mountPath), kPathRule, {kPathCel, "mountPath"});
                        readPlace(item, mount);
                        out.push_back(std::move(mount));

@@ -11,17 +11,17 @@ namespace {
 void readScaling(Fields& worker, WorkerScaling& out) {
     worker.object("scaling", "Scales the worker by the backlog of its `queue`.", [&](Fields& from) {
         from.oneOf("mode", out.external, {{"Backlog", false}, {"External", true}},
-                   "`Backlog` follows the messages that wait and are worked on. `External` leaves "
-                   "the count to an autoscaler of yours, such as KEDA.");
+                   "`Backlog` scales by the number of waiting and in-progress messages. `External` "
+                   "leaves the replica count to your own autoscaler, such as KEDA.");
         from.integer("minReplicas", out.minReplicas, 0, 1000,
-                     "The fewest; with 0 none runs while nothing is to be done.");
-        from.integer("maxReplicas", out.maxReplicas, 1, 1000, "The most.");
+                     "Minimum number of pods. With 0, the worker scales to zero while idle.");
+        from.integer("maxReplicas", out.maxReplicas, 1, 1000, "Maximum number of pods.");
         from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
-                     "Messages that one worker gets done in a minute.");
+                     "Number of messages that one worker processes per minute.");
         from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
-                     "A backlog is to be gone after so many seconds.");
+                     "Target time to clear the backlog, in seconds.");
         from.integer("cooldownSeconds", out.cooldownSeconds, 0, 3600,
-                     "Fewer workers only once fewer were enough for so many seconds.");
+                     "How long fewer workers must be sufficient before a scale-down, in seconds.");
         from.rule(out.minReplicas <= out.maxReplicas,
                   "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or "
                   "lower `minReplicas`",
@@ -62,15 +62,15 @@ void readCount(Fields& item, Worker& out) {
 void readHealth(Fields& worker, WorkerHealth& out) {
     worker.object(
         "health",
-        "When a worker counts as healthy. With `command` or `port`, a pod is ready while the check "
-        "succeeds and is restarted after six failures in a row.",
+        "Health check of the worker. With `command` or `port`, a pod is ready while the check "
+        "succeeds and is restarted after six consecutive failures.",
         [&](Fields& from) {
             from.texts("command", out.command, 64, 4096,
-                       "Runs in the worker's container; exit code 0 means healthy.");
+                       "Command to run in the worker's container. Exit code 0 means healthy.");
             from.integer("port", out.port, 1, 65535,
                          "A port of the worker that must accept connections.");
             from.text("path", out.path, {1, 1024},
-                      "With `port`: a path that must answer HTTP GET with 200 to 399.");
+                      "Path on `port` that must respond to HTTP GET with a status of 200 to 399.");
             from.integer("periodSeconds", out.periodSeconds, 1, 3600,
                          "Time between two checks, in seconds.");
             from.integer("timeoutSeconds", out.timeoutSeconds, 1, 3600,
@@ -91,26 +91,25 @@ void readHealth(Fields& worker, WorkerHealth& out) {
 
 void readWorker(Fields& item, Worker& out) {
     item.requiredText("name", out.name, {1, 20}, "name the worker, for example `mailer`",
-                      "Name of the worker; part of the names of its objects.");
+                      "Name of the worker, used in the names of its objects.");
     item.rule(isLabel(out.name),
               "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
               "letter or digit",
               {kLabelCel, "name"});
-    item.text("image", out.image, {0, 512}, "The container image; the web tier's when not given.");
-    item.texts("command", out.command, 64, 4096, "Replaces the image's entry point.");
-    item.texts("args", out.args, 64, 4096,
-               "Arguments of the command, or of the image's entry point.");
+    item.text("image", out.image, {0, 512}, "Container image. Defaults to the web tier's image.");
+    item.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
+    item.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
     readEnv(item, out.env);
     readEnvFrom(item, out.parts.envFrom);
     readVolumes(item, out.parts.volumes);
     readFurtherContainers(item, out.parts, {.containers = 4, .variables = 32});
     item.text("queue", out.queue, {1, 40},
-              "The queue that it consumes, one of `queue.queues`. Leave it out for a worker that "
+              "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that "
               "takes its jobs from Redis or the database.");
-    readResources(item, out.resources, "What each worker pod asks for and may use.");
+    readResources(item, out.resources, "Resource requests and limits of each worker pod.");
     item.integer("maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
-                 "The longest that one message takes, in seconds. A worker that is to go "
-                 "has so long to finish.");
+                 "Maximum time to process one message, in seconds. A terminating worker has this "
+                 "long to finish.");
     readCount(item, out);
     readHealth(item, out.health);
     readOverrides(item, out.overrides, kOverridesBesideWeb);
@@ -120,8 +119,8 @@ void readWorker(Fields& item, Worker& out) {
 
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out) {
     spec.list("workers", {.most = 16, .key = "name"},
-              "Long-running processes that take no requests: a fixed number of pods, a singleton, "
-              "or as many as the backlog of a queue needs.",
+              "Long-running processes that serve no requests. Each runs as a fixed number of pods "
+              "or as a singleton, or scales with the backlog of a queue.",
               [&](Fields& item) { readWorker(item, out.emplace_back()); });
     for (const auto& worker : out) {
         spec.rule(worker.queue.empty() || has(queue, worker.queue),
