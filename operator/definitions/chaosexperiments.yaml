@@ -22,19 +22,19 @@ spec:
       additionalPrinterColumns:
         - name: App
           type: string
-          description: The ScalableApp it tries.
+          description: The ScalableApp under test.
           jsonPath: .spec.app
         - name: Fault
           type: string
-          description: What is done.
+          description: Type of the fault.
           jsonPath: .spec.fault.type
         - name: Phase
           type: string
-          description: How far the last run is.
+          description: Phase of the last run.
           jsonPath: .status.lastPhase
         - name: Verdict
           type: string
-          description: The verdict of the last run that was judged.
+          description: Verdict of the last evaluated run.
           jsonPath: .status.lastVerdict
         - name: Run
           type: string
@@ -43,70 +43,70 @@ spec:
           priority: 1
         - name: Age
           type: date
-          description: Time since it was created.
+          description: Time since creation.
           jsonPath: .metadata.creationTimestamp
       schema:
         openAPIV3Schema:
           description: >-
-            One fault, the traffic and the expectations to judge it by. Creating it starts a run, a ChaosRun named
-            `<experiment>-<generation>` (with `-r2` behind it the second of several, with `-r0` a control run); each
-            later change of the spec starts another. Deleting the experiment ends and removes its runs; deleting a run
-            aborts it. While it is annotated `scalableapp.dev/pause: "true"`, it starts none.
+            Defines one fault, the traffic to generate and the expectations to evaluate. Creating it starts a ChaosRun named
+            `<experiment>-<generation>` (with the suffix `-r2` for the second of several runs, and `-r0` for a control run).
+            Each later change of the spec starts another. Deleting the experiment aborts and deletes its runs; deleting a
+            run aborts it. No runs start while it is annotated `scalableapp.dev/pause: "true"`.
           type: object
           properties:
             <<: *everyKind
             spec: {}
             status:
-              description: "What came of it, written by the chaos controller."
+              description: "Observed state, written by the chaos controller."
               type: object
               properties:
                 observedGeneration: {<<: *count, description: "The generation of the spec whose run was started."}
                 lastRun: {description: "Name of the last ChaosRun.", type: string, maxLength: 253}
-                lastPhase: {description: "How far the last run is.", type: string, enum: [Pending, Predicting, SteadyState, Injecting, Observing, Reverting, Verifying, Done]}
-                lastVerdict: {description: "The verdict of the last run that was judged.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
-                startedRuns: {<<: *count, description: "How many runs of the observed generation were started, the control run included."}
+                lastPhase: {description: "Phase of the last run.", type: string, enum: [Pending, Predicting, SteadyState, Injecting, Observing, Reverting, Verifying, Done]}
+                lastVerdict: {description: "Verdict of the last evaluated run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
+                startedRuns: {<<: *count, description: "Number of runs started for the observed generation, including the control run."}
                 statistics:
-                  description: "What the runs of the observed generation prove together, control runs left out."
+                  description: "Statistics over the runs of the observed generation, excluding control runs."
                   type: object
                   properties:
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
-                    resilient: {<<: *count, description: "Those of them that met every expectation."}
-                    inconclusive: {<<: *count, description: "Runs that proved nothing."}
-                    failureBoundPermille: {<<: *count, description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided).", maximum: 1000}
-                    recovered: {<<: *count, description: "Runs after which the tier was whole again."}
-                    p50Milliseconds: {<<: *count, description: "Median time until it was whole."}
-                    p95Milliseconds: {<<: *count, description: "95th percentile of it."}
-                    maxMilliseconds: {<<: *count, description: "The longest."}
+                    resilient: {<<: *count, description: "Runs that met every expectation."}
+                    inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}
+                    failureBoundPermille: {<<: *count, description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided).", maximum: 1000}
+                    recovered: {<<: *count, description: "Runs after which the tier recovered."}
+                    p50Milliseconds: {<<: *count, description: "Median recovery time."}
+                    p95Milliseconds: {<<: *count, description: "95th percentile of the recovery time."}
+                    maxMilliseconds: {<<: *count, description: "Maximum recovery time."}
                 accepted:
-                  description: "The statistics that later generations are compared with: annotate `scalableapp.dev/accept` with the generation."
+                  description: "Baseline statistics that later generations are compared with. To set them, annotate `scalableapp.dev/accept` with the generation."
                   type: object
                   properties:
-                    generation: {<<: *count, description: "Of the spec whose runs they are."}
+                    generation: {<<: *count, description: "Generation of the spec that the baseline runs belong to."}
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
-                    resilient: {<<: *count, description: "Those of them that met every expectation."}
-                    inconclusive: {<<: *count, description: "Runs that proved nothing."}
-                    failureBoundPermille: {<<: *count, description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided).", maximum: 1000}
-                    recovered: {<<: *count, description: "Runs after which the tier was whole again."}
-                    p50Milliseconds: {<<: *count, description: "Median time until it was whole."}
-                    p95Milliseconds: {<<: *count, description: "95th percentile of it."}
-                    maxMilliseconds: {<<: *count, description: "The longest."}
+                    resilient: {<<: *count, description: "Runs that met every expectation."}
+                    inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}
+                    failureBoundPermille: {<<: *count, description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided).", maximum: 1000}
+                    recovered: {<<: *count, description: "Runs after which the tier recovered."}
+                    p50Milliseconds: {<<: *count, description: "Median recovery time."}
+                    p95Milliseconds: {<<: *count, description: "95th percentile of the recovery time."}
+                    maxMilliseconds: {<<: *count, description: "Maximum recovery time."}
                 regression:
-                  description: "The statistics against the accepted ones."
+                  description: "Comparison of the statistics with the accepted baseline."
                   type: object
                   properties:
-                    verdict: {description: "`Worse` or `Better` where chance alone would do that at most once in twenty times; `Unknown` below five runs.", type: string, enum: [Worse, Same, Better, Unknown]}
-                    message: {description: "The numbers.", type: string, maxLength: 1024}
+                    verdict: {description: "`Worse` or `Better` if the failure rates differ at the 5% significance level, or one median recovery time exceeds the other 95th percentile. `Unknown` with fewer than five runs on either side.", type: string, enum: [Worse, Same, Better, Unknown]}
+                    message: {description: "The figures behind the verdict.", type: string, maxLength: 1024}
                 runs:
-                  description: "How many runs there are, by verdict."
+                  description: "Number of runs, by verdict."
                   type: object
                   properties:
-                    total: {<<: *pods, description: "All runs, those without a verdict included."}
+                    total: {<<: *pods, description: "All runs, including those without a verdict."}
                     resilient: {<<: *pods, description: "Runs that met every expectation."}
-                    degraded: {<<: *pods, description: "Runs that met some expectations."}
-                    failed: {<<: *pods, description: "Runs that met none, or lost what may not be lost."}
-                    inconclusive: {<<: *pods, description: "Runs that proved nothing."}
+                    degraded: {<<: *pods, description: "Runs that narrowly missed an expectation."}
+                    failed: {<<: *pods, description: "Runs with the verdict `Failed`."}
+                    inconclusive: {<<: *pods, description: "Runs with the verdict `Inconclusive`."}
                 conditions:
-                  description: "`Complete`: the runs of this generation are over."
+                  description: "`Complete`: all runs of this generation have finished."
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map
@@ -115,9 +115,9 @@ spec:
                     type: object
                     required: [type, status, lastTransitionTime, reason, message]
                     properties:
-                      type: {description: "Name of the condition.", type: string, maxLength: 316}
-                      status: {description: "Whether it holds.", type: string, enum: ["True", "False", Unknown]}
-                      observedGeneration: {<<: *count, description: "The generation of the spec that the condition speaks of."}
+                      type: {description: "Type of the condition.", type: string, maxLength: 316}
+                      status: {description: "Status of the condition.", type: string, enum: ["True", "False", Unknown]}
+                      observedGeneration: {<<: *count, description: "Generation of the spec that the condition is based on."}
                       lastTransitionTime: {<<: *time, description: "When `status` last changed."}
-                      reason: {description: "The cause as one word, for programs.", type: string, maxLength: 1024}
-                      message: {description: "The cause in words, for people.", type: string, maxLength: 32768}
+                      reason: {description: "Machine-readable reason, in one word.", type: string, maxLength: 1024}
+                      message: {description: "Human-readable explanation.", type: string, maxLength: 32768}

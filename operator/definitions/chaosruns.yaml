@@ -22,117 +22,117 @@ spec:
       additionalPrinterColumns:
         - name: App
           type: string
-          description: The ScalableApp it tries.
+          description: The ScalableApp under test.
           jsonPath: .spec.app
         - name: Fault
           type: string
-          description: What is done.
+          description: Type of the fault.
           jsonPath: .spec.fault.type
         - name: Phase
           type: string
-          description: How far it is.
+          description: Phase of the run.
           jsonPath: .status.phase
         - name: Verdict
           type: string
-          description: What was proved.
+          description: Verdict of the run.
           jsonPath: .status.verdict
         - name: Reason
           type: string
-          description: The verdict's cause.
+          description: Reason for the verdict.
           jsonPath: .status.reason
         - name: Targets
           type: string
-          description: The pods that were chosen.
+          description: Pods chosen as targets.
           jsonPath: .status.targets[*].name
           priority: 1
         - name: Age
           type: date
-          description: Time since it was created.
+          description: Time since creation.
           jsonPath: .metadata.creationTimestamp
       schema:
         openAPIV3Schema:
           description: >-
-            The record of one run. The chaos controller makes it from a ChaosExperiment, one per generation of its
-            spec, and its spec never changes. Deleting it aborts the run.
+            Record of one run. The chaos controller creates it from a ChaosExperiment, one per generation of its spec. Its
+            spec is immutable. Deleting it aborts the run.
           type: object
           properties:
             <<: *everyKind
             spec:
               properties:
-                experiment: {description: "The ChaosExperiment it was made from.", type: string, minLength: 1, maxLength: 253}
-                generation: {description: "The generation of the experiment's spec that this is a copy of.", type: integer, format: int64, minimum: 1}
-                ordinal: {<<: *pods, description: "Which of the runs of this generation it is; 0 is the control run. Not set, the first.", maximum: 100}
-                withoutFault: {description: "A control run: the same load, no fault.", type: boolean}
-                schedule: {description: "The ChaosSchedule it was made from.", type: string, minLength: 1, maxLength: 253}
-                scheduledAt: {<<: *time, description: "The time of the schedule that it is for."}
+                experiment: {description: "The ChaosExperiment that the run was created from.", type: string, minLength: 1, maxLength: 253}
+                generation: {description: "Generation of the experiment's spec that the run was copied from.", type: integer, format: int64, minimum: 1}
+                ordinal: {<<: *pods, description: "Number of the run within its generation; 0 is the control run. Unset means the first run.", maximum: 100}
+                withoutFault: {description: "True for a control run: the same load, no fault.", type: boolean}
+                schedule: {description: "The ChaosSchedule that the run was created from.", type: string, minLength: 1, maxLength: 253}
+                scheduledAt: {<<: *time, description: "Scheduled time of the run."}
             status:
-              description: "What happened, written by the chaos controller."
+              description: "Observed state, written by the chaos controller."
               type: object
               properties:
-                phase: {description: "How far the run is.", type: string, enum: [Pending, Predicting, SteadyState, Injecting, Observing, Reverting, Verifying, Done]}
-                startedAt: {<<: *time, description: "When the run began."}
-                abortAt: {<<: *time, description: "When it ends, whatever happens."}
-                phaseSince: {<<: *time, description: "When the phase began."}
-                steadySince: {<<: *time, description: "Since when the application has been well, before the fault."}
-                intentAt: {<<: *time, description: "When the targets were put on record, before anything was done."}
-                appGeneration: {<<: *count, description: "Generation of the ScalableApp then. A run during which it changes proves nothing.", maximum: 9007199254740991}
-                wholeAt: {<<: *time, description: "When the tier was whole again."}
-                deadline: {<<: *time, description: "The fault is over by then, whoever takes it back."}
-                detectedAt: {<<: *time, description: "When no target was shown as serving any more."}
-                lookedAt: {<<: *time, description: "The last look at it that is written down. What is seen much later for the first time has two bounds."}
-                observedUntil: {<<: *time, description: "The end of the observation."}
-                revertedAt: {<<: *time, description: "When nothing of the fault remained."}
-                completedAt: {<<: *time, description: "When the verdict was given."}
-                seed: {<<: *count, description: "Seed of the choice of targets; the same seed over the same pods chooses the same."}
-                probePodUID: {description: "UID of the pod that made the traffic.", type: string, maxLength: 64}
-                ledgerPodUID: {description: "The pod that writes into the application's database.", type: string, maxLength: 64}
+                phase: {description: "Phase of the run.", type: string, enum: [Pending, Predicting, SteadyState, Injecting, Observing, Reverting, Verifying, Done]}
+                startedAt: {<<: *time, description: "When the run started."}
+                abortAt: {<<: *time, description: "Hard deadline of the run."}
+                phaseSince: {<<: *time, description: "When the current phase started."}
+                steadySince: {<<: *time, description: "Start of the application's steady state before the fault."}
+                intentAt: {<<: *time, description: "When the targets were recorded, before the fault was injected."}
+                appGeneration: {<<: *count, description: "Generation of the ScalableApp at `intentAt`. If it changes during the run, the run is inconclusive.", maximum: 9007199254740991}
+                wholeAt: {<<: *time, description: "When the tier recovered."}
+                deadline: {<<: *time, description: "Time by which the fault is reverted, by the run or by another component."}
+                detectedAt: {<<: *time, description: "When no target was reported as serving any longer."}
+                lookedAt: {<<: *time, description: "Time of the last recorded poll. An event first observed much later gets a lower and an upper bound."}
+                observedUntil: {<<: *time, description: "When the observation ended."}
+                revertedAt: {<<: *time, description: "When the fault was fully reverted."}
+                completedAt: {<<: *time, description: "When the verdict was reached."}
+                seed: {<<: *count, description: "Random seed for target selection. The same seed and the same pods give the same targets."}
+                probePodUID: {description: "UID of the probe pod, which generates the traffic.", type: string, maxLength: 64}
+                ledgerPodUID: {description: "UID of the ledger pod, which writes to the application's database.", type: string, maxLength: 64}
                 primary: {description: "The pod that was the tier's primary before the fault.", type: string, maxLength: 253}
-                newPrimary: {description: "The pod that took over from it.", type: string, maxLength: 253}
-                failoverAt: {<<: *time, description: "When that was seen."}
-                probeStartedAt: {<<: *time, description: "When the probe began, by its own clock."}
-                stepClockSeen: {description: "Whether the clock of the pod that adds the load was seen to agree with the controller's.", type: boolean}
-                probeProblem: {description: "Why the traffic is not known in full.", type: string, maxLength: 1024}
-                clockProblem: {description: "Why times of two clocks cannot be compared.", type: string, maxLength: 1024}
-                aborted: {description: "Why the fault was taken back early.", type: string, maxLength: 1024}
-                driver: {description: "How it was done; empty, by the API alone.", type: string, maxLength: 63}
-                intruders: {<<: *count, description: "Pods that came into a failed place meanwhile and were removed too."}
+                newPrimary: {description: "The pod that became the new primary.", type: string, maxLength: 253}
+                failoverAt: {<<: *time, description: "When the failover was observed."}
+                probeStartedAt: {<<: *time, description: "When the probe started, by its own clock."}
+                stepClockSeen: {description: "Whether the clock of the pod that adds the load was verified to match the controller's.", type: boolean}
+                probeProblem: {description: "Why the traffic measurements are incomplete.", type: string, maxLength: 1024}
+                clockProblem: {description: "Why timestamps from two clocks cannot be compared.", type: string, maxLength: 1024}
+                aborted: {description: "Why the fault was reverted early.", type: string, maxLength: 1024}
+                driver: {description: "Method used to inject the fault. Empty if only the Kubernetes API was used.", type: string, maxLength: 63}
+                intruders: {<<: *count, description: "Number of pods that arrived in the failed location during the fault and were also deleted."}
                 readyBefore: {<<: *count, description: "Ready pods before the fault."}
-                readyLowest: {<<: *count, description: "Fewest ready pods since the fault."}
+                readyLowest: {<<: *count, description: "Lowest number of ready pods since the fault."}
                 readyAtEnd: {<<: *count, description: "Ready pods at the end."}
                 prediction:
-                  description: "What was expected before anything was done."
+                  description: "Outcome predicted before the fault was injected."
                   type: object
                   properties:
-                    targets: {description: "Names of the pods that would be hit.", type: array, maxItems: 1000, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 253}}
-                    readyBefore: {<<: *count, description: "Ready pods now."}
-                    readyAfter: {<<: *count, description: "Ready pods that remain."}
+                    targets: {description: "Names of the pods that would be targeted.", type: array, maxItems: 1000, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 253}}
+                    readyBefore: {<<: *count, description: "Ready pods before the fault."}
+                    readyAfter: {<<: *count, description: "Ready pods that would remain."}
                     minimum: {<<: *count, description: "Ready pods that must remain."}
                     tiers:
-                      description: "The same by tier."
+                      description: "Predicted ready pods by tier."
                       type: array
                       maxItems: 32
                       x-kubernetes-list-type: atomic
                       items: &tier
                         type: object
                         properties:
-                          name: {description: "The tier or the zone.", type: string, maxLength: 63}
-                          before: {<<: *count, description: "Ready pods now."}
-                          after: {<<: *count, description: "Ready pods that remain."}
+                          name: {description: "Name of the tier or zone.", type: string, maxLength: 63}
+                          before: {<<: *count, description: "Ready pods before the fault."}
+                          after: {<<: *count, description: "Ready pods that would remain."}
                           minimum: {<<: *count, description: "Ready pods that must remain; 0 for zones."}
                     zones:
-                      description: "The same by zone."
+                      description: "Predicted ready pods by zone."
                       type: array
                       maxItems: 200
                       x-kubernetes-list-type: atomic
                       items: *tier
-                    errorPercent: {<<: *count, description: "At most this share of the requests fails while it lasts; 100 where nobody can say."}
-                    failover: {description: "Whether another pod has to become the primary of the tier; not set where it has none.", type: boolean}
-                    wholeWithinSeconds: {<<: *count, description: "Time until the tier is whole again, at most; after the end of a fault that lasts."}
-                    neighbours: {description: "Pods of others that lose power or network with it, the first of them, by namespace/name.", type: array, maxItems: 10, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 320}}
-                    neighboursCount: {<<: *count, description: "How many of them there are."}
-                    message: {description: "The same in words.", type: string, maxLength: 1024}
+                    errorPercent: {<<: *count, description: "Maximum percentage of requests expected to fail during the fault; 100 if it cannot be predicted."}
+                    failover: {description: "Whether another pod must become the tier's primary. Unset if the tier has no primary.", type: boolean}
+                    wholeWithinSeconds: {<<: *count, description: "Maximum expected recovery time of the tier. For a sustained fault, counted from its end."}
+                    neighbours: {description: "The first pods of other workloads that would also lose power or network, as namespace/name.", type: array, maxItems: 10, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 320}}
+                    neighboursCount: {<<: *count, description: "Total number of such pods of other workloads."}
+                    message: {description: "Human-readable summary of the prediction.", type: string, maxLength: 1024}
                 targets:
-                  description: "The pods that were chosen."
+                  description: "Pods chosen as targets."
                   type: array
                   maxItems: 1000
                   x-kubernetes-list-type: map
@@ -143,11 +143,11 @@ spec:
                     properties:
                       uid: {description: "UID of the pod.", type: string, maxLength: 64}
                       name: {description: "Name of the pod.", type: string, maxLength: 253}
-                      node: {description: "Its node.", type: string, maxLength: 253}
-                      zone: {description: "Its zone.", type: string, maxLength: 63}
-                      role: {description: "Its role.", type: string, maxLength: 63}
+                      node: {description: "Node of the pod.", type: string, maxLength: 253}
+                      zone: {description: "Zone of the pod.", type: string, maxLength: 63}
+                      role: {description: "Role of the pod.", type: string, maxLength: 63}
                 evidence:
-                  description: "What is known of each target."
+                  description: "Observed effect of the fault on each target."
                   type: array
                   maxItems: 1000
                   x-kubernetes-list-type: map
@@ -158,41 +158,41 @@ spec:
                     properties:
                       uid: {description: "UID of the pod.", type: string, maxLength: 64}
                       name: {description: "Name of the pod.", type: string, maxLength: 253}
-                      hit: {description: "How far it is known to have been hit; only `Dead` is proof.", type: string, enum: [Pending, Accepted, Deleting, Dead, Missed]}
-                      deletedAt: {<<: *time, description: "When its deletion was accepted or first seen."}
-                      deadAt: {<<: *time, description: "When its death was observed."}
-                      message: {description: "Why it was not hit.", type: string, maxLength: 1024}
+                      hit: {description: "Observed state of the target. Only `Dead` proves that the fault took effect.", type: string, enum: [Pending, Accepted, Deleting, Dead, Missed]}
+                      deletedAt: {<<: *time, description: "When the pod's deletion was accepted or first observed."}
+                      deadAt: {<<: *time, description: "When the pod's termination was observed."}
+                      message: {description: "Why the fault missed the pod.", type: string, maxLength: 1024}
                 effects:
-                  description: "What the fault changes that has to be taken back."
+                  description: "Changes made by the fault that must be reverted."
                   type: array
                   maxItems: 2000
                   x-kubernetes-list-type: atomic
                   items:
                     type: object
                     properties:
-                      kind: {description: "What it is.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, Isolation]}
-                      name: {description: "The object it is on.", type: string, maxLength: 253}
-                      uid: {description: "UID of that object.", type: string, maxLength: 64}
-                      state: {description: "How far it is.", type: string, enum: [Pending, Applied, Reverted]}
-                      appliedAt: {<<: *time, description: "When it was seen in force."}
-                      revertedAt: {<<: *time, description: "When it was seen to be gone."}
+                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, Isolation]}
+                      name: {description: "Name of the changed object.", type: string, maxLength: 253}
+                      uid: {description: "UID of the changed object.", type: string, maxLength: 64}
+                      state: {description: "State of the change.", type: string, enum: [Pending, Applied, Reverted]}
+                      appliedAt: {<<: *time, description: "When the change was observed to be in effect."}
+                      revertedAt: {<<: *time, description: "When the change was observed to be reverted."}
                 scaling:
-                  description: "The autoscaler's stopwatch."
+                  description: "Observed behavior and timing of the autoscaler."
                   type: object
                   properties:
-                    before: {<<: *count, description: "Replicas asked for before the fault."}
-                    loadAt: {<<: *time, description: "When the added load began."}
-                    metricAt: {<<: *time, description: "When a metric was over its target."}
-                    desiredAt: {<<: *time, description: "When more replicas were asked for."}
-                    readyAt: {<<: *time, description: "When as many as the most asked for were ready."}
-                    calmAt: {<<: *time, description: "When answers were fast again."}
-                    scaledInAt: {<<: *time, description: "When fewer were asked for again."}
-                    peak: {<<: *count, description: "Most replicas asked for."}
-                    last: {<<: *count, description: "Replicas asked for at the end."}
+                    before: {<<: *count, description: "Desired replicas before the fault."}
+                    loadAt: {<<: *time, description: "When the added load started."}
+                    metricAt: {<<: *time, description: "When a metric exceeded its target."}
+                    desiredAt: {<<: *time, description: "When the desired replica count increased."}
+                    readyAt: {<<: *time, description: "When the peak number of desired replicas was ready."}
+                    calmAt: {<<: *time, description: "When latency returned to normal."}
+                    scaledInAt: {<<: *time, description: "When the desired replica count decreased again."}
+                    peak: {<<: *count, description: "Highest desired replica count."}
+                    last: {<<: *count, description: "Desired replicas at the end."}
                     direction: {description: "Direction of the last change.", type: integer, format: int64, minimum: -1}
-                    reversals: {<<: *count, description: "Changes of direction while the load lasted."}
+                    reversals: {<<: *count, description: "Number of direction changes during the load."}
                 gaps:
-                  description: "When nobody watched, the fault being there. What was first seen at the end of one happened somewhere within it."
+                  description: "Periods during the fault in which the controller did not poll. An event first observed at the end of a gap happened at some time within it."
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
@@ -200,8 +200,8 @@ spec:
                     type: object
                     required: [from, to]
                     properties:
-                      from: {<<: *time, description: "The last look before it."}
-                      to: {<<: *time, description: "The first look after it."}
+                      from: {<<: *time, description: "Time of the last poll before the gap."}
+                      to: {<<: *time, description: "Time of the first poll after the gap."}
                 readiness:
                   description: "Ready pods by zone, at each change."
                   type: array
@@ -210,21 +210,21 @@ spec:
                   items:
                     type: object
                     properties:
-                      time: {<<: *time, description: "From when on."}
-                      zone: {description: "The zone; empty where nodes name none.", type: string, maxLength: 63}
-                      ready: {<<: *count, description: "How many."}
+                      time: {<<: *time, description: "Time of the change."}
+                      zone: {description: "Name of the zone; empty if the nodes have no zone label.", type: string, maxLength: 63}
+                      ready: {<<: *count, description: "Number of ready pods."}
                 measurements:
-                  description: "What was measured."
+                  description: "Measurements of the run."
                   type: object
                   properties:
                     before: &before
-                      description: "Before the fault."
+                      description: "Measurements before the fault."
                       type: object
                       properties:
-                        seconds: {<<: *count, description: "Seconds that were measured."}
-                        missingSeconds: {<<: *count, description: "Seconds of which nothing is known."}
-                        requests: {<<: *count, description: "Requests that were sent."}
-                        failed: {<<: *count, description: "Requests that got no good answer in time."}
+                        seconds: {<<: *count, description: "Number of seconds measured."}
+                        missingSeconds: {<<: *count, description: "Number of seconds without data."}
+                        requests: {<<: *count, description: "Number of requests sent."}
+                        failed: {<<: *count, description: "Requests without a successful response in time."}
                         errors:
                           description: "Failures by kind."
                           type: array
@@ -235,35 +235,35 @@ spec:
                             type: object
                             required: [kind]
                             properties:
-                              kind: {description: "What the failure looked like.", type: string, maxLength: 128}
-                              count: {<<: *count, description: "How many."}
+                              kind: {description: "Kind of failure.", type: string, maxLength: 128}
+                              count: {<<: *count, description: "Number of failures."}
                         reconnected: {<<: *count, description: "Requests that needed a new connection although one was open."}
-                        p50Microseconds: {<<: *count, description: "Median time to an answer."}
-                        p99Microseconds: {<<: *count, description: "99th percentile of the time to an answer."}
-                        longestGapMilliseconds: {<<: *count, description: "Longest time between two good answers."}
-                        disturbedMilliseconds: {<<: *count, description: "From the first failed request to the last."}
-                        slow: {<<: *count, description: "Good answers that took over a second."}
-                        slowMilliseconds: {<<: *count, description: "From the first of them to the last."}
-                    during: {<<: *before, description: "From the fault until the tier was whole again."}
-                    after: {<<: *before, description: "After that."}
+                        p50Microseconds: {<<: *count, description: "Median response time."}
+                        p99Microseconds: {<<: *count, description: "99th percentile of the response time."}
+                        longestGapMilliseconds: {<<: *count, description: "Longest time between two successful responses."}
+                        disturbedMilliseconds: {<<: *count, description: "Time from the first failed request to the last."}
+                        slow: {<<: *count, description: "Successful responses that took over a second."}
+                        slowMilliseconds: {<<: *count, description: "Time from the first slow response to the last."}
+                    during: {<<: *before, description: "Measurements from the start of the fault until the tier recovered."}
+                    after: {<<: *before, description: "Measurements after the tier recovered."}
                     readyBefore: {<<: *count, description: "Ready pods before the fault."}
-                    readyLowest: {<<: *count, description: "Fewest ready pods."}
+                    readyLowest: {<<: *count, description: "Lowest number of ready pods."}
                     readyAtEnd: {<<: *count, description: "Ready pods at the end."}
-                    deleteToDeathMilliseconds: {<<: *count, description: "From the first deletion to the last observed death."}
-                    wholeAfterDeleteMilliseconds: {<<: *count, description: "From the first deletion until the tier was whole again."}
-                    wholeAfterDeathMilliseconds: {<<: *count, description: "From the last observed death until the tier was whole again."}
-                    wholeAfterEndMilliseconds: {<<: *count, description: "From the end of a fault that lasts until the tier was whole again."}
-                    detectedMilliseconds: {<<: *count, description: "Until no target was shown as serving any more."}
-                    failoverMilliseconds: {<<: *count, description: "From the beginning of the fault until another pod was the primary."}
-                    firstGoodMilliseconds: {<<: *count, description: "From the first failed request until visitors were answered well again."}
+                    deleteToDeathMilliseconds: {<<: *count, description: "Time from the first deletion to the last observed termination."}
+                    wholeAfterDeleteMilliseconds: {<<: *count, description: "Time from the first deletion until the tier recovered."}
+                    wholeAfterDeathMilliseconds: {<<: *count, description: "Time from the last observed termination until the tier recovered."}
+                    wholeAfterEndMilliseconds: {<<: *count, description: "Time from the end of a sustained fault until the tier recovered."}
+                    detectedMilliseconds: {<<: *count, description: "Time until no target was reported as serving."}
+                    failoverMilliseconds: {<<: *count, description: "Time from the start of the fault until another pod was the primary."}
+                    firstGoodMilliseconds: {<<: *count, description: "Time from the first failed request until requests succeeded again."}
                     undecided:
-                      description: "Requests of `during` that may have been sent after the fault: nobody watched when it was over."
+                      description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                       type: object
                       properties:
-                        requests: {<<: *count, description: "How many."}
-                        failed: {<<: *count, description: "How many of them got no good answer in time."}
+                        requests: {<<: *count, description: "Number of such requests."}
+                        failed: {<<: *count, description: "Number of such requests without a successful response in time."}
                     bounds:
-                      description: "Measures of which nobody watched when they ended. The field of that name is the most it may have been."
+                      description: "Lower bounds of durations that ended in an observation gap. The field of the same name holds the upper bound."
                       type: array
                       maxItems: 8
                       x-kubernetes-list-type: map
@@ -273,9 +273,9 @@ spec:
                         required: [measure]
                         properties:
                           measure: {description: "Name of the field.", type: string, maxLength: 64}
-                          atLeastMilliseconds: {<<: *count, description: "The least it may have been."}
+                          atLeastMilliseconds: {<<: *count, description: "Lower bound of the duration."}
                     zones:
-                      description: "The zones that lost a pod, each by itself."
+                      description: "Recovery of each zone that lost a pod."
                       type: array
                       x-kubernetes-list-type: atomic
                       maxItems: 100
@@ -284,30 +284,30 @@ spec:
                         required: [zone]
                         properties:
                           zone: {description: "Name of the zone.", type: string, maxLength: 63}
-                          readyBefore: {<<: *count, description: "Pods that were ready in it before the fault."}
-                          readyLowest: {<<: *count, description: "The fewest since."}
-                          wholeMilliseconds: {<<: *count, description: "From the beginning of the fault until as many as before were ready in it; not set, not by the end."}
-                          wholeAtLeastMilliseconds: {<<: *count, description: "Where nobody watched when that was, it was no less than this and no more than the above."}
+                          readyBefore: {<<: *count, description: "Ready pods in the zone before the fault."}
+                          readyLowest: {<<: *count, description: "Lowest number of ready pods in the zone since the fault."}
+                          wholeMilliseconds: {<<: *count, description: "Time from the start of the fault until the zone had as many ready pods as before. Unset if it had not recovered by the end."}
+                          wholeAtLeastMilliseconds: {<<: *count, description: "Lower bound if the zone recovered in an observation gap. `wholeMilliseconds` is then the upper bound."}
                     writes: &writes
-                      description: "What the run wrote into the application's database."
+                      description: "Results of the run's writes to the application's database."
                       type: object
                       properties:
-                        secondsBefore: {<<: *count, description: "Seconds that were measured before the fault."}
-                        acknowledgedBefore: {<<: *count, description: "Writes that were acknowledged in them."}
-                        seconds: {<<: *count, description: "Seconds that were measured from the fault on."}
-                        missingSeconds: {<<: *count, description: "Seconds of which nothing is known."}
-                        writes: {<<: *count, description: "Writes that were due from the fault on."}
-                        failed: {<<: *count, description: "Those of them without an acknowledgement in time; they may be there or not."}
+                        secondsBefore: {<<: *count, description: "Number of seconds measured before the fault."}
+                        acknowledgedBefore: {<<: *count, description: "Writes acknowledged during `secondsBefore`."}
+                        seconds: {<<: *count, description: "Number of seconds measured from the start of the fault."}
+                        missingSeconds: {<<: *count, description: "Number of seconds without data."}
+                        writes: {<<: *count, description: "Writes that were due from the start of the fault."}
+                        failed: {<<: *count, description: "Writes that were not acknowledged in time. They may or may not have been stored."}
                         p50Microseconds: {<<: *count, description: "Median time to an acknowledgement."}
-                        p99Microseconds: {<<: *count, description: "99th percentile of it."}
+                        p99Microseconds: {<<: *count, description: "99th percentile of the time to an acknowledgement."}
                         longestGapMilliseconds: {<<: *count, description: "Longest time between two acknowledgements."}
-                        acknowledged: {<<: *count, description: "Writes of the whole run that were acknowledged."}
-                        lost: {<<: *count, description: "Those of them that were not there when everything was read back."}
-                        doubled: {<<: *count, description: "Deliveries of what had arrived already."}
-                        problem: {description: "Why nothing could be read back.", type: string, maxLength: 1024}
-                    messages: {<<: *writes, description: "What the run sent through the application's queue."}
+                        acknowledged: {<<: *count, description: "Writes acknowledged during the whole run."}
+                        lost: {<<: *count, description: "Acknowledged writes that were missing when all records were read back."}
+                        doubled: {<<: *count, description: "Number of duplicate deliveries."}
+                        problem: {description: "Why the records could not be read back.", type: string, maxLength: 1024}
+                    messages: {<<: *writes, description: "Results of the messages that the run sent through the application's queue."}
                     views:
-                      description: "What was met at other places on the request's way than the public Service, in the time of `during`, outermost first."
+                      description: "Results of requests sent directly to the tiers behind the public Service in the `during` period, outermost tier first."
                       type: array
                       x-kubernetes-list-type: atomic
                       maxItems: 32
@@ -315,51 +315,51 @@ spec:
                         type: object
                         required: [name]
                         properties:
-                          name: {description: "Whose pods were asked: `loadBalancer`, `web`, or `web-ZONE`.", type: string, maxLength: 128}
-                          requests: {<<: *count, description: "Requests that were sent."}
-                          failed: {<<: *count, description: "Requests that got no good answer in time."}
-                          failedBefore: {<<: *count, description: "The same before the fault."}
-                          failedAfter: {<<: *count, description: "The same after the tier was whole again."}
-                          p50Microseconds: {<<: *count, description: "Median time to an answer."}
-                          p99Microseconds: {<<: *count, description: "99th percentile of the time to an answer."}
-                          longestGapMilliseconds: {<<: *count, description: "Longest time between two good answers."}
+                          name: {description: "Pods that received the requests: `loadBalancer`, `web` or `web-ZONE`.", type: string, maxLength: 128}
+                          requests: {<<: *count, description: "Number of requests sent."}
+                          failed: {<<: *count, description: "Requests without a successful response in time."}
+                          failedBefore: {<<: *count, description: "Failed requests before the fault."}
+                          failedAfter: {<<: *count, description: "Failed requests after the tier recovered."}
+                          p50Microseconds: {<<: *count, description: "Median response time."}
+                          p99Microseconds: {<<: *count, description: "99th percentile of the response time."}
+                          longestGapMilliseconds: {<<: *count, description: "Longest time between two successful responses."}
                 comparison:
-                  description: "Prediction against observation, line by line."
+                  description: "Comparison of each prediction with the observed result."
                   type: array
                   maxItems: 64
                   x-kubernetes-list-type: atomic
                   items:
                     type: object
                     properties:
-                      what: {description: "What is compared.", type: string, maxLength: 253}
-                      predicted: {description: "What was expected.", type: string, maxLength: 253}
-                      observed: {description: "What was seen.", type: string, maxLength: 253}
-                      holds: {description: "Whether they agree. Not set, nobody watched.", type: boolean}
+                      what: {description: "Subject of the comparison.", type: string, maxLength: 253}
+                      predicted: {description: "Predicted value.", type: string, maxLength: 253}
+                      observed: {description: "Observed value.", type: string, maxLength: 253}
+                      holds: {description: "Whether the prediction held. Unset if an observation gap prevented the check.", type: boolean}
                 series:
-                  description: "The probe's series, one entry per step."
+                  description: "Time series of the probe, with one entry per step."
                   type: object
                   properties:
-                    startedAt: {<<: *time, description: "When the first step began."}
+                    startedAt: {<<: *time, description: "When the first step started."}
                     stepSeconds: {description: "Length of a step.", type: integer, format: int64, minimum: 1}
-                    sent: {description: "Requests sent; -1 where the probe was blind.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: -1}}
+                    sent: {description: "Requests sent; -1 if the probe has no data for the step.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: -1}}
                     failed: {description: "Requests that failed.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: 0}}
-                    p50Microseconds: {description: "Median time to an answer.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: 0}}
-                    p99Microseconds: {description: "99th percentile of it.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: 0}}
-                verdict: {description: "What was proved.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
-                reason: {description: "The verdict's cause in one word.", type: string, maxLength: 128}
-                reasons: {description: "Its causes in words, with the numbers.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 1024}}
+                    p50Microseconds: {description: "Median response time.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: 0}}
+                    p99Microseconds: {description: "99th percentile of the response time.", type: array, maxItems: 900, x-kubernetes-list-type: atomic, items: {type: integer, format: int64, minimum: 0}}
+                verdict: {description: "Verdict of the run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
+                reason: {description: "Reason for the verdict, in one word.", type: string, maxLength: 128}
+                reasons: {description: "Human-readable reasons for the verdict, with the measured values.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 1024}}
                 timeline:
-                  description: "What happened, in order."
+                  description: "Events of the run, in chronological order."
                   type: array
                   maxItems: 100
                   x-kubernetes-list-type: atomic
                   items:
                     type: object
                     properties:
-                      time: {<<: *time, description: "When."}
-                      what: {description: "What.", type: string, maxLength: 1024}
+                      time: {<<: *time, description: "Time of the event."}
+                      what: {description: "Description of the event.", type: string, maxLength: 1024}
                 conditions:
-                  description: "`Complete`: the run is over."
+                  description: "`Complete`: the run has finished."
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map
@@ -368,9 +368,9 @@ spec:
                     type: object
                     required: [type, status, lastTransitionTime, reason, message]
                     properties:
-                      type: {description: "Name of the condition.", type: string, maxLength: 316}
-                      status: {description: "Whether it holds.", type: string, enum: ["True", "False", Unknown]}
-                      observedGeneration: {<<: *count, description: "The generation of the spec that the condition speaks of."}
+                      type: {description: "Type of the condition.", type: string, maxLength: 316}
+                      status: {description: "Status of the condition.", type: string, enum: ["True", "False", Unknown]}
+                      observedGeneration: {<<: *count, description: "Generation of the spec that the condition is based on."}
                       lastTransitionTime: {<<: *time, description: "When `status` last changed."}
-                      reason: {description: "The cause as one word, for programs.", type: string, maxLength: 1024}
-                      message: {description: "The cause in words, for people.", type: string, maxLength: 32768}
+                      reason: {description: "Machine-readable reason, in one word.", type: string, maxLength: 1024}
+                      message: {description: "Human-readable explanation.", type: string, maxLength: 32768}

@@ -22,19 +22,19 @@ spec:
       additionalPrinterColumns:
         - name: Schedule
           type: string
-          description: When it runs.
+          description: Cron expression of the schedule.
           jsonPath: .spec.schedule
         - name: Timezone
           type: string
-          description: In which time zone; none is UTC.
+          description: Time zone of the schedule; empty means UTC.
           jsonPath: .spec.timeZone
         - name: Suspend
           type: boolean
-          description: Whether it rests.
+          description: Whether the schedule is suspended.
           jsonPath: .spec.suspend
         - name: Last
           type: date
-          description: The last time that was dealt with.
+          description: Last scheduled time that was processed.
           jsonPath: .status.lastScheduleTime
         - name: Verdict
           type: string
@@ -42,57 +42,58 @@ spec:
           jsonPath: .status.lastVerdict
         - name: Age
           type: date
-          description: Time since it was created.
+          description: Time since creation.
           jsonPath: .metadata.creationTimestamp
       schema:
         openAPIV3Schema:
           description: >-
-            Starts runs of an experiment at the times of a cron line, as a CronJob starts jobs: a ChaosRun named
-            `<schedule>-<minutes since 1970>`, of several missed times only for the most recent one. Deleting it ends and
-            removes its runs. While it is annotated `scalableapp.dev/pause: "true"`, its times pass as when it is suspended.
+            Starts runs of an experiment on a cron schedule, as a CronJob starts Jobs. Each ChaosRun is named
+            `<schedule>-<minutes since 1970>`. Of several missed times, only the most recent starts a run. Deleting the
+            schedule aborts and deletes its runs. While it is annotated `scalableapp.dev/pause: "true"`, it behaves as if
+            suspended.
           type: object
           properties:
             <<: *everyKind
             spec: {}
             status:
-              description: "What came of it, written by the chaos controller."
+              description: "Observed state, written by the chaos controller."
               type: object
               properties:
-                lastScheduleTime: {<<: *time, description: "The last time of the schedule that was dealt with, by a run or by a reason for none."}
-                active: {description: "Names of runs that go on.", type: array, maxItems: 100, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 253}}
-                lastRun: {description: "The run that ended last.", type: string, maxLength: 253}
-                lastVerdict: {description: "Its verdict.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
+                lastScheduleTime: {<<: *time, description: "Last scheduled time that was processed, by starting a run or by skipping it for a reason."}
+                active: {description: "Names of the active runs.", type: array, maxItems: 100, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 253}}
+                lastRun: {description: "Name of the last finished run.", type: string, maxLength: 253}
+                lastVerdict: {description: "Verdict of the last finished run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
                 statistics:
-                  description: "What the runs prove together that ended since the last one that may have been removed (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
+                  description: "Statistics over the runs that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
                   type: object
                   properties:
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
-                    resilient: {<<: *count, description: "Those of them that met every expectation."}
-                    inconclusive: {<<: *count, description: "Runs that proved nothing."}
-                    failureBoundPermille: {<<: *count, description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided).", maximum: 1000}
-                    recovered: {<<: *count, description: "Runs after which the tier was whole again."}
-                    p50Milliseconds: {<<: *count, description: "Median time until it was whole."}
-                    p95Milliseconds: {<<: *count, description: "95th percentile of it."}
-                    maxMilliseconds: {<<: *count, description: "The longest."}
+                    resilient: {<<: *count, description: "Runs that met every expectation."}
+                    inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}
+                    failureBoundPermille: {<<: *count, description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided).", maximum: 1000}
+                    recovered: {<<: *count, description: "Runs after which the tier recovered."}
+                    p50Milliseconds: {<<: *count, description: "Median recovery time."}
+                    p95Milliseconds: {<<: *count, description: "95th percentile of the recovery time."}
+                    maxMilliseconds: {<<: *count, description: "Maximum recovery time."}
                 accepted:
-                  description: "The statistics that later runs are compared with: `kubectl scalableapp chaos accept --schedule NAME`, or annotate `scalableapp.dev/accept` with a time."
+                  description: "Baseline statistics that later runs are compared with. To set them, run `kubectl scalableapp chaos accept --schedule NAME`, or annotate `scalableapp.dev/accept` with a time."
                   type: object
                   properties:
-                    at: {<<: *time, description: "The time until which the runs are of them."}
+                    at: {<<: *time, description: "Time up to which runs belong to the baseline."}
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
-                    resilient: {<<: *count, description: "Those of them that met every expectation."}
-                    inconclusive: {<<: *count, description: "Runs that proved nothing."}
-                    failureBoundPermille: {<<: *count, description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided).", maximum: 1000}
-                    recovered: {<<: *count, description: "Runs after which the tier was whole again."}
-                    p50Milliseconds: {<<: *count, description: "Median time until it was whole."}
-                    p95Milliseconds: {<<: *count, description: "95th percentile of it."}
-                    maxMilliseconds: {<<: *count, description: "The longest."}
+                    resilient: {<<: *count, description: "Runs that met every expectation."}
+                    inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}
+                    failureBoundPermille: {<<: *count, description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided).", maximum: 1000}
+                    recovered: {<<: *count, description: "Runs after which the tier recovered."}
+                    p50Milliseconds: {<<: *count, description: "Median recovery time."}
+                    p95Milliseconds: {<<: *count, description: "95th percentile of the recovery time."}
+                    maxMilliseconds: {<<: *count, description: "Maximum recovery time."}
                 regression:
-                  description: "The runs since then against the accepted ones."
+                  description: "Comparison of later runs with the accepted baseline."
                   type: object
                   properties:
-                    verdict: {description: "`Worse` or `Better` where chance alone would do that at most once in twenty times; `Unknown` below five runs.", type: string, enum: [Worse, Same, Better, Unknown]}
-                    message: {description: "The numbers.", type: string, maxLength: 1024}
+                    verdict: {description: "`Worse` or `Better` if the failure rates differ at the 5% significance level, or one median recovery time exceeds the other 95th percentile. `Unknown` with fewer than five runs on either side.", type: string, enum: [Worse, Same, Better, Unknown]}
+                    message: {description: "The figures behind the verdict.", type: string, maxLength: 1024}
                 conditions:
                   description: "`Scheduled`: runs are started when they are due."
                   type: array
@@ -103,9 +104,9 @@ spec:
                     type: object
                     required: [type, status, lastTransitionTime, reason, message]
                     properties:
-                      type: {description: "Name of the condition.", type: string, maxLength: 316}
-                      status: {description: "Whether it holds.", type: string, enum: ["True", "False", Unknown]}
-                      observedGeneration: {<<: *count, description: "The generation of the spec that the condition speaks of."}
+                      type: {description: "Type of the condition.", type: string, maxLength: 316}
+                      status: {description: "Status of the condition.", type: string, enum: ["True", "False", Unknown]}
+                      observedGeneration: {<<: *count, description: "Generation of the spec that the condition is based on."}
                       lastTransitionTime: {<<: *time, description: "When `status` last changed."}
-                      reason: {description: "The cause as one word, for programs.", type: string, maxLength: 1024}
-                      message: {description: "The cause in words, for people.", type: string, maxLength: 32768}
+                      reason: {description: "Machine-readable reason, in one word.", type: string, maxLength: 1024}
+                      message: {description: "Human-readable explanation.", type: string, maxLength: 32768}
