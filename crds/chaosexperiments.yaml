@@ -24,19 +24,19 @@ spec:
     additionalPrinterColumns:
     - name: App
       type: string
-      description: The ScalableApp it tries.
+      description: The ScalableApp under test.
       jsonPath: ".spec.app"
     - name: Fault
       type: string
-      description: What is done.
+      description: Type of the fault.
       jsonPath: ".spec.fault.type"
     - name: Phase
       type: string
-      description: How far the last run is.
+      description: Phase of the last run.
       jsonPath: ".status.lastPhase"
     - name: Verdict
       type: string
-      description: The verdict of the last run that was judged.
+      description: Verdict of the last evaluated run.
       jsonPath: ".status.lastVerdict"
     - name: Run
       type: string
@@ -45,15 +45,15 @@ spec:
       priority: 1
     - name: Age
       type: date
-      description: Time since it was created.
+      description: Time since creation.
       jsonPath: ".metadata.creationTimestamp"
     schema:
       openAPIV3Schema:
-        description: "One fault, the traffic and the expectations to judge it by. Creating it starts a run, a ChaosRun named `<experiment>-<generation>` (with `-r2` behind it the second of several, with `-r0` a control run); each later change of the spec starts another. Deleting the experiment ends and removes its runs; deleting a run aborts it. While it is annotated `scalableapp.dev/pause: \"true\"`, it starts none."
+        description: "Defines one fault, the traffic to generate and the expectations to evaluate. Creating it starts a ChaosRun named `<experiment>-<generation>` (with the suffix `-r2` for the second of several runs, and `-r0` for a control run). Each later change of the spec starts another. Deleting the experiment aborts and deletes its runs; deleting a run aborts it. No runs start while it is annotated `scalableapp.dev/pause: \"true\"`."
         type: object
         properties:
           spec:
-            description: What is tried. A change starts a new run.
+            description: Specification of the experiment. A change starts a new run.
             type: object
             required:
             - app
@@ -67,28 +67,28 @@ spec:
               message: "`expectations.queue` needs `load.messagesPerSecond`: it is judged by what the run sends itself"
             properties:
               app:
-                description: "The ScalableApp to try, in the same namespace. It must carry the label `scalableapp.dev/chaos: allowed`: nothing else is ever touched."
+                description: "Name of the ScalableApp to test, in the same namespace. Only applications with the label `scalableapp.dev/chaos: allowed` can be targeted."
                 type: string
                 minLength: 1
                 maxLength: 40
               runs:
-                description: How many runs are made of this generation, one after the other, for statistics over them. One that is aborted is the last.
+                description: Number of sequential runs of this generation, for statistics. An aborted run ends the series.
                 type: integer
                 format: int32
                 minimum: 1
                 maximum: 100
                 default: 1
               control:
-                description: Whether a run with the same load and without the fault is made before them. Where it is not Resilient, no other follows.
+                description: "If true, starts with a control run that has the same load but no fault. Unless it is `Resilient`, no other run follows."
                 type: boolean
                 default: false
               target:
-                description: "What is hit, in the application's own terms."
+                description: Selects the pods of the application that the fault targets.
                 type: object
                 minProperties: 0
                 properties:
                   tier:
-                    description: The tier whose pods are hit.
+                    description: Tier whose pods are targeted.
                     type: string
                     enum:
                     - Web
@@ -100,7 +100,7 @@ spec:
                     - Workers
                     default: Web
                   role:
-                    description: "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` have a `Primary` and its `Replica`s, the other tiers no roles. The queue's is the broker that leads the first of `queues`. `OperatorKill` takes `Leader` (when empty), `Standby` or `Any`."
+                    description: "Targets only pods with this role; empty means any. `Database`, `Cache` and `Queue` have the roles `Primary` and `Replica`; other tiers have none. The queue's primary is the broker that leads the first of `queues`. `OperatorKill` accepts `Leader` (the default), `Standby` or `Any`."
                     type: string
                     enum:
                     - ""
@@ -111,13 +111,13 @@ spec:
                     - Any
                     default: ""
                   zone:
-                    description: "Only pods in this zone; empty means any. `ZoneOutage` and `NetworkPartition` need it."
+                    description: "Targets only pods in this zone; empty means any. Required for `ZoneOutage` and `NetworkPartition`."
                     type: string
                     minLength: 0
                     maxLength: 63
                     default: ""
                   count:
-                    description: "How many pods (of a `NodeDrain` or `NodeStop`, nodes), chosen at random from those that fit."
+                    description: "Number of pods (nodes for `NodeDrain` and `NodeStop`), chosen at random from those that match."
                     type: integer
                     format: int32
                     minimum: 1
@@ -125,7 +125,7 @@ spec:
                     default: 1
                 default: {}
               fault:
-                description: What is done to them.
+                description: The fault to inject.
                 type: object
                 required:
                 - type
@@ -140,7 +140,7 @@ spec:
                   message: "`method` may only be set when `type` is `ZoneOutage`"
                 properties:
                   type:
-                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet end their container and start it anew. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` cuts a node's power (needs a driver). `ZoneOutage` makes everything of the application in `target.zone` go away and keeps it out. `NetworkPartition` cuts the pods in `target.zone` off. `OperatorKill` kills the operator's leading process. `LoadStep` adds visitors."
+                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load."
                     type: string
                     enum:
                     - PodKill
@@ -152,47 +152,47 @@ spec:
                     - OperatorKill
                     - LoadStep
                   graceSeconds:
-                    description: "How long the pods may take to end, in seconds. Not set: as long as they ask for, as in a rollout or a drain; 1 for `ZoneOutage` and `OperatorKill`. 1 is as good as an abrupt death."
+                    description: "Termination grace period of the pods, in seconds. Defaults to their own, as in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is equivalent to a crash."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   durationSeconds:
-                    description: "How long a fault lasts that is taken back, in seconds; 60 when not set. It ends by then, whatever happens."
+                    description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                     type: integer
                     format: int32
                     minimum: 5
                     maximum: 3600
                   method:
-                    description: "How a zone fails. `Composite` (when not set): its nodes are tainted and cordoned, the application's pods deleted. `Power`: the driver cuts the power of its nodes."
+                    description: "How a zone outage is caused. `Composite` (the default) taints and cordons the zone's nodes and deletes the application's pods. `Power` powers the nodes off through the driver."
                     type: string
                     enum:
                     - Composite
                     - Power
                   requestsPerSecond:
-                    description: "For `LoadStep`: how many requests per second are added."
+                    description: "Requests per second that a `LoadStep` adds."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 10000
               steadyState:
-                description: What must hold before the fault, or the run does not begin.
+                description: Conditions that must hold before the fault. Otherwise the fault is not injected.
                 type: object
                 minProperties: 0
                 properties:
                   webErrorPercent:
-                    description: "At most this share of the run's own requests may fail, in percent."
+                    description: "Maximum percentage of the run's requests that may fail."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 100
                     default: 0
                   minimumReady:
-                    description: Whether the tier must have all the pods that are asked for.
+                    description: Whether the web tier must have its desired number of ready pods.
                     type: boolean
                     default: true
                   holdSeconds:
-                    description: For how long it must hold, in seconds.
+                    description: How long the conditions must hold, in seconds.
                     type: integer
                     format: int32
                     minimum: 1
@@ -200,7 +200,7 @@ spec:
                     default: 10
                 default: {}
               load:
-                description: The traffic that the run makes itself, from inside the cluster, before, during and after the fault.
+                description: Traffic that the run generates from inside the cluster before, during and after the fault.
                 type: object
                 minProperties: 0
                 properties:
@@ -212,19 +212,19 @@ spec:
                     maximum: 10000
                     default: 50
                   writesPerSecond:
-                    description: "Records per second that the run writes into the application's database, over connections that stay open, into a table of its own that it removes again. Not set: none."
+                    description: "Records per second that the run writes to the application's database over persistent connections. It uses its own table and drops it afterwards. Defaults to none."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                   messagesPerSecond:
-                    description: "Messages per second that the run sends through the application's queue and takes out again, in a queue of its own that it removes. Not set: none."
+                    description: "Messages per second that the run publishes to and consumes from the application's brokers. It uses its own queue and deletes it afterwards. Defaults to none."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                   path:
-                    description: The path that is asked for.
+                    description: Path of the requests.
                     type: string
                     minLength: 1
                     maxLength: 1024
@@ -233,7 +233,7 @@ spec:
                     - rule: "self.startsWith('/')"
                       message: "`path` must begin with '/'"
                   host:
-                    description: "The `Host` header of the requests. Not set: the `Host` in the application's `web.health.headers`, or else the name of its Service."
+                    description: "`Host` header of the requests. Defaults to the `Host` in the application's `web.health.headers`, or else to the name of its Service."
                     type: string
                     minLength: 1
                     maxLength: 260
@@ -241,7 +241,7 @@ spec:
                     - rule: "self.matches('^[][A-Za-z0-9_.:-]+$')"
                       message: "`host` must be a host name with an optional port, such as `shop.example.com`"
                   headers:
-                    description: Further headers of every request.
+                    description: Additional headers of every request.
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -253,7 +253,7 @@ spec:
                       - value
                       properties:
                         name:
-                          description: The name of the header.
+                          description: Name of the header.
                           type: string
                           minLength: 1
                           maxLength: 128
@@ -265,7 +265,7 @@ spec:
                           - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
                             message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
                         value:
-                          description: Its value, sent as written. Anyone who may read the experiment sees it.
+                          description: Value of the header, sent verbatim. Visible to anyone who can read the experiment.
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -276,30 +276,30 @@ spec:
                     - name
                 default: {}
               expectations:
-                description: "What must be true of the measurements for the verdict `Resilient`. What is not set is not judged."
+                description: "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are not evaluated."
                 type: object
                 minProperties: 0
                 properties:
                   webErrorPercent:
-                    description: At most this share of the requests may fail from the fault on, in percent.
+                    description: Maximum percentage of requests that may fail, from the start of the fault.
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 100
                   maxReadOutageSeconds:
-                    description: No longer than this may pass between two good answers, in seconds.
+                    description: Maximum time between two successful responses, in seconds.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   redundancyRestoredSeconds:
-                    description: "The tier must be whole again, with as many serving pods as before, within this time, in seconds; of a fault that lasts, after its end."
+                    description: Maximum time until the tier has as many serving pods as before, in seconds. For a sustained fault, counted from its end.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   failover:
-                    description: "Whether another pod must become the primary of the tier (`Required`), must not (`Forbidden`), or may. For `Database` and `Cache`."
+                    description: "Whether another pod must become the tier's primary (`Required`), must not (`Forbidden`), or may (`Ignore`). Applies to `Database`, `Cache` and `Queue`."
                     type: string
                     enum:
                     - Required
@@ -307,24 +307,24 @@ spec:
                     - Ignore
                     default: Ignore
                   maxWriteOutageSeconds:
-                    description: "No longer than this may pass between two acknowledged writes, in seconds. Needs `load.writesPerSecond`."
+                    description: "Maximum time between two acknowledged writes, in seconds. Requires `load.writesPerSecond`."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   lostWrites:
-                    description: "At most so many acknowledged writes may be missing when everything is read back at the end. Needs `load.writesPerSecond`."
+                    description: "Maximum number of acknowledged writes that may be missing when all records are read back at the end. Requires `load.writesPerSecond`."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 1000000
                   autoscaling:
-                    description: What the autoscaler of the web tier must do, or must not.
+                    description: "Expected behavior of the web tier's autoscaler."
                     type: object
                     minProperties: 0
                     properties:
                       scaling:
-                        description: "Whether it must ask for more replicas (`Required`), must change nothing (`Forbidden`), or may do either."
+                        description: "Whether the autoscaler must scale up (`Required`), must not change the replica count (`Forbidden`), or may do either (`Ignore`)."
                         type: string
                         enum:
                         - Required
@@ -332,31 +332,31 @@ spec:
                         - Ignore
                         default: Ignore
                       reactWithinSeconds:
-                        description: It must ask for more replicas within this time after the added load began, in seconds.
+                        description: Maximum time from the start of the added load until the autoscaler requests more replicas, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       settleWithinSeconds:
-                        description: All replicas asked for must be ready and answers fast again within this time after the added load began, in seconds.
+                        description: Maximum time from the start of the added load until all requested replicas are ready and latency is back to normal, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                     default: {}
                   queue:
-                    description: "What must be true of the messages that the run sends itself. Needs `load.messagesPerSecond`."
+                    description: "Criteria for the messages that the run publishes. Requires `load.messagesPerSecond`."
                     type: object
                     minProperties: 0
                     properties:
                       lostMessages:
-                        description: At most so many confirmed messages may never arrive.
+                        description: Maximum number of confirmed messages that are never delivered.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 1000000
                       maxDuplicates:
-                        description: At most so many may arrive once more.
+                        description: Maximum number of duplicate deliveries.
                         type: integer
                         format: int32
                         minimum: 0
@@ -364,64 +364,64 @@ spec:
                     default: {}
                 default: {}
               safety:
-                description: What the run may not do.
+                description: Safety limits of the run.
                 type: object
                 minProperties: 0
                 properties:
                   dryRun:
-                    description: "Only choose targets and predict; touch nothing."
+                    description: If true, only chooses targets and predicts the outcome, without injecting the fault.
                     type: boolean
                     default: false
                   maxTargets:
-                    description: Never hit more pods than this.
+                    description: Maximum number of target pods.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                     default: 1
                   maxTargetsPercent:
-                    description: "Never hit more than this share of the tier's pods, in percent."
+                    description: "Maximum percentage of the tier's pods that may be targeted."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 100
                     default: 34
                   expectOutage:
-                    description: "Go on although the pods that remain are fewer than the tier's minimum."
+                    description: "If true, proceeds even if fewer pods than the tier's minimum would remain."
                     type: boolean
                     default: false
                   allowSharedNodes:
-                    description: Switch nodes off or cut them off although pods of others are on them. Never those of the control plane, nor that of the only chaos process.
+                    description: Allows powering off or disconnecting nodes that run pods of other workloads. Control plane nodes and the node of the only chaos controller are always excluded.
                     type: boolean
                     default: false
                   abortAfterSeconds:
-                    description: The run ends after this time, whatever happens, in seconds.
+                    description: Hard time limit of the run, in seconds.
                     type: integer
                     format: int32
                     minimum: 30
                     maximum: 86400
                     default: 300
                   abortErrorPercent:
-                    description: "Take the fault back at once when more than this share of the requests of the last five seconds failed, in percent. Not set: hold it to the end."
+                    description: Reverts the fault immediately if more than this percentage of the requests in the last five seconds failed. If unset, the fault lasts its full duration.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 100
                 default: {}
               runToken:
-                description: "Change it, and the experiment is run again as it is: another value is another generation, and means nothing else. `kubectl scalableapp chaos run` sets it each time that it is called."
+                description: "Changing this value creates a new generation, which reruns the experiment. The value has no other meaning. `kubectl scalableapp chaos run` sets it on every call."
                 type: string
                 minLength: 0
                 maxLength: 128
               runsHistoryLimit:
-                description: How many ended runs of earlier generations are kept. Those of this one all are, for the statistics.
+                description: Number of finished runs of earlier generations to retain. All runs of the current generation are retained for the statistics.
                 type: integer
                 format: int32
                 minimum: 0
                 maximum: 1000
                 default: 20
           status:
-            description: What came of it, written by the chaos controller.
+            description: Observed state, written by the chaos controller.
             type: object
             properties:
               observedGeneration:
@@ -434,7 +434,7 @@ spec:
                 type: string
                 maxLength: 253
               lastPhase:
-                description: How far the last run is.
+                description: Phase of the last run.
                 type: string
                 enum:
                 - Pending
@@ -446,7 +446,7 @@ spec:
                 - Verifying
                 - Done
               lastVerdict:
-                description: The verdict of the last run that was judged.
+                description: Verdict of the last evaluated run.
                 type: string
                 enum:
                 - Resilient
@@ -454,12 +454,12 @@ spec:
                 - Failed
                 - Inconclusive
               startedRuns:
-                description: How many runs of the observed generation were started, the control run included.
+                description: Number of runs started for the observed generation, including the control run.
                 type: integer
                 format: int64
                 minimum: 0
               statistics:
-                description: What the runs of the observed generation prove together, control runs left out.
+                description: Statistics over the runs of the observed generation, excluding control runs.
                 type: object
                 properties:
                   judged:
@@ -468,47 +468,47 @@ spec:
                     format: int64
                     minimum: 0
                   resilient:
-                    description: Those of them that met every expectation.
+                    description: Runs that met every expectation.
                     type: integer
                     format: int64
                     minimum: 0
                   inconclusive:
-                    description: Runs that proved nothing.
+                    description: "Runs with the verdict `Inconclusive`."
                     type: integer
                     format: int64
                     minimum: 0
                   failureBoundPermille:
-                    description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided)."
+                    description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
                     maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
                   recovered:
-                    description: Runs after which the tier was whole again.
+                    description: Runs after which the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   p50Milliseconds:
-                    description: Median time until it was whole.
+                    description: Median recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   p95Milliseconds:
-                    description: 95th percentile of it.
+                    description: 95th percentile of the recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   maxMilliseconds:
-                    description: The longest.
+                    description: Maximum recovery time.
                     type: integer
                     format: int64
                     minimum: 0
               accepted:
-                description: "The statistics that later generations are compared with: annotate `scalableapp.dev/accept` with the generation."
+                description: "Baseline statistics that later generations are compared with. To set them, annotate `scalableapp.dev/accept` with the generation."
                 type: object
                 properties:
                   generation:
-                    description: Of the spec whose runs they are.
+                    description: Generation of the spec that the baseline runs belong to.
                     type: integer
                     format: int64
                     minimum: 0
@@ -518,47 +518,47 @@ spec:
                     format: int64
                     minimum: 0
                   resilient:
-                    description: Those of them that met every expectation.
+                    description: Runs that met every expectation.
                     type: integer
                     format: int64
                     minimum: 0
                   inconclusive:
-                    description: Runs that proved nothing.
+                    description: "Runs with the verdict `Inconclusive`."
                     type: integer
                     format: int64
                     minimum: 0
                   failureBoundPermille:
-                    description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided)."
+                    description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
                     maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
                   recovered:
-                    description: Runs after which the tier was whole again.
+                    description: Runs after which the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   p50Milliseconds:
-                    description: Median time until it was whole.
+                    description: Median recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   p95Milliseconds:
-                    description: 95th percentile of it.
+                    description: 95th percentile of the recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   maxMilliseconds:
-                    description: The longest.
+                    description: Maximum recovery time.
                     type: integer
                     format: int64
                     minimum: 0
               regression:
-                description: The statistics against the accepted ones.
+                description: Comparison of the statistics with the accepted baseline.
                 type: object
                 properties:
                   verdict:
-                    description: "`Worse` or `Better` where chance alone would do that at most once in twenty times; `Unknown` below five runs."
+                    description: "`Worse` or `Better` if the failure rates differ at the 5% significance level, or one median recovery time exceeds the other 95th percentile. `Unknown` with fewer than five runs on either side."
                     type: string
                     enum:
                     - Worse
@@ -566,15 +566,15 @@ spec:
                     - Better
                     - Unknown
                   message:
-                    description: The numbers.
+                    description: The figures behind the verdict.
                     type: string
                     maxLength: 1024
               runs:
-                description: How many runs there are, by verdict.
+                description: Number of runs, by verdict.
                 type: object
                 properties:
                   total:
-                    description: All runs, those without a verdict included.
+                    description: All runs, including those without a verdict.
                     type: integer
                     format: int32
                     minimum: 0
@@ -584,22 +584,22 @@ spec:
                     format: int32
                     minimum: 0
                   degraded:
-                    description: Runs that met some expectations.
+                    description: Runs that narrowly missed an expectation.
                     type: integer
                     format: int32
                     minimum: 0
                   failed:
-                    description: Runs that met none, or lost what may not be lost.
+                    description: "Runs with the verdict `Failed`."
                     type: integer
                     format: int32
                     minimum: 0
                   inconclusive:
-                    description: Runs that proved nothing.
+                    description: "Runs with the verdict `Inconclusive`."
                     type: integer
                     format: int32
                     minimum: 0
               conditions:
-                description: "`Complete`: the runs of this generation are over."
+                description: "`Complete`: all runs of this generation have finished."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -615,18 +615,18 @@ spec:
                   - message
                   properties:
                     type:
-                      description: Name of the condition.
+                      description: Type of the condition.
                       type: string
                       maxLength: 316
                     status:
-                      description: Whether it holds.
+                      description: Status of the condition.
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     observedGeneration:
-                      description: The generation of the spec that the condition speaks of.
+                      description: Generation of the spec that the condition is based on.
                       type: integer
                       format: int64
                       minimum: 0
@@ -635,11 +635,11 @@ spec:
                       type: string
                       format: date-time
                     reason:
-                      description: The cause as one word, for programs.
+                      description: Machine-readable reason, in one word.
                       type: string
                       maxLength: 1024
                     message:
-                      description: The cause in words, for people.
+                      description: Human-readable explanation.
                       type: string
                       maxLength: 32768
           apiVersion:

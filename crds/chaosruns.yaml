@@ -24,91 +24,91 @@ spec:
     additionalPrinterColumns:
     - name: App
       type: string
-      description: The ScalableApp it tries.
+      description: The ScalableApp under test.
       jsonPath: ".spec.app"
     - name: Fault
       type: string
-      description: What is done.
+      description: Type of the fault.
       jsonPath: ".spec.fault.type"
     - name: Phase
       type: string
-      description: How far it is.
+      description: Phase of the run.
       jsonPath: ".status.phase"
     - name: Verdict
       type: string
-      description: What was proved.
+      description: Verdict of the run.
       jsonPath: ".status.verdict"
     - name: Reason
       type: string
-      description: "The verdict's cause."
+      description: Reason for the verdict.
       jsonPath: ".status.reason"
     - name: Targets
       type: string
-      description: The pods that were chosen.
+      description: Pods chosen as targets.
       jsonPath: ".status.targets[*].name"
       priority: 1
     - name: Age
       type: date
-      description: Time since it was created.
+      description: Time since creation.
       jsonPath: ".metadata.creationTimestamp"
     schema:
       openAPIV3Schema:
-        description: The record of one run. The chaos controller makes it from a ChaosExperiment, one per generation of its spec, and its spec never changes. Deleting it aborts the run.
+        description: Record of one run. The chaos controller creates it from a ChaosExperiment, one per generation of its spec. Its spec is immutable. Deleting it aborts the run.
         type: object
         properties:
           spec:
             properties:
               experiment:
-                description: The ChaosExperiment it was made from.
+                description: The ChaosExperiment that the run was created from.
                 type: string
                 minLength: 1
                 maxLength: 253
               generation:
-                description: "The generation of the experiment's spec that this is a copy of."
+                description: "Generation of the experiment's spec that the run was copied from."
                 type: integer
                 format: int64
                 minimum: 1
               ordinal:
-                description: "Which of the runs of this generation it is; 0 is the control run. Not set, the first."
+                description: "Number of the run within its generation; 0 is the control run. Unset means the first run."
                 maximum: 100
                 type: integer
                 format: int32
                 minimum: 0
               withoutFault:
-                description: "A control run: the same load, no fault."
+                description: "True for a control run: the same load, no fault."
                 type: boolean
               schedule:
-                description: The ChaosSchedule it was made from.
+                description: The ChaosSchedule that the run was created from.
                 type: string
                 minLength: 1
                 maxLength: 253
               scheduledAt:
-                description: The time of the schedule that it is for.
+                description: Scheduled time of the run.
                 type: string
                 format: date-time
               app:
-                description: "The ScalableApp to try, in the same namespace. It must carry the label `scalableapp.dev/chaos: allowed`: nothing else is ever touched."
+                description: "Name of the ScalableApp to test, in the same namespace. Only applications with the label `scalableapp.dev/chaos: allowed` can be targeted."
                 type: string
                 minLength: 1
                 maxLength: 40
               runs:
-                description: How many runs are made of this generation, one after the other, for statistics over them. One that is aborted is the last.
+                description: Number of sequential runs of this generation, for statistics. An aborted run ends the series.
                 type: integer
                 format: int32
                 minimum: 1
                 maximum: 100
                 default: 1
               control:
-                description: Whether a run with the same load and without the fault is made before them. Where it is not Resilient, no other follows.
+                description: "If true, starts with a control run that has the same load but no fault. Unless it is `Resilient`, no other run follows."
                 type: boolean
                 default: false
               target:
-                description: "What is hit, in the application's own terms."
+                description: Selects the pods of the application that the fault targets.
                 type: object
                 minProperties: 0
                 properties:
                   tier:
-                    description: The tier whose pods are hit.
+                    description: Tier whose pods are targeted.
                     type: string
                     enum:
                     - Web
@@ -120,7 +120,7 @@ spec:
                     - Workers
                     default: Web
                   role:
-                    description: "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` have a `Primary` and its `Replica`s, the other tiers no roles. The queue's is the broker that leads the first of `queues`. `OperatorKill` takes `Leader` (when empty), `Standby` or `Any`."
+                    description: "Targets only pods with this role; empty means any. `Database`, `Cache` and `Queue` have the roles `Primary` and `Replica`; other tiers have none. The queue's primary is the broker that leads the first of `queues`. `OperatorKill` accepts `Leader` (the default), `Standby` or `Any`."
                     type: string
                     enum:
                     - ""
@@ -131,13 +131,13 @@ spec:
                     - Any
                     default: ""
                   zone:
-                    description: "Only pods in this zone; empty means any. `ZoneOutage` and `NetworkPartition` need it."
+                    description: "Targets only pods in this zone; empty means any. Required for `ZoneOutage` and `NetworkPartition`."
                     type: string
                     minLength: 0
                     maxLength: 63
                     default: ""
                   count:
-                    description: "How many pods (of a `NodeDrain` or `NodeStop`, nodes), chosen at random from those that fit."
+                    description: "Number of pods (nodes for `NodeDrain` and `NodeStop`), chosen at random from those that match."
                     type: integer
                     format: int32
                     minimum: 1
@@ -145,7 +145,7 @@ spec:
                     default: 1
                 default: {}
               fault:
-                description: What is done to them.
+                description: The fault to inject.
                 type: object
                 required:
                 - type
@@ -160,7 +160,7 @@ spec:
                   message: "`method` may only be set when `type` is `ZoneOutage`"
                 properties:
                   type:
-                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet end their container and start it anew. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` cuts a node's power (needs a driver). `ZoneOutage` makes everything of the application in `target.zone` go away and keeps it out. `NetworkPartition` cuts the pods in `target.zone` off. `OperatorKill` kills the operator's leading process. `LoadStep` adds visitors."
+                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load."
                     type: string
                     enum:
                     - PodKill
@@ -172,47 +172,47 @@ spec:
                     - OperatorKill
                     - LoadStep
                   graceSeconds:
-                    description: "How long the pods may take to end, in seconds. Not set: as long as they ask for, as in a rollout or a drain; 1 for `ZoneOutage` and `OperatorKill`. 1 is as good as an abrupt death."
+                    description: "Termination grace period of the pods, in seconds. Defaults to their own, as in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is equivalent to a crash."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   durationSeconds:
-                    description: "How long a fault lasts that is taken back, in seconds; 60 when not set. It ends by then, whatever happens."
+                    description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                     type: integer
                     format: int32
                     minimum: 5
                     maximum: 3600
                   method:
-                    description: "How a zone fails. `Composite` (when not set): its nodes are tainted and cordoned, the application's pods deleted. `Power`: the driver cuts the power of its nodes."
+                    description: "How a zone outage is caused. `Composite` (the default) taints and cordons the zone's nodes and deletes the application's pods. `Power` powers the nodes off through the driver."
                     type: string
                     enum:
                     - Composite
                     - Power
                   requestsPerSecond:
-                    description: "For `LoadStep`: how many requests per second are added."
+                    description: "Requests per second that a `LoadStep` adds."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 10000
               steadyState:
-                description: What must hold before the fault, or the run does not begin.
+                description: Conditions that must hold before the fault. Otherwise the fault is not injected.
                 type: object
                 minProperties: 0
                 properties:
                   webErrorPercent:
-                    description: "At most this share of the run's own requests may fail, in percent."
+                    description: "Maximum percentage of the run's requests that may fail."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 100
                     default: 0
                   minimumReady:
-                    description: Whether the tier must have all the pods that are asked for.
+                    description: Whether the web tier must have its desired number of ready pods.
                     type: boolean
                     default: true
                   holdSeconds:
-                    description: For how long it must hold, in seconds.
+                    description: How long the conditions must hold, in seconds.
                     type: integer
                     format: int32
                     minimum: 1
@@ -220,7 +220,7 @@ spec:
                     default: 10
                 default: {}
               load:
-                description: The traffic that the run makes itself, from inside the cluster, before, during and after the fault.
+                description: Traffic that the run generates from inside the cluster before, during and after the fault.
                 type: object
                 minProperties: 0
                 properties:
@@ -232,19 +232,19 @@ spec:
                     maximum: 10000
                     default: 50
                   writesPerSecond:
-                    description: "Records per second that the run writes into the application's database, over connections that stay open, into a table of its own that it removes again. Not set: none."
+                    description: "Records per second that the run writes to the application's database over persistent connections. It uses its own table and drops it afterwards. Defaults to none."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                   messagesPerSecond:
-                    description: "Messages per second that the run sends through the application's queue and takes out again, in a queue of its own that it removes. Not set: none."
+                    description: "Messages per second that the run publishes to and consumes from the application's brokers. It uses its own queue and deletes it afterwards. Defaults to none."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                   path:
-                    description: The path that is asked for.
+                    description: Path of the requests.
                     type: string
                     minLength: 1
                     maxLength: 1024
@@ -253,7 +253,7 @@ spec:
                     - rule: "self.startsWith('/')"
                       message: "`path` must begin with '/'"
                   host:
-                    description: "The `Host` header of the requests. Not set: the `Host` in the application's `web.health.headers`, or else the name of its Service."
+                    description: "`Host` header of the requests. Defaults to the `Host` in the application's `web.health.headers`, or else to the name of its Service."
                     type: string
                     minLength: 1
                     maxLength: 260
@@ -261,7 +261,7 @@ spec:
                     - rule: "self.matches('^[][A-Za-z0-9_.:-]+$')"
                       message: "`host` must be a host name with an optional port, such as `shop.example.com`"
                   headers:
-                    description: Further headers of every request.
+                    description: Additional headers of every request.
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -273,7 +273,7 @@ spec:
                       - value
                       properties:
                         name:
-                          description: The name of the header.
+                          description: Name of the header.
                           type: string
                           minLength: 1
                           maxLength: 128
@@ -285,7 +285,7 @@ spec:
                           - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
                             message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
                         value:
-                          description: Its value, sent as written. Anyone who may read the experiment sees it.
+                          description: Value of the header, sent verbatim. Visible to anyone who can read the experiment.
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -296,30 +296,30 @@ spec:
                     - name
                 default: {}
               expectations:
-                description: "What must be true of the measurements for the verdict `Resilient`. What is not set is not judged."
+                description: "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are not evaluated."
                 type: object
                 minProperties: 0
                 properties:
                   webErrorPercent:
-                    description: At most this share of the requests may fail from the fault on, in percent.
+                    description: Maximum percentage of requests that may fail, from the start of the fault.
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 100
                   maxReadOutageSeconds:
-                    description: No longer than this may pass between two good answers, in seconds.
+                    description: Maximum time between two successful responses, in seconds.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   redundancyRestoredSeconds:
-                    description: "The tier must be whole again, with as many serving pods as before, within this time, in seconds; of a fault that lasts, after its end."
+                    description: Maximum time until the tier has as many serving pods as before, in seconds. For a sustained fault, counted from its end.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   failover:
-                    description: "Whether another pod must become the primary of the tier (`Required`), must not (`Forbidden`), or may. For `Database` and `Cache`."
+                    description: "Whether another pod must become the tier's primary (`Required`), must not (`Forbidden`), or may (`Ignore`). Applies to `Database`, `Cache` and `Queue`."
                     type: string
                     enum:
                     - Required
@@ -327,24 +327,24 @@ spec:
                     - Ignore
                     default: Ignore
                   maxWriteOutageSeconds:
-                    description: "No longer than this may pass between two acknowledged writes, in seconds. Needs `load.writesPerSecond`."
+                    description: "Maximum time between two acknowledged writes, in seconds. Requires `load.writesPerSecond`."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   lostWrites:
-                    description: "At most so many acknowledged writes may be missing when everything is read back at the end. Needs `load.writesPerSecond`."
+                    description: "Maximum number of acknowledged writes that may be missing when all records are read back at the end. Requires `load.writesPerSecond`."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 1000000
                   autoscaling:
-                    description: What the autoscaler of the web tier must do, or must not.
+                    description: "Expected behavior of the web tier's autoscaler."
                     type: object
                     minProperties: 0
                     properties:
                       scaling:
-                        description: "Whether it must ask for more replicas (`Required`), must change nothing (`Forbidden`), or may do either."
+                        description: "Whether the autoscaler must scale up (`Required`), must not change the replica count (`Forbidden`), or may do either (`Ignore`)."
                         type: string
                         enum:
                         - Required
@@ -352,31 +352,31 @@ spec:
                         - Ignore
                         default: Ignore
                       reactWithinSeconds:
-                        description: It must ask for more replicas within this time after the added load began, in seconds.
+                        description: Maximum time from the start of the added load until the autoscaler requests more replicas, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       settleWithinSeconds:
-                        description: All replicas asked for must be ready and answers fast again within this time after the added load began, in seconds.
+                        description: Maximum time from the start of the added load until all requested replicas are ready and latency is back to normal, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                     default: {}
                   queue:
-                    description: "What must be true of the messages that the run sends itself. Needs `load.messagesPerSecond`."
+                    description: "Criteria for the messages that the run publishes. Requires `load.messagesPerSecond`."
                     type: object
                     minProperties: 0
                     properties:
                       lostMessages:
-                        description: At most so many confirmed messages may never arrive.
+                        description: Maximum number of confirmed messages that are never delivered.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 1000000
                       maxDuplicates:
-                        description: At most so many may arrive once more.
+                        description: Maximum number of duplicate deliveries.
                         type: integer
                         format: int32
                         minimum: 0
@@ -384,56 +384,56 @@ spec:
                     default: {}
                 default: {}
               safety:
-                description: What the run may not do.
+                description: Safety limits of the run.
                 type: object
                 minProperties: 0
                 properties:
                   dryRun:
-                    description: "Only choose targets and predict; touch nothing."
+                    description: If true, only chooses targets and predicts the outcome, without injecting the fault.
                     type: boolean
                     default: false
                   maxTargets:
-                    description: Never hit more pods than this.
+                    description: Maximum number of target pods.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 1000
                     default: 1
                   maxTargetsPercent:
-                    description: "Never hit more than this share of the tier's pods, in percent."
+                    description: "Maximum percentage of the tier's pods that may be targeted."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 100
                     default: 34
                   expectOutage:
-                    description: "Go on although the pods that remain are fewer than the tier's minimum."
+                    description: "If true, proceeds even if fewer pods than the tier's minimum would remain."
                     type: boolean
                     default: false
                   allowSharedNodes:
-                    description: Switch nodes off or cut them off although pods of others are on them. Never those of the control plane, nor that of the only chaos process.
+                    description: Allows powering off or disconnecting nodes that run pods of other workloads. Control plane nodes and the node of the only chaos controller are always excluded.
                     type: boolean
                     default: false
                   abortAfterSeconds:
-                    description: The run ends after this time, whatever happens, in seconds.
+                    description: Hard time limit of the run, in seconds.
                     type: integer
                     format: int32
                     minimum: 30
                     maximum: 86400
                     default: 300
                   abortErrorPercent:
-                    description: "Take the fault back at once when more than this share of the requests of the last five seconds failed, in percent. Not set: hold it to the end."
+                    description: Reverts the fault immediately if more than this percentage of the requests in the last five seconds failed. If unset, the fault lasts its full duration.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 100
                 default: {}
               runToken:
-                description: "Change it, and the experiment is run again as it is: another value is another generation, and means nothing else. `kubectl scalableapp chaos run` sets it each time that it is called."
+                description: "Changing this value creates a new generation, which reruns the experiment. The value has no other meaning. `kubectl scalableapp chaos run` sets it on every call."
                 type: string
                 minLength: 0
                 maxLength: 128
-            description: What is tried, as the experiment said when the run was made.
+            description: Specification of the experiment at the time the run was created.
             type: object
             required:
             - app
@@ -448,11 +448,11 @@ spec:
             - rule: self == oldSelf
               message: "the spec of a ChaosRun may not be changed: change the ChaosExperiment, which starts a new run"
           status:
-            description: What happened, written by the chaos controller.
+            description: Observed state, written by the chaos controller.
             type: object
             properties:
               phase:
-                description: How far the run is.
+                description: Phase of the run.
                 type: string
                 enum:
                 - Pending
@@ -464,70 +464,70 @@ spec:
                 - Verifying
                 - Done
               startedAt:
-                description: When the run began.
+                description: When the run started.
                 type: string
                 format: date-time
               abortAt:
-                description: When it ends, whatever happens.
+                description: Hard deadline of the run.
                 type: string
                 format: date-time
               phaseSince:
-                description: When the phase began.
+                description: When the current phase started.
                 type: string
                 format: date-time
               steadySince:
-                description: Since when the application has been well, before the fault.
+                description: "Start of the application's steady state before the fault."
                 type: string
                 format: date-time
               intentAt:
-                description: When the targets were put on record, before anything was done.
+                description: When the targets were recorded, before the fault was injected.
                 type: string
                 format: date-time
               appGeneration:
-                description: Generation of the ScalableApp then. A run during which it changes proves nothing.
+                description: "Generation of the ScalableApp at `intentAt`. If it changes during the run, the run is inconclusive."
                 maximum: 9007199254740991
                 type: integer
                 format: int64
                 minimum: 0
               wholeAt:
-                description: When the tier was whole again.
+                description: When the tier recovered.
                 type: string
                 format: date-time
               deadline:
-                description: The fault is over by then, whoever takes it back.
+                description: Time by which the fault is reverted, by the run or by another component.
                 type: string
                 format: date-time
               detectedAt:
-                description: When no target was shown as serving any more.
+                description: When no target was reported as serving any longer.
                 type: string
                 format: date-time
               lookedAt:
-                description: The last look at it that is written down. What is seen much later for the first time has two bounds.
+                description: Time of the last recorded poll. An event first observed much later gets a lower and an upper bound.
                 type: string
                 format: date-time
               observedUntil:
-                description: The end of the observation.
+                description: When the observation ended.
                 type: string
                 format: date-time
               revertedAt:
-                description: When nothing of the fault remained.
+                description: When the fault was fully reverted.
                 type: string
                 format: date-time
               completedAt:
-                description: When the verdict was given.
+                description: When the verdict was reached.
                 type: string
                 format: date-time
               seed:
-                description: "Seed of the choice of targets; the same seed over the same pods chooses the same."
+                description: Random seed for target selection. The same seed and the same pods give the same targets.
                 type: integer
                 format: int64
                 minimum: 0
               probePodUID:
-                description: UID of the pod that made the traffic.
+                description: UID of the probe pod, which generates the traffic.
                 type: string
                 maxLength: 64
               ledgerPodUID:
-                description: "The pod that writes into the application's database."
+                description: "UID of the ledger pod, which writes to the application's database."
                 type: string
                 maxLength: 64
               primary:
@@ -535,38 +535,38 @@ spec:
                 type: string
                 maxLength: 253
               newPrimary:
-                description: The pod that took over from it.
+                description: The pod that became the new primary.
                 type: string
                 maxLength: 253
               failoverAt:
-                description: When that was seen.
+                description: When the failover was observed.
                 type: string
                 format: date-time
               probeStartedAt:
-                description: When the probe began, by its own clock.
+                description: When the probe started, by its own clock.
                 type: string
                 format: date-time
               stepClockSeen:
-                description: "Whether the clock of the pod that adds the load was seen to agree with the controller's."
+                description: "Whether the clock of the pod that adds the load was verified to match the controller's."
                 type: boolean
               probeProblem:
-                description: Why the traffic is not known in full.
+                description: Why the traffic measurements are incomplete.
                 type: string
                 maxLength: 1024
               clockProblem:
-                description: Why times of two clocks cannot be compared.
+                description: Why timestamps from two clocks cannot be compared.
                 type: string
                 maxLength: 1024
               aborted:
-                description: Why the fault was taken back early.
+                description: Why the fault was reverted early.
                 type: string
                 maxLength: 1024
               driver:
-                description: "How it was done; empty, by the API alone."
+                description: Method used to inject the fault. Empty if only the Kubernetes API was used.
                 type: string
                 maxLength: 63
               intruders:
-                description: Pods that came into a failed place meanwhile and were removed too.
+                description: Number of pods that arrived in the failed location during the fault and were also deleted.
                 type: integer
                 format: int64
                 minimum: 0
@@ -576,7 +576,7 @@ spec:
                 format: int64
                 minimum: 0
               readyLowest:
-                description: Fewest ready pods since the fault.
+                description: Lowest number of ready pods since the fault.
                 type: integer
                 format: int64
                 minimum: 0
@@ -586,11 +586,11 @@ spec:
                 format: int64
                 minimum: 0
               prediction:
-                description: What was expected before anything was done.
+                description: Outcome predicted before the fault was injected.
                 type: object
                 properties:
                   targets:
-                    description: Names of the pods that would be hit.
+                    description: Names of the pods that would be targeted.
                     type: array
                     maxItems: 1000
                     x-kubernetes-list-type: atomic
@@ -598,12 +598,12 @@ spec:
                       type: string
                       maxLength: 253
                   readyBefore:
-                    description: Ready pods now.
+                    description: Ready pods before the fault.
                     type: integer
                     format: int64
                     minimum: 0
                   readyAfter:
-                    description: Ready pods that remain.
+                    description: Ready pods that would remain.
                     type: integer
                     format: int64
                     minimum: 0
@@ -613,7 +613,7 @@ spec:
                     format: int64
                     minimum: 0
                   tiers:
-                    description: The same by tier.
+                    description: Predicted ready pods by tier.
                     type: array
                     maxItems: 32
                     x-kubernetes-list-type: atomic
@@ -621,16 +621,16 @@ spec:
                       type: object
                       properties:
                         name:
-                          description: The tier or the zone.
+                          description: Name of the tier or zone.
                           type: string
                           maxLength: 63
                         before:
-                          description: Ready pods now.
+                          description: Ready pods before the fault.
                           type: integer
                           format: int64
                           minimum: 0
                         after:
-                          description: Ready pods that remain.
+                          description: Ready pods that would remain.
                           type: integer
                           format: int64
                           minimum: 0
@@ -640,7 +640,7 @@ spec:
                           format: int64
                           minimum: 0
                   zones:
-                    description: The same by zone.
+                    description: Predicted ready pods by zone.
                     type: array
                     maxItems: 200
                     x-kubernetes-list-type: atomic
@@ -648,16 +648,16 @@ spec:
                       type: object
                       properties:
                         name:
-                          description: The tier or the zone.
+                          description: Name of the tier or zone.
                           type: string
                           maxLength: 63
                         before:
-                          description: Ready pods now.
+                          description: Ready pods before the fault.
                           type: integer
                           format: int64
                           minimum: 0
                         after:
-                          description: Ready pods that remain.
+                          description: Ready pods that would remain.
                           type: integer
                           format: int64
                           minimum: 0
@@ -667,20 +667,20 @@ spec:
                           format: int64
                           minimum: 0
                   errorPercent:
-                    description: "At most this share of the requests fails while it lasts; 100 where nobody can say."
+                    description: "Maximum percentage of requests expected to fail during the fault; 100 if it cannot be predicted."
                     type: integer
                     format: int64
                     minimum: 0
                   failover:
-                    description: "Whether another pod has to become the primary of the tier; not set where it has none."
+                    description: "Whether another pod must become the tier's primary. Unset if the tier has no primary."
                     type: boolean
                   wholeWithinSeconds:
-                    description: "Time until the tier is whole again, at most; after the end of a fault that lasts."
+                    description: Maximum expected recovery time of the tier. For a sustained fault, counted from its end.
                     type: integer
                     format: int64
                     minimum: 0
                   neighbours:
-                    description: Pods of others that lose power or network with it, the first of them, by namespace/name.
+                    description: The first pods of other workloads that would also lose power or network, as namespace/name.
                     type: array
                     maxItems: 10
                     x-kubernetes-list-type: atomic
@@ -688,16 +688,16 @@ spec:
                       type: string
                       maxLength: 320
                   neighboursCount:
-                    description: How many of them there are.
+                    description: Total number of such pods of other workloads.
                     type: integer
                     format: int64
                     minimum: 0
                   message:
-                    description: The same in words.
+                    description: Human-readable summary of the prediction.
                     type: string
                     maxLength: 1024
               targets:
-                description: The pods that were chosen.
+                description: Pods chosen as targets.
                 type: array
                 maxItems: 1000
                 x-kubernetes-list-type: map
@@ -717,19 +717,19 @@ spec:
                       type: string
                       maxLength: 253
                     node:
-                      description: Its node.
+                      description: Node of the pod.
                       type: string
                       maxLength: 253
                     zone:
-                      description: Its zone.
+                      description: Zone of the pod.
                       type: string
                       maxLength: 63
                     role:
-                      description: Its role.
+                      description: Role of the pod.
                       type: string
                       maxLength: 63
               evidence:
-                description: What is known of each target.
+                description: Observed effect of the fault on each target.
                 type: array
                 maxItems: 1000
                 x-kubernetes-list-type: map
@@ -749,7 +749,7 @@ spec:
                       type: string
                       maxLength: 253
                     hit:
-                      description: "How far it is known to have been hit; only `Dead` is proof."
+                      description: "Observed state of the target. Only `Dead` proves that the fault took effect."
                       type: string
                       enum:
                       - Pending
@@ -758,19 +758,19 @@ spec:
                       - Dead
                       - Missed
                     deletedAt:
-                      description: When its deletion was accepted or first seen.
+                      description: "When the pod's deletion was accepted or first observed."
                       type: string
                       format: date-time
                     deadAt:
-                      description: When its death was observed.
+                      description: "When the pod's termination was observed."
                       type: string
                       format: date-time
                     message:
-                      description: Why it was not hit.
+                      description: Why the fault missed the pod.
                       type: string
                       maxLength: 1024
               effects:
-                description: What the fault changes that has to be taken back.
+                description: Changes made by the fault that must be reverted.
                 type: array
                 maxItems: 2000
                 x-kubernetes-list-type: atomic
@@ -778,7 +778,7 @@ spec:
                   type: object
                   properties:
                     kind:
-                      description: What it is.
+                      description: Kind of change.
                       type: string
                       enum:
                       - NodeMark
@@ -787,68 +787,68 @@ spec:
                       - LoadPod
                       - Isolation
                     name:
-                      description: The object it is on.
+                      description: Name of the changed object.
                       type: string
                       maxLength: 253
                     uid:
-                      description: UID of that object.
+                      description: UID of the changed object.
                       type: string
                       maxLength: 64
                     state:
-                      description: How far it is.
+                      description: State of the change.
                       type: string
                       enum:
                       - Pending
                       - Applied
                       - Reverted
                     appliedAt:
-                      description: When it was seen in force.
+                      description: When the change was observed to be in effect.
                       type: string
                       format: date-time
                     revertedAt:
-                      description: When it was seen to be gone.
+                      description: When the change was observed to be reverted.
                       type: string
                       format: date-time
               scaling:
-                description: "The autoscaler's stopwatch."
+                description: Observed behavior and timing of the autoscaler.
                 type: object
                 properties:
                   before:
-                    description: Replicas asked for before the fault.
+                    description: Desired replicas before the fault.
                     type: integer
                     format: int64
                     minimum: 0
                   loadAt:
-                    description: When the added load began.
+                    description: When the added load started.
                     type: string
                     format: date-time
                   metricAt:
-                    description: When a metric was over its target.
+                    description: When a metric exceeded its target.
                     type: string
                     format: date-time
                   desiredAt:
-                    description: When more replicas were asked for.
+                    description: When the desired replica count increased.
                     type: string
                     format: date-time
                   readyAt:
-                    description: When as many as the most asked for were ready.
+                    description: When the peak number of desired replicas was ready.
                     type: string
                     format: date-time
                   calmAt:
-                    description: When answers were fast again.
+                    description: When latency returned to normal.
                     type: string
                     format: date-time
                   scaledInAt:
-                    description: When fewer were asked for again.
+                    description: When the desired replica count decreased again.
                     type: string
                     format: date-time
                   peak:
-                    description: Most replicas asked for.
+                    description: Highest desired replica count.
                     type: integer
                     format: int64
                     minimum: 0
                   last:
-                    description: Replicas asked for at the end.
+                    description: Desired replicas at the end.
                     type: integer
                     format: int64
                     minimum: 0
@@ -858,12 +858,12 @@ spec:
                     format: int64
                     minimum: -1
                   reversals:
-                    description: Changes of direction while the load lasted.
+                    description: Number of direction changes during the load.
                     type: integer
                     format: int64
                     minimum: 0
               gaps:
-                description: When nobody watched, the fault being there. What was first seen at the end of one happened somewhere within it.
+                description: Periods during the fault in which the controller did not poll. An event first observed at the end of a gap happened at some time within it.
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: atomic
@@ -874,11 +874,11 @@ spec:
                   - to
                   properties:
                     from:
-                      description: The last look before it.
+                      description: Time of the last poll before the gap.
                       type: string
                       format: date-time
                     to:
-                      description: The first look after it.
+                      description: Time of the first poll after the gap.
                       type: string
                       format: date-time
               readiness:
@@ -890,43 +890,43 @@ spec:
                   type: object
                   properties:
                     time:
-                      description: From when on.
+                      description: Time of the change.
                       type: string
                       format: date-time
                     zone:
-                      description: "The zone; empty where nodes name none."
+                      description: "Name of the zone; empty if the nodes have no zone label."
                       type: string
                       maxLength: 63
                     ready:
-                      description: How many.
+                      description: Number of ready pods.
                       type: integer
                       format: int64
                       minimum: 0
               measurements:
-                description: What was measured.
+                description: Measurements of the run.
                 type: object
                 properties:
                   before:
-                    description: Before the fault.
+                    description: Measurements before the fault.
                     type: object
                     properties:
                       seconds:
-                        description: Seconds that were measured.
+                        description: Number of seconds measured.
                         type: integer
                         format: int64
                         minimum: 0
                       missingSeconds:
-                        description: Seconds of which nothing is known.
+                        description: Number of seconds without data.
                         type: integer
                         format: int64
                         minimum: 0
                       requests:
-                        description: Requests that were sent.
+                        description: Number of requests sent.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: Requests that got no good answer in time.
+                        description: Requests without a successful response in time.
                         type: integer
                         format: int64
                         minimum: 0
@@ -943,11 +943,11 @@ spec:
                           - kind
                           properties:
                             kind:
-                              description: What the failure looked like.
+                              description: Kind of failure.
                               type: string
                               maxLength: 128
                             count:
-                              description: How many.
+                              description: Number of failures.
                               type: integer
                               format: int64
                               minimum: 0
@@ -957,56 +957,56 @@ spec:
                         format: int64
                         minimum: 0
                       p50Microseconds:
-                        description: Median time to an answer.
+                        description: Median response time.
                         type: integer
                         format: int64
                         minimum: 0
                       p99Microseconds:
-                        description: 99th percentile of the time to an answer.
+                        description: 99th percentile of the response time.
                         type: integer
                         format: int64
                         minimum: 0
                       longestGapMilliseconds:
-                        description: Longest time between two good answers.
+                        description: Longest time between two successful responses.
                         type: integer
                         format: int64
                         minimum: 0
                       disturbedMilliseconds:
-                        description: From the first failed request to the last.
+                        description: Time from the first failed request to the last.
                         type: integer
                         format: int64
                         minimum: 0
                       slow:
-                        description: Good answers that took over a second.
+                        description: Successful responses that took over a second.
                         type: integer
                         format: int64
                         minimum: 0
                       slowMilliseconds:
-                        description: From the first of them to the last.
+                        description: Time from the first slow response to the last.
                         type: integer
                         format: int64
                         minimum: 0
                   during:
-                    description: From the fault until the tier was whole again.
+                    description: Measurements from the start of the fault until the tier recovered.
                     type: object
                     properties:
                       seconds:
-                        description: Seconds that were measured.
+                        description: Number of seconds measured.
                         type: integer
                         format: int64
                         minimum: 0
                       missingSeconds:
-                        description: Seconds of which nothing is known.
+                        description: Number of seconds without data.
                         type: integer
                         format: int64
                         minimum: 0
                       requests:
-                        description: Requests that were sent.
+                        description: Number of requests sent.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: Requests that got no good answer in time.
+                        description: Requests without a successful response in time.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1023,11 +1023,11 @@ spec:
                           - kind
                           properties:
                             kind:
-                              description: What the failure looked like.
+                              description: Kind of failure.
                               type: string
                               maxLength: 128
                             count:
-                              description: How many.
+                              description: Number of failures.
                               type: integer
                               format: int64
                               minimum: 0
@@ -1037,56 +1037,56 @@ spec:
                         format: int64
                         minimum: 0
                       p50Microseconds:
-                        description: Median time to an answer.
+                        description: Median response time.
                         type: integer
                         format: int64
                         minimum: 0
                       p99Microseconds:
-                        description: 99th percentile of the time to an answer.
+                        description: 99th percentile of the response time.
                         type: integer
                         format: int64
                         minimum: 0
                       longestGapMilliseconds:
-                        description: Longest time between two good answers.
+                        description: Longest time between two successful responses.
                         type: integer
                         format: int64
                         minimum: 0
                       disturbedMilliseconds:
-                        description: From the first failed request to the last.
+                        description: Time from the first failed request to the last.
                         type: integer
                         format: int64
                         minimum: 0
                       slow:
-                        description: Good answers that took over a second.
+                        description: Successful responses that took over a second.
                         type: integer
                         format: int64
                         minimum: 0
                       slowMilliseconds:
-                        description: From the first of them to the last.
+                        description: Time from the first slow response to the last.
                         type: integer
                         format: int64
                         minimum: 0
                   after:
-                    description: After that.
+                    description: Measurements after the tier recovered.
                     type: object
                     properties:
                       seconds:
-                        description: Seconds that were measured.
+                        description: Number of seconds measured.
                         type: integer
                         format: int64
                         minimum: 0
                       missingSeconds:
-                        description: Seconds of which nothing is known.
+                        description: Number of seconds without data.
                         type: integer
                         format: int64
                         minimum: 0
                       requests:
-                        description: Requests that were sent.
+                        description: Number of requests sent.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: Requests that got no good answer in time.
+                        description: Requests without a successful response in time.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1103,11 +1103,11 @@ spec:
                           - kind
                           properties:
                             kind:
-                              description: What the failure looked like.
+                              description: Kind of failure.
                               type: string
                               maxLength: 128
                             count:
-                              description: How many.
+                              description: Number of failures.
                               type: integer
                               format: int64
                               minimum: 0
@@ -1117,32 +1117,32 @@ spec:
                         format: int64
                         minimum: 0
                       p50Microseconds:
-                        description: Median time to an answer.
+                        description: Median response time.
                         type: integer
                         format: int64
                         minimum: 0
                       p99Microseconds:
-                        description: 99th percentile of the time to an answer.
+                        description: 99th percentile of the response time.
                         type: integer
                         format: int64
                         minimum: 0
                       longestGapMilliseconds:
-                        description: Longest time between two good answers.
+                        description: Longest time between two successful responses.
                         type: integer
                         format: int64
                         minimum: 0
                       disturbedMilliseconds:
-                        description: From the first failed request to the last.
+                        description: Time from the first failed request to the last.
                         type: integer
                         format: int64
                         minimum: 0
                       slow:
-                        description: Good answers that took over a second.
+                        description: Successful responses that took over a second.
                         type: integer
                         format: int64
                         minimum: 0
                       slowMilliseconds:
-                        description: From the first of them to the last.
+                        description: Time from the first slow response to the last.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1152,7 +1152,7 @@ spec:
                     format: int64
                     minimum: 0
                   readyLowest:
-                    description: Fewest ready pods.
+                    description: Lowest number of ready pods.
                     type: integer
                     format: int64
                     minimum: 0
@@ -1162,56 +1162,56 @@ spec:
                     format: int64
                     minimum: 0
                   deleteToDeathMilliseconds:
-                    description: From the first deletion to the last observed death.
+                    description: Time from the first deletion to the last observed termination.
                     type: integer
                     format: int64
                     minimum: 0
                   wholeAfterDeleteMilliseconds:
-                    description: From the first deletion until the tier was whole again.
+                    description: Time from the first deletion until the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   wholeAfterDeathMilliseconds:
-                    description: From the last observed death until the tier was whole again.
+                    description: Time from the last observed termination until the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   wholeAfterEndMilliseconds:
-                    description: From the end of a fault that lasts until the tier was whole again.
+                    description: Time from the end of a sustained fault until the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   detectedMilliseconds:
-                    description: Until no target was shown as serving any more.
+                    description: Time until no target was reported as serving.
                     type: integer
                     format: int64
                     minimum: 0
                   failoverMilliseconds:
-                    description: From the beginning of the fault until another pod was the primary.
+                    description: Time from the start of the fault until another pod was the primary.
                     type: integer
                     format: int64
                     minimum: 0
                   firstGoodMilliseconds:
-                    description: From the first failed request until visitors were answered well again.
+                    description: Time from the first failed request until requests succeeded again.
                     type: integer
                     format: int64
                     minimum: 0
                   undecided:
-                    description: "Requests of `during` that may have been sent after the fault: nobody watched when it was over."
+                    description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                     type: object
                     properties:
                       requests:
-                        description: How many.
+                        description: Number of such requests.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: How many of them got no good answer in time.
+                        description: Number of such requests without a successful response in time.
                         type: integer
                         format: int64
                         minimum: 0
                   bounds:
-                    description: Measures of which nobody watched when they ended. The field of that name is the most it may have been.
+                    description: Lower bounds of durations that ended in an observation gap. The field of the same name holds the upper bound.
                     type: array
                     maxItems: 8
                     x-kubernetes-list-type: map
@@ -1227,12 +1227,12 @@ spec:
                           type: string
                           maxLength: 64
                         atLeastMilliseconds:
-                          description: The least it may have been.
+                          description: Lower bound of the duration.
                           type: integer
                           format: int64
                           minimum: 0
                   zones:
-                    description: The zones that lost a pod, each by itself.
+                    description: Recovery of each zone that lost a pod.
                     type: array
                     x-kubernetes-list-type: atomic
                     maxItems: 100
@@ -1246,56 +1246,56 @@ spec:
                           type: string
                           maxLength: 63
                         readyBefore:
-                          description: Pods that were ready in it before the fault.
+                          description: Ready pods in the zone before the fault.
                           type: integer
                           format: int64
                           minimum: 0
                         readyLowest:
-                          description: The fewest since.
+                          description: Lowest number of ready pods in the zone since the fault.
                           type: integer
                           format: int64
                           minimum: 0
                         wholeMilliseconds:
-                          description: "From the beginning of the fault until as many as before were ready in it; not set, not by the end."
+                          description: Time from the start of the fault until the zone had as many ready pods as before. Unset if it had not recovered by the end.
                           type: integer
                           format: int64
                           minimum: 0
                         wholeAtLeastMilliseconds:
-                          description: Where nobody watched when that was, it was no less than this and no more than the above.
+                          description: "Lower bound if the zone recovered in an observation gap. `wholeMilliseconds` is then the upper bound."
                           type: integer
                           format: int64
                           minimum: 0
                   writes:
-                    description: "What the run wrote into the application's database."
+                    description: "Results of the run's writes to the application's database."
                     type: object
                     properties:
                       secondsBefore:
-                        description: Seconds that were measured before the fault.
+                        description: Number of seconds measured before the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       acknowledgedBefore:
-                        description: Writes that were acknowledged in them.
+                        description: "Writes acknowledged during `secondsBefore`."
                         type: integer
                         format: int64
                         minimum: 0
                       seconds:
-                        description: Seconds that were measured from the fault on.
+                        description: Number of seconds measured from the start of the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       missingSeconds:
-                        description: Seconds of which nothing is known.
+                        description: Number of seconds without data.
                         type: integer
                         format: int64
                         minimum: 0
                       writes:
-                        description: Writes that were due from the fault on.
+                        description: Writes that were due from the start of the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: "Those of them without an acknowledgement in time; they may be there or not."
+                        description: Writes that were not acknowledged in time. They may or may not have been stored.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1305,7 +1305,7 @@ spec:
                         format: int64
                         minimum: 0
                       p99Microseconds:
-                        description: 99th percentile of it.
+                        description: 99th percentile of the time to an acknowledgement.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1315,55 +1315,55 @@ spec:
                         format: int64
                         minimum: 0
                       acknowledged:
-                        description: Writes of the whole run that were acknowledged.
+                        description: Writes acknowledged during the whole run.
                         type: integer
                         format: int64
                         minimum: 0
                       lost:
-                        description: Those of them that were not there when everything was read back.
+                        description: Acknowledged writes that were missing when all records were read back.
                         type: integer
                         format: int64
                         minimum: 0
                       doubled:
-                        description: Deliveries of what had arrived already.
+                        description: Number of duplicate deliveries.
                         type: integer
                         format: int64
                         minimum: 0
                       problem:
-                        description: Why nothing could be read back.
+                        description: Why the records could not be read back.
                         type: string
                         maxLength: 1024
                   messages:
-                    description: "What the run sent through the application's queue."
+                    description: "Results of the messages that the run sent through the application's queue."
                     type: object
                     properties:
                       secondsBefore:
-                        description: Seconds that were measured before the fault.
+                        description: Number of seconds measured before the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       acknowledgedBefore:
-                        description: Writes that were acknowledged in them.
+                        description: "Writes acknowledged during `secondsBefore`."
                         type: integer
                         format: int64
                         minimum: 0
                       seconds:
-                        description: Seconds that were measured from the fault on.
+                        description: Number of seconds measured from the start of the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       missingSeconds:
-                        description: Seconds of which nothing is known.
+                        description: Number of seconds without data.
                         type: integer
                         format: int64
                         minimum: 0
                       writes:
-                        description: Writes that were due from the fault on.
+                        description: Writes that were due from the start of the fault.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: "Those of them without an acknowledgement in time; they may be there or not."
+                        description: Writes that were not acknowledged in time. They may or may not have been stored.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1373,7 +1373,7 @@ spec:
                         format: int64
                         minimum: 0
                       p99Microseconds:
-                        description: 99th percentile of it.
+                        description: 99th percentile of the time to an acknowledgement.
                         type: integer
                         format: int64
                         minimum: 0
@@ -1383,26 +1383,26 @@ spec:
                         format: int64
                         minimum: 0
                       acknowledged:
-                        description: Writes of the whole run that were acknowledged.
+                        description: Writes acknowledged during the whole run.
                         type: integer
                         format: int64
                         minimum: 0
                       lost:
-                        description: Those of them that were not there when everything was read back.
+                        description: Acknowledged writes that were missing when all records were read back.
                         type: integer
                         format: int64
                         minimum: 0
                       doubled:
-                        description: Deliveries of what had arrived already.
+                        description: Number of duplicate deliveries.
                         type: integer
                         format: int64
                         minimum: 0
                       problem:
-                        description: Why nothing could be read back.
+                        description: Why the records could not be read back.
                         type: string
                         maxLength: 1024
                   views:
-                    description: "What was met at other places on the request's way than the public Service, in the time of `during`, outermost first."
+                    description: "Results of requests sent directly to the tiers behind the public Service in the `during` period, outermost tier first."
                     type: array
                     x-kubernetes-list-type: atomic
                     maxItems: 32
@@ -1412,46 +1412,46 @@ spec:
                       - name
                       properties:
                         name:
-                          description: "Whose pods were asked: `loadBalancer`, `web`, or `web-ZONE`."
+                          description: "Pods that received the requests: `loadBalancer`, `web` or `web-ZONE`."
                           type: string
                           maxLength: 128
                         requests:
-                          description: Requests that were sent.
+                          description: Number of requests sent.
                           type: integer
                           format: int64
                           minimum: 0
                         failed:
-                          description: Requests that got no good answer in time.
+                          description: Requests without a successful response in time.
                           type: integer
                           format: int64
                           minimum: 0
                         failedBefore:
-                          description: The same before the fault.
+                          description: Failed requests before the fault.
                           type: integer
                           format: int64
                           minimum: 0
                         failedAfter:
-                          description: The same after the tier was whole again.
+                          description: Failed requests after the tier recovered.
                           type: integer
                           format: int64
                           minimum: 0
                         p50Microseconds:
-                          description: Median time to an answer.
+                          description: Median response time.
                           type: integer
                           format: int64
                           minimum: 0
                         p99Microseconds:
-                          description: 99th percentile of the time to an answer.
+                          description: 99th percentile of the response time.
                           type: integer
                           format: int64
                           minimum: 0
                         longestGapMilliseconds:
-                          description: Longest time between two good answers.
+                          description: Longest time between two successful responses.
                           type: integer
                           format: int64
                           minimum: 0
               comparison:
-                description: Prediction against observation, line by line.
+                description: Comparison of each prediction with the observed result.
                 type: array
                 maxItems: 64
                 x-kubernetes-list-type: atomic
@@ -1459,26 +1459,26 @@ spec:
                   type: object
                   properties:
                     what:
-                      description: What is compared.
+                      description: Subject of the comparison.
                       type: string
                       maxLength: 253
                     predicted:
-                      description: What was expected.
+                      description: Predicted value.
                       type: string
                       maxLength: 253
                     observed:
-                      description: What was seen.
+                      description: Observed value.
                       type: string
                       maxLength: 253
                     holds:
-                      description: Whether they agree. Not set, nobody watched.
+                      description: Whether the prediction held. Unset if an observation gap prevented the check.
                       type: boolean
               series:
-                description: "The probe's series, one entry per step."
+                description: Time series of the probe, with one entry per step.
                 type: object
                 properties:
                   startedAt:
-                    description: When the first step began.
+                    description: When the first step started.
                     type: string
                     format: date-time
                   stepSeconds:
@@ -1487,7 +1487,7 @@ spec:
                     format: int64
                     minimum: 1
                   sent:
-                    description: "Requests sent; -1 where the probe was blind."
+                    description: "Requests sent; -1 if the probe has no data for the step."
                     type: array
                     maxItems: 900
                     x-kubernetes-list-type: atomic
@@ -1505,7 +1505,7 @@ spec:
                       format: int64
                       minimum: 0
                   p50Microseconds:
-                    description: Median time to an answer.
+                    description: Median response time.
                     type: array
                     maxItems: 900
                     x-kubernetes-list-type: atomic
@@ -1514,7 +1514,7 @@ spec:
                       format: int64
                       minimum: 0
                   p99Microseconds:
-                    description: 99th percentile of it.
+                    description: 99th percentile of the response time.
                     type: array
                     maxItems: 900
                     x-kubernetes-list-type: atomic
@@ -1523,7 +1523,7 @@ spec:
                       format: int64
                       minimum: 0
               verdict:
-                description: What was proved.
+                description: Verdict of the run.
                 type: string
                 enum:
                 - Resilient
@@ -1531,11 +1531,11 @@ spec:
                 - Failed
                 - Inconclusive
               reason:
-                description: "The verdict's cause in one word."
+                description: Reason for the verdict, in one word.
                 type: string
                 maxLength: 128
               reasons:
-                description: Its causes in words, with the numbers.
+                description: Human-readable reasons for the verdict, with the measured values.
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: atomic
@@ -1543,7 +1543,7 @@ spec:
                   type: string
                   maxLength: 1024
               timeline:
-                description: What happened, in order.
+                description: Events of the run, in chronological order.
                 type: array
                 maxItems: 100
                 x-kubernetes-list-type: atomic
@@ -1551,15 +1551,15 @@ spec:
                   type: object
                   properties:
                     time:
-                      description: When.
+                      description: Time of the event.
                       type: string
                       format: date-time
                     what:
-                      description: What.
+                      description: Description of the event.
                       type: string
                       maxLength: 1024
               conditions:
-                description: "`Complete`: the run is over."
+                description: "`Complete`: the run has finished."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -1575,18 +1575,18 @@ spec:
                   - message
                   properties:
                     type:
-                      description: Name of the condition.
+                      description: Type of the condition.
                       type: string
                       maxLength: 316
                     status:
-                      description: Whether it holds.
+                      description: Status of the condition.
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     observedGeneration:
-                      description: The generation of the spec that the condition speaks of.
+                      description: Generation of the spec that the condition is based on.
                       type: integer
                       format: int64
                       minimum: 0
@@ -1595,11 +1595,11 @@ spec:
                       type: string
                       format: date-time
                     reason:
-                      description: The cause as one word, for programs.
+                      description: Machine-readable reason, in one word.
                       type: string
                       maxLength: 1024
                     message:
-                      description: The cause in words, for people.
+                      description: Human-readable explanation.
                       type: string
                       maxLength: 32768
           apiVersion:

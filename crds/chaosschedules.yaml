@@ -24,19 +24,19 @@ spec:
     additionalPrinterColumns:
     - name: Schedule
       type: string
-      description: When it runs.
+      description: Cron expression of the schedule.
       jsonPath: ".spec.schedule"
     - name: Timezone
       type: string
-      description: "In which time zone; none is UTC."
+      description: "Time zone of the schedule; empty means UTC."
       jsonPath: ".spec.timeZone"
     - name: Suspend
       type: boolean
-      description: Whether it rests.
+      description: Whether the schedule is suspended.
       jsonPath: ".spec.suspend"
     - name: Last
       type: date
-      description: The last time that was dealt with.
+      description: Last scheduled time that was processed.
       jsonPath: ".status.lastScheduleTime"
     - name: Verdict
       type: string
@@ -44,22 +44,22 @@ spec:
       jsonPath: ".status.lastVerdict"
     - name: Age
       type: date
-      description: Time since it was created.
+      description: Time since creation.
       jsonPath: ".metadata.creationTimestamp"
     schema:
       openAPIV3Schema:
-        description: "Starts runs of an experiment at the times of a cron line, as a CronJob starts jobs: a ChaosRun named `<schedule>-<minutes since 1970>`, of several missed times only for the most recent one. Deleting it ends and removes its runs. While it is annotated `scalableapp.dev/pause: \"true\"`, its times pass as when it is suspended."
+        description: "Starts runs of an experiment on a cron schedule, as a CronJob starts Jobs. Each ChaosRun is named `<schedule>-<minutes since 1970>`. Of several missed times, only the most recent starts a run. Deleting the schedule aborts and deletes its runs. While it is annotated `scalableapp.dev/pause: \"true\"`, it behaves as if suspended."
         type: object
         properties:
           spec:
-            description: What is run, and when.
+            description: Specification of the schedule and its experiment.
             type: object
             required:
             - schedule
             - experiment
             properties:
               schedule:
-                description: "Five fields: minute, hour, day of month, month, day of week, as in `0 11 * * MON-FRI`; or one of @yearly @monthly @weekly @daily @hourly."
+                description: "Cron expression with five fields (minute, hour, day of month, month, day of week), such as `0 11 * * MON-FRI`, or one of @yearly, @monthly, @weekly, @daily and @hourly."
                 type: string
                 minLength: 1
                 maxLength: 200
@@ -67,18 +67,18 @@ spec:
                 - rule: "!self.contains('TZ=')"
                   message: "a time zone does not belong into `schedule`: use `timeZone`"
               timeZone:
-                description: "The time zone of the cron line and of the quiet hours, by its IANA name as `Europe/Berlin`; UTC when not set."
+                description: "IANA time zone of `schedule` and `quietHours`, such as `Europe/Berlin`. Defaults to UTC."
                 type: string
                 minLength: 1
                 maxLength: 64
               startingDeadlineSeconds:
-                description: A run that could not be started in time is still started this long after it, in seconds. Not set, at any time until the next.
+                description: Deadline for starting a run that missed its scheduled time, in seconds. If unset, the run may start until the next scheduled time.
                 type: integer
                 format: int32
                 minimum: 10
                 maximum: 604800
               concurrencyPolicy:
-                description: "What to do when it is time and a run goes on: wait for it (`Forbid`), start another all the same (`Allow`; runs of one application still wait for each other), or end it first (`Replace`)."
+                description: "Action when a run is due while another is active. `Forbid` waits for the active run. `Allow` starts another, although runs of the same application still wait for each other. `Replace` aborts the active run first."
                 type: string
                 enum:
                 - Allow
@@ -86,11 +86,11 @@ spec:
                 - Replace
                 default: Forbid
               suspend:
-                description: Start nothing. Times that pass meanwhile are not made up for.
+                description: If true, no runs start. Times missed while suspended are not caught up.
                 type: boolean
                 default: false
               quietHours:
-                description: When nothing may begin. A time that falls into one of them is skipped.
+                description: Time windows in which no run starts. Scheduled times within them are skipped.
                 type: array
                 minItems: 0
                 maxItems: 64
@@ -103,12 +103,12 @@ spec:
                     message: "`fromDate` must not be after `toDate`"
                   properties:
                     name:
-                      description: What they are called, for people.
+                      description: Descriptive name of the window.
                       type: string
                       minLength: 0
                       maxLength: 63
                     days:
-                      description: "Only on these days of the week; of hours over midnight, the day they begin on."
+                      description: Days of the week on which the window applies. A window that spans midnight belongs to the day on which it starts.
                       type: array
                       minItems: 0
                       maxItems: 7
@@ -124,52 +124,52 @@ spec:
                         - Sat
                         - Sun
                     from:
-                      description: "From this time of day. Default: `00:00`."
+                      description: "Time of day at which the window starts. Default: `00:00`."
                       type: string
                       minLength: 0
                       maxLength: 5
                       pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"
                     to:
-                      description: "Until before this time of day, of the next day if it is not after `from`. Default: `24:00`."
+                      description: "Time of day at which the window ends, exclusive. If not after `from`, it is on the next day. Default: `24:00`."
                       type: string
                       minLength: 0
                       maxLength: 5
                       pattern: "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"
                     fromDate:
-                      description: From this date on.
+                      description: First date on which the window applies.
                       type: string
                       minLength: 0
                       maxLength: 10
                       pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"
                     toDate:
-                      description: Until this date, inclusive.
+                      description: Last date on which the window applies, inclusive.
                       type: string
                       minLength: 0
                       maxLength: 10
                       pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"
               cooldownSeconds:
-                description: "Skip a time unless the last run ended, and the application has been Ready, for this long, in seconds, and the last run is not `Failed` (delete that run to go on). 0 asks for none of it."
+                description: "Skips a scheduled time unless the last run ended at least this many seconds ago and the application has been Ready for as long. Also skips it if the last run is `Failed`; delete that run to continue. 0 disables these checks."
                 type: integer
                 format: int32
                 minimum: 0
                 maximum: 604800
                 default: 0
               successfulRunsHistoryLimit:
-                description: "How many runs are kept that were `Resilient`."
+                description: "Number of `Resilient` runs to retain."
                 type: integer
                 format: int32
                 minimum: 0
                 maximum: 100
                 default: 10
               failedRunsHistoryLimit:
-                description: How many runs are kept that were not.
+                description: Number of runs with any other verdict to retain.
                 type: integer
                 format: int32
                 minimum: 0
                 maximum: 100
                 default: 10
               experiment:
-                description: "What is run, as in the spec of a ChaosExperiment, once each time: `runs` and `control` are an experiment's."
+                description: "Experiment to run once at each scheduled time. Same as the spec of a ChaosExperiment, except that `runs` and `control` cannot be set."
                 type: object
                 required:
                 - app
@@ -185,28 +185,28 @@ spec:
                   message: "`runs` and `control` may not be set in a schedule, which makes one run each time: put them into a ChaosExperiment"
                 properties:
                   app:
-                    description: "The ScalableApp to try, in the same namespace. It must carry the label `scalableapp.dev/chaos: allowed`: nothing else is ever touched."
+                    description: "Name of the ScalableApp to test, in the same namespace. Only applications with the label `scalableapp.dev/chaos: allowed` can be targeted."
                     type: string
                     minLength: 1
                     maxLength: 40
                   runs:
-                    description: How many runs are made of this generation, one after the other, for statistics over them. One that is aborted is the last.
+                    description: Number of sequential runs of this generation, for statistics. An aborted run ends the series.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 100
                     default: 1
                   control:
-                    description: Whether a run with the same load and without the fault is made before them. Where it is not Resilient, no other follows.
+                    description: "If true, starts with a control run that has the same load but no fault. Unless it is `Resilient`, no other run follows."
                     type: boolean
                     default: false
                   target:
-                    description: "What is hit, in the application's own terms."
+                    description: Selects the pods of the application that the fault targets.
                     type: object
                     minProperties: 0
                     properties:
                       tier:
-                        description: The tier whose pods are hit.
+                        description: Tier whose pods are targeted.
                         type: string
                         enum:
                         - Web
@@ -218,7 +218,7 @@ spec:
                         - Workers
                         default: Web
                       role:
-                        description: "Only pods of this role; empty means any. `Database`, `Cache` and `Queue` have a `Primary` and its `Replica`s, the other tiers no roles. The queue's is the broker that leads the first of `queues`. `OperatorKill` takes `Leader` (when empty), `Standby` or `Any`."
+                        description: "Targets only pods with this role; empty means any. `Database`, `Cache` and `Queue` have the roles `Primary` and `Replica`; other tiers have none. The queue's primary is the broker that leads the first of `queues`. `OperatorKill` accepts `Leader` (the default), `Standby` or `Any`."
                         type: string
                         enum:
                         - ""
@@ -229,13 +229,13 @@ spec:
                         - Any
                         default: ""
                       zone:
-                        description: "Only pods in this zone; empty means any. `ZoneOutage` and `NetworkPartition` need it."
+                        description: "Targets only pods in this zone; empty means any. Required for `ZoneOutage` and `NetworkPartition`."
                         type: string
                         minLength: 0
                         maxLength: 63
                         default: ""
                       count:
-                        description: "How many pods (of a `NodeDrain` or `NodeStop`, nodes), chosen at random from those that fit."
+                        description: "Number of pods (nodes for `NodeDrain` and `NodeStop`), chosen at random from those that match."
                         type: integer
                         format: int32
                         minimum: 1
@@ -243,7 +243,7 @@ spec:
                         default: 1
                     default: {}
                   fault:
-                    description: What is done to them.
+                    description: The fault to inject.
                     type: object
                     required:
                     - type
@@ -258,7 +258,7 @@ spec:
                       message: "`method` may only be set when `type` is `ZoneOutage`"
                     properties:
                       type:
-                        description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet end their container and start it anew. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` cuts a node's power (needs a driver). `ZoneOutage` makes everything of the application in `target.zone` go away and keeps it out. `NetworkPartition` cuts the pods in `target.zone` off. `OperatorKill` kills the operator's leading process. `LoadStep` adds visitors."
+                        description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load."
                         type: string
                         enum:
                         - PodKill
@@ -270,47 +270,47 @@ spec:
                         - OperatorKill
                         - LoadStep
                       graceSeconds:
-                        description: "How long the pods may take to end, in seconds. Not set: as long as they ask for, as in a rollout or a drain; 1 for `ZoneOutage` and `OperatorKill`. 1 is as good as an abrupt death."
+                        description: "Termination grace period of the pods, in seconds. Defaults to their own, as in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is equivalent to a crash."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       durationSeconds:
-                        description: "How long a fault lasts that is taken back, in seconds; 60 when not set. It ends by then, whatever happens."
+                        description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                         type: integer
                         format: int32
                         minimum: 5
                         maximum: 3600
                       method:
-                        description: "How a zone fails. `Composite` (when not set): its nodes are tainted and cordoned, the application's pods deleted. `Power`: the driver cuts the power of its nodes."
+                        description: "How a zone outage is caused. `Composite` (the default) taints and cordons the zone's nodes and deletes the application's pods. `Power` powers the nodes off through the driver."
                         type: string
                         enum:
                         - Composite
                         - Power
                       requestsPerSecond:
-                        description: "For `LoadStep`: how many requests per second are added."
+                        description: "Requests per second that a `LoadStep` adds."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 10000
                   steadyState:
-                    description: What must hold before the fault, or the run does not begin.
+                    description: Conditions that must hold before the fault. Otherwise the fault is not injected.
                     type: object
                     minProperties: 0
                     properties:
                       webErrorPercent:
-                        description: "At most this share of the run's own requests may fail, in percent."
+                        description: "Maximum percentage of the run's requests that may fail."
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 100
                         default: 0
                       minimumReady:
-                        description: Whether the tier must have all the pods that are asked for.
+                        description: Whether the web tier must have its desired number of ready pods.
                         type: boolean
                         default: true
                       holdSeconds:
-                        description: For how long it must hold, in seconds.
+                        description: How long the conditions must hold, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
@@ -318,7 +318,7 @@ spec:
                         default: 10
                     default: {}
                   load:
-                    description: The traffic that the run makes itself, from inside the cluster, before, during and after the fault.
+                    description: Traffic that the run generates from inside the cluster before, during and after the fault.
                     type: object
                     minProperties: 0
                     properties:
@@ -330,19 +330,19 @@ spec:
                         maximum: 10000
                         default: 50
                       writesPerSecond:
-                        description: "Records per second that the run writes into the application's database, over connections that stay open, into a table of its own that it removes again. Not set: none."
+                        description: "Records per second that the run writes to the application's database over persistent connections. It uses its own table and drops it afterwards. Defaults to none."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                       messagesPerSecond:
-                        description: "Messages per second that the run sends through the application's queue and takes out again, in a queue of its own that it removes. Not set: none."
+                        description: "Messages per second that the run publishes to and consumes from the application's brokers. It uses its own queue and deletes it afterwards. Defaults to none."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                       path:
-                        description: The path that is asked for.
+                        description: Path of the requests.
                         type: string
                         minLength: 1
                         maxLength: 1024
@@ -351,7 +351,7 @@ spec:
                         - rule: "self.startsWith('/')"
                           message: "`path` must begin with '/'"
                       host:
-                        description: "The `Host` header of the requests. Not set: the `Host` in the application's `web.health.headers`, or else the name of its Service."
+                        description: "`Host` header of the requests. Defaults to the `Host` in the application's `web.health.headers`, or else to the name of its Service."
                         type: string
                         minLength: 1
                         maxLength: 260
@@ -359,7 +359,7 @@ spec:
                         - rule: "self.matches('^[][A-Za-z0-9_.:-]+$')"
                           message: "`host` must be a host name with an optional port, such as `shop.example.com`"
                       headers:
-                        description: Further headers of every request.
+                        description: Additional headers of every request.
                         type: array
                         minItems: 0
                         maxItems: 16
@@ -371,7 +371,7 @@ spec:
                           - value
                           properties:
                             name:
-                              description: The name of the header.
+                              description: Name of the header.
                               type: string
                               minLength: 1
                               maxLength: 128
@@ -383,7 +383,7 @@ spec:
                               - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
                                 message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
                             value:
-                              description: Its value, sent as written. Anyone who may read the experiment sees it.
+                              description: Value of the header, sent verbatim. Visible to anyone who can read the experiment.
                               type: string
                               minLength: 1
                               maxLength: 1024
@@ -394,30 +394,30 @@ spec:
                         - name
                     default: {}
                   expectations:
-                    description: "What must be true of the measurements for the verdict `Resilient`. What is not set is not judged."
+                    description: "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are not evaluated."
                     type: object
                     minProperties: 0
                     properties:
                       webErrorPercent:
-                        description: At most this share of the requests may fail from the fault on, in percent.
+                        description: Maximum percentage of requests that may fail, from the start of the fault.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 100
                       maxReadOutageSeconds:
-                        description: No longer than this may pass between two good answers, in seconds.
+                        description: Maximum time between two successful responses, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       redundancyRestoredSeconds:
-                        description: "The tier must be whole again, with as many serving pods as before, within this time, in seconds; of a fault that lasts, after its end."
+                        description: Maximum time until the tier has as many serving pods as before, in seconds. For a sustained fault, counted from its end.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       failover:
-                        description: "Whether another pod must become the primary of the tier (`Required`), must not (`Forbidden`), or may. For `Database` and `Cache`."
+                        description: "Whether another pod must become the tier's primary (`Required`), must not (`Forbidden`), or may (`Ignore`). Applies to `Database`, `Cache` and `Queue`."
                         type: string
                         enum:
                         - Required
@@ -425,24 +425,24 @@ spec:
                         - Ignore
                         default: Ignore
                       maxWriteOutageSeconds:
-                        description: "No longer than this may pass between two acknowledged writes, in seconds. Needs `load.writesPerSecond`."
+                        description: "Maximum time between two acknowledged writes, in seconds. Requires `load.writesPerSecond`."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                       lostWrites:
-                        description: "At most so many acknowledged writes may be missing when everything is read back at the end. Needs `load.writesPerSecond`."
+                        description: "Maximum number of acknowledged writes that may be missing when all records are read back at the end. Requires `load.writesPerSecond`."
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 1000000
                       autoscaling:
-                        description: What the autoscaler of the web tier must do, or must not.
+                        description: "Expected behavior of the web tier's autoscaler."
                         type: object
                         minProperties: 0
                         properties:
                           scaling:
-                            description: "Whether it must ask for more replicas (`Required`), must change nothing (`Forbidden`), or may do either."
+                            description: "Whether the autoscaler must scale up (`Required`), must not change the replica count (`Forbidden`), or may do either (`Ignore`)."
                             type: string
                             enum:
                             - Required
@@ -450,31 +450,31 @@ spec:
                             - Ignore
                             default: Ignore
                           reactWithinSeconds:
-                            description: It must ask for more replicas within this time after the added load began, in seconds.
+                            description: Maximum time from the start of the added load until the autoscaler requests more replicas, in seconds.
                             type: integer
                             format: int32
                             minimum: 1
                             maximum: 3600
                           settleWithinSeconds:
-                            description: All replicas asked for must be ready and answers fast again within this time after the added load began, in seconds.
+                            description: Maximum time from the start of the added load until all requested replicas are ready and latency is back to normal, in seconds.
                             type: integer
                             format: int32
                             minimum: 1
                             maximum: 3600
                         default: {}
                       queue:
-                        description: "What must be true of the messages that the run sends itself. Needs `load.messagesPerSecond`."
+                        description: "Criteria for the messages that the run publishes. Requires `load.messagesPerSecond`."
                         type: object
                         minProperties: 0
                         properties:
                           lostMessages:
-                            description: At most so many confirmed messages may never arrive.
+                            description: Maximum number of confirmed messages that are never delivered.
                             type: integer
                             format: int32
                             minimum: 0
                             maximum: 1000000
                           maxDuplicates:
-                            description: At most so many may arrive once more.
+                            description: Maximum number of duplicate deliveries.
                             type: integer
                             format: int32
                             minimum: 0
@@ -482,60 +482,60 @@ spec:
                         default: {}
                     default: {}
                   safety:
-                    description: What the run may not do.
+                    description: Safety limits of the run.
                     type: object
                     minProperties: 0
                     properties:
                       dryRun:
-                        description: "Only choose targets and predict; touch nothing."
+                        description: If true, only chooses targets and predicts the outcome, without injecting the fault.
                         type: boolean
                         default: false
                       maxTargets:
-                        description: Never hit more pods than this.
+                        description: Maximum number of target pods.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                         default: 1
                       maxTargetsPercent:
-                        description: "Never hit more than this share of the tier's pods, in percent."
+                        description: "Maximum percentage of the tier's pods that may be targeted."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                         default: 34
                       expectOutage:
-                        description: "Go on although the pods that remain are fewer than the tier's minimum."
+                        description: "If true, proceeds even if fewer pods than the tier's minimum would remain."
                         type: boolean
                         default: false
                       allowSharedNodes:
-                        description: Switch nodes off or cut them off although pods of others are on them. Never those of the control plane, nor that of the only chaos process.
+                        description: Allows powering off or disconnecting nodes that run pods of other workloads. Control plane nodes and the node of the only chaos controller are always excluded.
                         type: boolean
                         default: false
                       abortAfterSeconds:
-                        description: The run ends after this time, whatever happens, in seconds.
+                        description: Hard time limit of the run, in seconds.
                         type: integer
                         format: int32
                         minimum: 30
                         maximum: 86400
                         default: 300
                       abortErrorPercent:
-                        description: "Take the fault back at once when more than this share of the requests of the last five seconds failed, in percent. Not set: hold it to the end."
+                        description: Reverts the fault immediately if more than this percentage of the requests in the last five seconds failed. If unset, the fault lasts its full duration.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                     default: {}
           status:
-            description: What came of it, written by the chaos controller.
+            description: Observed state, written by the chaos controller.
             type: object
             properties:
               lastScheduleTime:
-                description: The last time of the schedule that was dealt with, by a run or by a reason for none.
+                description: Last scheduled time that was processed, by starting a run or by skipping it for a reason.
                 type: string
                 format: date-time
               active:
-                description: Names of runs that go on.
+                description: Names of the active runs.
                 type: array
                 maxItems: 100
                 x-kubernetes-list-type: atomic
@@ -543,11 +543,11 @@ spec:
                   type: string
                   maxLength: 253
               lastRun:
-                description: The run that ended last.
+                description: Name of the last finished run.
                 type: string
                 maxLength: 253
               lastVerdict:
-                description: Its verdict.
+                description: Verdict of the last finished run.
                 type: string
                 enum:
                 - Resilient
@@ -555,7 +555,7 @@ spec:
                 - Failed
                 - Inconclusive
               statistics:
-                description: "What the runs prove together that ended since the last one that may have been removed (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
+                description: "Statistics over the runs that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
                 type: object
                 properties:
                   judged:
@@ -564,47 +564,47 @@ spec:
                     format: int64
                     minimum: 0
                   resilient:
-                    description: Those of them that met every expectation.
+                    description: Runs that met every expectation.
                     type: integer
                     format: int64
                     minimum: 0
                   inconclusive:
-                    description: Runs that proved nothing.
+                    description: "Runs with the verdict `Inconclusive`."
                     type: integer
                     format: int64
                     minimum: 0
                   failureBoundPermille:
-                    description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided)."
+                    description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
                     maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
                   recovered:
-                    description: Runs after which the tier was whole again.
+                    description: Runs after which the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   p50Milliseconds:
-                    description: Median time until it was whole.
+                    description: Median recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   p95Milliseconds:
-                    description: 95th percentile of it.
+                    description: 95th percentile of the recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   maxMilliseconds:
-                    description: The longest.
+                    description: Maximum recovery time.
                     type: integer
                     format: int64
                     minimum: 0
               accepted:
-                description: "The statistics that later runs are compared with: `kubectl scalableapp chaos accept --schedule NAME`, or annotate `scalableapp.dev/accept` with a time."
+                description: "Baseline statistics that later runs are compared with. To set them, run `kubectl scalableapp chaos accept --schedule NAME`, or annotate `scalableapp.dev/accept` with a time."
                 type: object
                 properties:
                   at:
-                    description: The time until which the runs are of them.
+                    description: Time up to which runs belong to the baseline.
                     type: string
                     format: date-time
                   judged:
@@ -613,47 +613,47 @@ spec:
                     format: int64
                     minimum: 0
                   resilient:
-                    description: Those of them that met every expectation.
+                    description: Runs that met every expectation.
                     type: integer
                     format: int64
                     minimum: 0
                   inconclusive:
-                    description: Runs that proved nothing.
+                    description: "Runs with the verdict `Inconclusive`."
                     type: integer
                     format: int64
                     minimum: 0
                   failureBoundPermille:
-                    description: "At most this share of such runs would not be `Resilient`, in thousandths, with 95 % confidence (Clopper-Pearson, one-sided)."
+                    description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
                     maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
                   recovered:
-                    description: Runs after which the tier was whole again.
+                    description: Runs after which the tier recovered.
                     type: integer
                     format: int64
                     minimum: 0
                   p50Milliseconds:
-                    description: Median time until it was whole.
+                    description: Median recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   p95Milliseconds:
-                    description: 95th percentile of it.
+                    description: 95th percentile of the recovery time.
                     type: integer
                     format: int64
                     minimum: 0
                   maxMilliseconds:
-                    description: The longest.
+                    description: Maximum recovery time.
                     type: integer
                     format: int64
                     minimum: 0
               regression:
-                description: The runs since then against the accepted ones.
+                description: Comparison of later runs with the accepted baseline.
                 type: object
                 properties:
                   verdict:
-                    description: "`Worse` or `Better` where chance alone would do that at most once in twenty times; `Unknown` below five runs."
+                    description: "`Worse` or `Better` if the failure rates differ at the 5% significance level, or one median recovery time exceeds the other 95th percentile. `Unknown` with fewer than five runs on either side."
                     type: string
                     enum:
                     - Worse
@@ -661,7 +661,7 @@ spec:
                     - Better
                     - Unknown
                   message:
-                    description: The numbers.
+                    description: The figures behind the verdict.
                     type: string
                     maxLength: 1024
               conditions:
@@ -681,18 +681,18 @@ spec:
                   - message
                   properties:
                     type:
-                      description: Name of the condition.
+                      description: Type of the condition.
                       type: string
                       maxLength: 316
                     status:
-                      description: Whether it holds.
+                      description: Status of the condition.
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     observedGeneration:
-                      description: The generation of the spec that the condition speaks of.
+                      description: Generation of the spec that the condition is based on.
                       type: integer
                       format: int64
                       minimum: 0
@@ -701,11 +701,11 @@ spec:
                       type: string
                       format: date-time
                     reason:
-                      description: The cause as one word, for programs.
+                      description: Machine-readable reason, in one word.
                       type: string
                       maxLength: 1024
                     message:
-                      description: The cause in words, for people.
+                      description: Human-readable explanation.
                       type: string
                       maxLength: 32768
           apiVersion:

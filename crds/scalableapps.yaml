@@ -28,27 +28,27 @@ spec:
     additionalPrinterColumns:
     - name: Ready
       type: string
-      description: Whether the application is as asked for.
+      description: Whether the application matches its spec.
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
     - name: Reason
       type: string
-      description: Why it is, or is not.
+      description: Reason of the Ready condition.
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
     - name: Stage
       type: string
-      description: The stage of growth that the spec describes.
+      description: Growth stage that the spec describes.
       jsonPath: ".status.stage"
     - name: Web
       type: string
-      description: Ready and wanted pods of the web tier.
+      description: Ready and desired pods of the web tier.
       jsonPath: ".status.web.summary"
     - name: Zones
       type: string
-      description: Zones that have their share of pods, of those that are to have one.
+      description: Zones that have their share of pods, out of those that should.
       jsonPath: ".status.web.zoneSummary"
     - name: Message
       type: string
-      description: The deepest cause, while something is wrong.
+      description: Root cause, while the application is not ready.
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
     - name: Image
@@ -58,15 +58,15 @@ spec:
       priority: 1
     - name: Age
       type: date
-      description: Time since it was created.
+      description: Time since creation.
       jsonPath: ".metadata.creationTimestamp"
     schema:
       openAPIV3Schema:
-        description: "A whole web application as one resource. Only `web` is required; every other tier appears when its field appears and goes when it goes."
+        description: "A complete web application as one resource. Only `web` is required. Every other tier is created when its field is added, and deleted when the field is removed."
         type: object
         properties:
           spec:
-            description: What is asked for.
+            description: Desired state of the application.
             type: object
             required:
             - web
@@ -84,28 +84,28 @@ spec:
               message: "`web.autoscaling.maxReplicas` must not be less than the number of `zones` with a `weight` above 0: raise it or drain zones"
             properties:
               management:
-                description: "`Manage` makes and repairs the objects of this application. `Observe` touches nothing and only reports a status: `Paused` is True, and `Ready` False while something is not as the spec asks for it."
+                description: "`Manage` creates and repairs the application's objects. `Observe` changes nothing and only reports status: `Paused` is True, and `Ready` is False while the cluster differs from the spec."
                 type: string
                 enum:
                 - Manage
                 - Observe
                 default: Manage
               deletionPolicy:
-                description: "What happens to the volumes of databases, caches and queues when their clause, or the application, is removed: with `Retain` they stay, and a tier of the same name finds its data again."
+                description: "What happens to the PVCs of the database, cache and queue when their section or the application is removed. `Retain` keeps them, and a new tier of the same name reuses the data."
                 type: string
                 enum:
                 - Retain
                 - Delete
                 default: Retain
               progressDeadlineSeconds:
-                description: How long a step towards the spec may take before the application counts as stalled, in seconds.
+                description: How long a step towards the desired state may take before the application is reported as stalled, in seconds.
                 type: integer
                 format: int32
                 minimum: 30
                 maximum: 86400
                 default: 600
               env:
-                description: "Environment variables of every process: web, workers, migration and jobs. A variable of the same name in a process's own `env` wins."
+                description: "Environment variables of every process: web, workers, migration and jobs. A variable of the same name in a process's own `env` takes precedence."
                 type: array
                 minItems: 0
                 maxItems: 128
@@ -127,12 +127,12 @@ spec:
                       - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                         message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                     value:
-                      description: The value itself. Put what is secret into a Secret and refer to it.
+                      description: Literal value. For sensitive data, reference a Secret instead.
                       type: string
                       minLength: 0
                       maxLength: 32768
                     valueFrom:
-                      description: Where the value is read from.
+                      description: Source of the value.
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -174,13 +174,13 @@ spec:
                               minLength: 1
                               maxLength: 253
                         fieldRef:
-                          description: Something that the pod itself says.
+                          description: Selects a field of the pod.
                           type: object
                           required:
                           - fieldPath
                           properties:
                             fieldPath:
-                              description: "The field, for example `metadata.name` or `status.podIP`."
+                              description: "Path of the field, such as `metadata.name` or `status.podIP`."
                               type: string
                               minLength: 1
                               maxLength: 128
@@ -188,13 +188,13 @@ spec:
                               - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                 message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                         resourceFieldRef:
-                          description: What the container asks for or may use.
+                          description: Selects a resource request or limit of the container.
                           type: object
                           required:
                           - resource
                           properties:
                             resource:
-                              description: "Which amount: cpu in whole cores, memory in bytes."
+                              description: Resource to select. CPU is in whole cores, memory in bytes.
                               type: string
                               enum:
                               - limits.cpu
@@ -204,7 +204,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               envFrom:
-                description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -217,7 +217,7 @@ spec:
                     message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                   properties:
                     secretRef:
-                      description: A Secret of the same namespace.
+                      description: A Secret in the same namespace.
                       type: object
                       required:
                       - name
@@ -228,7 +228,7 @@ spec:
                           minLength: 1
                           maxLength: 253
                     configMapRef:
-                      description: A ConfigMap of the same namespace.
+                      description: A ConfigMap in the same namespace.
                       type: object
                       required:
                       - name
@@ -239,18 +239,18 @@ spec:
                           minLength: 1
                           maxLength: 253
                     prefix:
-                      description: Put before the name of each variable.
+                      description: Prefix added to each variable name.
                       type: string
                       minLength: 0
                       maxLength: 64
               runAsUser:
-                description: "The numeric user ID of every process: web, workers, migration and jobs. Needed when the image's USER is a name, such as `node`, or root."
+                description: "Numeric user ID of every process: web, workers, migration and jobs. Required if the image's USER is root or a name, such as `node`."
                 type: integer
                 format: int32
                 minimum: 1
                 maximum: 2147483647
               web:
-                description: The stateless web tier. Any pod answers any request.
+                description: The stateless web tier. Any pod can serve any request.
                 type: object
                 required:
                 - image
@@ -269,7 +269,7 @@ spec:
                   message: "`replicas` may not be set together with `autoscaling`: remove one of them"
                 properties:
                   image:
-                    description: "The container image. It must answer HTTP on `port` and have a numeric USER other than root, unless `spec.runAsUser` is set."
+                    description: "Container image. It must serve HTTP on `port` and, unless `spec.runAsUser` is set, have a numeric non-root USER."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -277,7 +277,7 @@ spec:
                     - rule: "!self.matches('[[:space:]]')"
                       message: "`image` must be an image reference without spaces, for example `shop:1`"
                   command:
-                    description: "Replaces the image's entry point."
+                    description: "Overrides the image's entrypoint."
                     type: array
                     minItems: 0
                     maxItems: 64
@@ -287,7 +287,7 @@ spec:
                       minLength: 0
                       maxLength: 4096
                   args:
-                    description: "Arguments of the command, or of the image's entry point."
+                    description: "Arguments to `command`, or to the image's entrypoint."
                     type: array
                     minItems: 0
                     maxItems: 64
@@ -297,14 +297,14 @@ spec:
                       minLength: 0
                       maxLength: 4096
                   port:
-                    description: The port that the application listens on. Use one above 1023, it does not run as root.
+                    description: Port that the application listens on. Use a port above 1023, because it does not run as root.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 65535
                     default: 8080
                   ports:
-                    description: "Further ports that containers of the pods listen on, for metrics or gRPC. The Service `<name>-ports` leads to them, whatever stands before the web tier, and from inside the cluster only."
+                    description: "Additional container ports, such as for metrics or gRPC. The Service `<name>-ports` exposes them inside the cluster only, bypassing any tier in front of the web tier."
                     type: array
                     minItems: 0
                     maxItems: 8
@@ -324,7 +324,7 @@ spec:
                           - rule: "self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && self != 'http'"
                             message: "`name` of a port must consist of lower-case letters, digits or '-', begin with a letter, and may not be `http`: that is `port`"
                         port:
-                          description: The port.
+                          description: Port number.
                           type: integer
                           format: int32
                           minimum: 1
@@ -332,7 +332,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   env:
-                    description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                    description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                     type: array
                     minItems: 0
                     maxItems: 128
@@ -354,12 +354,12 @@ spec:
                           - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
-                          description: The value itself. Put what is secret into a Secret and refer to it.
+                          description: Literal value. For sensitive data, reference a Secret instead.
                           type: string
                           minLength: 0
                           maxLength: 32768
                         valueFrom:
-                          description: Where the value is read from.
+                          description: Source of the value.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -401,13 +401,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                             fieldRef:
-                              description: Something that the pod itself says.
+                              description: Selects a field of the pod.
                               type: object
                               required:
                               - fieldPath
                               properties:
                                 fieldPath:
-                                  description: "The field, for example `metadata.name` or `status.podIP`."
+                                  description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                   type: string
                                   minLength: 1
                                   maxLength: 128
@@ -415,13 +415,13 @@ spec:
                                   - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                     message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                             resourceFieldRef:
-                              description: What the container asks for or may use.
+                              description: Selects a resource request or limit of the container.
                               type: object
                               required:
                               - resource
                               properties:
                                 resource:
-                                  description: "Which amount: cpu in whole cores, memory in bytes."
+                                  description: Resource to select. CPU is in whole cores, memory in bytes.
                                   type: string
                                   enum:
                                   - limits.cpu
@@ -431,7 +431,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   envFrom:
-                    description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                    description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -444,7 +444,7 @@ spec:
                         message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                       properties:
                         secretRef:
-                          description: A Secret of the same namespace.
+                          description: A Secret in the same namespace.
                           type: object
                           required:
                           - name
@@ -455,7 +455,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                         configMapRef:
-                          description: A ConfigMap of the same namespace.
+                          description: A ConfigMap in the same namespace.
                           type: object
                           required:
                           - name
@@ -466,12 +466,12 @@ spec:
                               minLength: 1
                               maxLength: 253
                         prefix:
-                          description: Put before the name of each variable.
+                          description: Prefix added to each variable name.
                           type: string
                           minLength: 0
                           maxLength: 64
                   volumes:
-                    description: "Files beside the image: each volume says what it is and where the application sees it."
+                    description: "Volumes of the pods, each with its source and its mount path in the application's container."
                     type: array
                     minItems: 0
                     maxItems: 32
@@ -493,7 +493,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !self.startsWith('binding-')"
                             message: "`name` of a volume must consist of lower-case letters, digits or '-', begin and end with a letter or digit, and may not begin with `binding-`"
                         mountPath:
-                          description: "Where the application sees it; without it only further containers do."
+                          description: "Mount path in the application's container. If unset, only init containers and sidecars can mount the volume."
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -501,15 +501,15 @@ spec:
                           - rule: "self.matches('^/[^:]*$')"
                             message: "`mountPath` must begin with '/' and may not have a ':'"
                         subPath:
-                          description: Only this file or folder of the volume, not all of it.
+                          description: File or directory within the volume to mount instead of its root.
                           type: string
                           minLength: 0
                           maxLength: 1024
                         readOnly:
-                          description: "Nothing can be written into it. Default: false."
+                          description: "If true, the volume is mounted read-only. Default: false."
                           type: boolean
                         configMap:
-                          description: The keys of a ConfigMap, as files.
+                          description: Mounts the keys of a ConfigMap as files.
                           type: object
                           required:
                           - name
@@ -520,7 +520,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                         secret:
-                          description: The keys of a Secret, as files.
+                          description: Mounts the keys of a Secret as files.
                           type: object
                           required:
                           - secretName
@@ -531,7 +531,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                         persistentVolumeClaim:
-                          description: A claim that is there already. Pods on several nodes can share it only where its access mode lets them.
+                          description: An existing PVC. Pods on different nodes can share it only if its access mode allows that.
                           type: object
                           required:
                           - claimName
@@ -542,17 +542,17 @@ spec:
                               minLength: 1
                               maxLength: 253
                         emptyDir:
-                          description: An empty folder that lasts as long as the pod.
+                          description: "An empty directory that shares the pod's lifetime."
                           type: object
                           minProperties: 0
                           properties:
                             medium:
-                              description: "In memory, where it counts against the pod's limit; on the node's disk when not given."
+                              description: "Storage medium. `Memory` counts against the pod's memory limit. Defaults to the node's disk."
                               type: string
                               enum:
                               - Memory
                             sizeLimit:
-                              description: A pod that has more in it is evicted, for example 64Mi.
+                              description: Maximum size, such as 64Mi. A pod that exceeds it is evicted.
                               type: string
                               minLength: 1
                               maxLength: 32
@@ -562,7 +562,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   initContainers:
-                    description: "Containers that run to their end, one after the other, before the application starts in this pod. What is to run once for all pods belongs into `migration`."
+                    description: "Containers that run to completion, in order, before the application starts in each pod. Use `migration` for a task that must run once for all pods."
                     type: array
                     minItems: 0
                     maxItems: 8
@@ -581,12 +581,12 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                             message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                         image:
-                          description: "The container image. The application's when not given, and then with its environment and volumes."
+                          description: "Container image. If unset, the container uses the application's image, environment and volumes."
                           type: string
                           minLength: 1
                           maxLength: 512
                         command:
-                          description: "Replaces the image's entry point."
+                          description: "Overrides the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -596,7 +596,7 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         args:
-                          description: "Arguments of the command, or of the image's entry point."
+                          description: "Arguments to `command`, or to the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -606,7 +606,7 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         env:
-                          description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                          description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                           type: array
                           minItems: 0
                           maxItems: 128
@@ -628,12 +628,12 @@ spec:
                                 - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
-                                description: The value itself. Put what is secret into a Secret and refer to it.
+                                description: Literal value. For sensitive data, reference a Secret instead.
                                 type: string
                                 minLength: 0
                                 maxLength: 32768
                               valueFrom:
-                                description: Where the value is read from.
+                                description: Source of the value.
                                 type: object
                                 minProperties: 0
                                 x-kubernetes-validations:
@@ -675,13 +675,13 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                   fieldRef:
-                                    description: Something that the pod itself says.
+                                    description: Selects a field of the pod.
                                     type: object
                                     required:
                                     - fieldPath
                                     properties:
                                       fieldPath:
-                                        description: "The field, for example `metadata.name` or `status.podIP`."
+                                        description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                         type: string
                                         minLength: 1
                                         maxLength: 128
@@ -689,13 +689,13 @@ spec:
                                         - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                           message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                   resourceFieldRef:
-                                    description: What the container asks for or may use.
+                                    description: Selects a resource request or limit of the container.
                                     type: object
                                     required:
                                     - resource
                                     properties:
                                       resource:
-                                        description: "Which amount: cpu in whole cores, memory in bytes."
+                                        description: Resource to select. CPU is in whole cores, memory in bytes.
                                         type: string
                                         enum:
                                         - limits.cpu
@@ -705,7 +705,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         envFrom:
-                          description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -718,7 +718,7 @@ spec:
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                             properties:
                               secretRef:
-                                description: A Secret of the same namespace.
+                                description: A Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
@@ -729,7 +729,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               configMapRef:
-                                description: A ConfigMap of the same namespace.
+                                description: A ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
@@ -740,12 +740,12 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               prefix:
-                                description: Put before the name of each variable.
+                                description: Prefix added to each variable name.
                                 type: string
                                 minLength: 0
                                 maxLength: 64
                         volumeMounts:
-                          description: "Which of `volumes` it sees, and where."
+                          description: "Entries of `volumes` to mount in the container."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -762,7 +762,7 @@ spec:
                                 minLength: 1
                                 maxLength: 63
                               mountPath:
-                                description: Where the container sees it.
+                                description: Mount path in the container.
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -770,17 +770,17 @@ spec:
                                 - rule: "self.matches('^/[^:]*$')"
                                   message: "`mountPath` must begin with '/' and may not have a ':'"
                               subPath:
-                                description: Only this file or folder of the volume, not all of it.
+                                description: File or directory within the volume to mount instead of its root.
                                 type: string
                                 minLength: 0
                                 maxLength: 1024
                               readOnly:
-                                description: "Nothing can be written into it. Default: false."
+                                description: "If true, the volume is mounted read-only. Default: false."
                                 type: boolean
                           x-kubernetes-list-map-keys:
                           - mountPath
                         resources:
-                          description: What it asks for and may use.
+                          description: Resource requests and limits of the container.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -788,7 +788,7 @@ spec:
                             message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                           properties:
                             requests:
-                              description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                              description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -800,7 +800,7 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                             limits:
-                              description: The most that each pod may use, by resource name.
+                              description: Maximum resources that each pod may use, by name.
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -812,7 +812,7 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                         runAsUser:
-                          description: The user that it runs as, for an image that would run as root.
+                          description: User ID of the container, for an image that would otherwise run as root.
                           type: integer
                           format: int32
                           minimum: 1
@@ -820,7 +820,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   sidecars:
-                    description: "Containers that run beside the application. They start before it and before `initContainers`, and end after it."
+                    description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it."
                     type: array
                     minItems: 0
                     maxItems: 8
@@ -839,12 +839,12 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                             message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                         image:
-                          description: "The container image. The application's when not given, and then with its environment and volumes."
+                          description: "Container image. If unset, the container uses the application's image, environment and volumes."
                           type: string
                           minLength: 1
                           maxLength: 512
                         command:
-                          description: "Replaces the image's entry point."
+                          description: "Overrides the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -854,7 +854,7 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         args:
-                          description: "Arguments of the command, or of the image's entry point."
+                          description: "Arguments to `command`, or to the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -864,7 +864,7 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         env:
-                          description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                          description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                           type: array
                           minItems: 0
                           maxItems: 128
@@ -886,12 +886,12 @@ spec:
                                 - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
-                                description: The value itself. Put what is secret into a Secret and refer to it.
+                                description: Literal value. For sensitive data, reference a Secret instead.
                                 type: string
                                 minLength: 0
                                 maxLength: 32768
                               valueFrom:
-                                description: Where the value is read from.
+                                description: Source of the value.
                                 type: object
                                 minProperties: 0
                                 x-kubernetes-validations:
@@ -933,13 +933,13 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                   fieldRef:
-                                    description: Something that the pod itself says.
+                                    description: Selects a field of the pod.
                                     type: object
                                     required:
                                     - fieldPath
                                     properties:
                                       fieldPath:
-                                        description: "The field, for example `metadata.name` or `status.podIP`."
+                                        description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                         type: string
                                         minLength: 1
                                         maxLength: 128
@@ -947,13 +947,13 @@ spec:
                                         - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                           message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                   resourceFieldRef:
-                                    description: What the container asks for or may use.
+                                    description: Selects a resource request or limit of the container.
                                     type: object
                                     required:
                                     - resource
                                     properties:
                                       resource:
-                                        description: "Which amount: cpu in whole cores, memory in bytes."
+                                        description: Resource to select. CPU is in whole cores, memory in bytes.
                                         type: string
                                         enum:
                                         - limits.cpu
@@ -963,7 +963,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         envFrom:
-                          description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -976,7 +976,7 @@ spec:
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                             properties:
                               secretRef:
-                                description: A Secret of the same namespace.
+                                description: A Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
@@ -987,7 +987,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               configMapRef:
-                                description: A ConfigMap of the same namespace.
+                                description: A ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
@@ -998,12 +998,12 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               prefix:
-                                description: Put before the name of each variable.
+                                description: Prefix added to each variable name.
                                 type: string
                                 minLength: 0
                                 maxLength: 64
                         volumeMounts:
-                          description: "Which of `volumes` it sees, and where."
+                          description: "Entries of `volumes` to mount in the container."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -1020,7 +1020,7 @@ spec:
                                 minLength: 1
                                 maxLength: 63
                               mountPath:
-                                description: Where the container sees it.
+                                description: Mount path in the container.
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -1028,17 +1028,17 @@ spec:
                                 - rule: "self.matches('^/[^:]*$')"
                                   message: "`mountPath` must begin with '/' and may not have a ':'"
                               subPath:
-                                description: Only this file or folder of the volume, not all of it.
+                                description: File or directory within the volume to mount instead of its root.
                                 type: string
                                 minLength: 0
                                 maxLength: 1024
                               readOnly:
-                                description: "Nothing can be written into it. Default: false."
+                                description: "If true, the volume is mounted read-only. Default: false."
                                 type: boolean
                           x-kubernetes-list-map-keys:
                           - mountPath
                         resources:
-                          description: What it asks for and may use.
+                          description: Resource requests and limits of the container.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -1046,7 +1046,7 @@ spec:
                             message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                           properties:
                             requests:
-                              description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                              description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -1058,7 +1058,7 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                             limits:
-                              description: The most that each pod may use, by resource name.
+                              description: Maximum resources that each pod may use, by name.
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -1070,7 +1070,7 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                         runAsUser:
-                          description: The user that it runs as, for an image that would run as root.
+                          description: User ID of the container, for an image that would otherwise run as root.
                           type: integer
                           format: int32
                           minimum: 1
@@ -1078,7 +1078,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   resources:
-                    description: "What each pod asks for and may use. With `autoscaling` and no request for cpu, 100m is asked for: the autoscaler measures use against the request. Pods that run get other amounts of cpu and memory in place, where the cluster can; else the tier rolls."
+                    description: "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to 100m, because utilization is measured against it. CPU and memory changes resize running pods in place if the cluster supports it, and otherwise cause a rollout."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1086,7 +1086,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1098,7 +1098,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1110,13 +1110,13 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   replicas:
-                    description: "How many pods, when there is no `autoscaling`. 2 when neither is given (see `status.effective`). `kubectl scale` changes it where it is set."
+                    description: "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set (see `status.effective`). If this field is set, `kubectl scale` can change it."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 1000
                   autoscaling:
-                    description: Adds and removes pods by their use of cpu.
+                    description: Scales the number of pods by CPU utilization.
                     type: object
                     required:
                     - maxReplicas
@@ -1125,39 +1125,39 @@ spec:
                       message: "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower `minReplicas`"
                     properties:
                       minReplicas:
-                        description: Never fewer pods than this.
+                        description: Minimum number of pods.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                         default: 2
                       maxReplicas:
-                        description: Never more pods than this.
+                        description: Maximum number of pods.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 1000
                       targetCPUUtilizationPercent:
-                        description: The use of cpu, in percent of the request, that scaling aims at.
+                        description: Target CPU utilization, as a percentage of the CPU request.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                         default: 70
                       scaleDownStabilizationSeconds:
-                        description: Load must have been low for this long before pods are removed, in seconds.
+                        description: How long load must stay low before a scale-down, in seconds.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 3600
                         default: 120
                   health:
-                    description: "How the application says that it can serve. An answer of 200 to 399 makes a pod ready; a pod that stays silent for a minute is restarted. The answer should speak of this process only, not of what it depends on."
+                    description: "Health check of the application. A status of 200 to 399 makes a pod ready; a pod that does not respond for a minute is restarted. The check should cover only the process itself, not its dependencies."
                     type: object
                     minProperties: 0
                     properties:
                       path:
-                        description: The path that is asked with HTTP GET.
+                        description: Path to check with HTTP GET.
                         type: string
                         minLength: 1
                         maxLength: 1024
@@ -1166,7 +1166,7 @@ spec:
                         - rule: "self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')"
                           message: "`path` must begin with '/' and consist of letters, digits and -._~!&()*+,=:@%/? ; write any other character as '%' and two hexadecimal digits"
                       livenessPath:
-                        description: "A path that says that the process lives, where `path` says more. Then only this one has a pod restarted, and only `path` takes it out of traffic."
+                        description: "Separate path for the liveness probe, if `path` checks more than liveness. When set, only this check restarts a pod, and only `path` removes it from traffic."
                         type: string
                         minLength: 1
                         maxLength: 1024
@@ -1174,14 +1174,14 @@ spec:
                         - rule: "self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')"
                           message: "`livenessPath` must begin with '/' and consist of letters, digits and -._~!&()*+,=:@%/?"
                       startupSeconds:
-                        description: How long a pod may take to give its first good answer, in seconds.
+                        description: How long a pod may take to pass its first check, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                         default: 60
                       headers:
-                        description: "HTTP headers of every health check: Kubernetes' probes, the load balancer's and the edge's. Set `Host` for an application that checks it, such as Django."
+                        description: "HTTP headers sent with every health check by the kubelet, the load balancers and the edges. Set `Host` for an application that validates it, such as Django."
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1212,18 +1212,18 @@ spec:
                         - name
                     default: {}
                   drainSeconds:
-                    description: How long a pod that is to go still serves while traffic is led away from it, in seconds. Only then it gets SIGTERM, and 30 more seconds to finish.
+                    description: How long a terminating pod keeps serving while traffic is drained from it, in seconds. It then receives SIGTERM and has 30 more seconds to exit.
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 3600
                     default: 5
                   restartOnConfigChange:
-                    description: Whether a changed ConfigMap that web pods or workers use reaches them by a rollout. A changed Secret does so too, where the operator may watch Secrets.
+                    description: Whether a change to a ConfigMap that web pods or workers use triggers a rollout. Also applies to Secrets if the operator has RBAC permission to watch them.
                     type: boolean
                     default: true
                   overrides:
-                    description: What is put onto the pods beyond the fields above.
+                    description: Additional settings for the web pods.
                     type: object
                     minProperties: 0
                     properties:
@@ -1279,7 +1279,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -1288,7 +1288,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1303,7 +1303,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -1319,14 +1319,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -1337,7 +1337,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1355,12 +1355,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               zones:
-                description: "The zones that pods run in: each gets its share by weight, in a Deployment of its own that is bound to it. A zone that has lost all its pods while the others are whole has its share with them until it is back. Requests that a Service leads to web pods or to edges stay in their zone while it has some; a load balancer spreads them over the pods of all zones. Without it pods spread softly over what there is."
+                description: "Zones that the pods run in. Each gets a share of the pods by weight, in its own Deployment pinned to the zone. If a zone loses all its pods while the others are healthy, they take over its share until it recovers. Services route requests to web pods or edges in the same zone while it has any; a load balancer spreads them over all zones. If unset, pods are spread on a best-effort basis."
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -1371,7 +1371,7 @@ spec:
                   - name
                   properties:
                     name:
-                      description: The zone, as its nodes name it in the label topology.kubernetes.io/zone.
+                      description: Name of the zone, as in the node label topology.kubernetes.io/zone.
                       type: string
                       minLength: 1
                       maxLength: 58
@@ -1379,7 +1379,7 @@ spec:
                       - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                         message: "`name` of a zone must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                     weight:
-                      description: "Its share of pods and of traffic, beside the weights of the others. 0 drains the zone: first the other zones get its share of pods, then its traffic goes, then its pods. Default: 100."
+                      description: "Share of pods and traffic, relative to the weights of the other zones. 0 drains the zone: the other zones scale up, then the traffic moves, then the zone's pods are deleted. Default: 100."
                       type: integer
                       format: int32
                       minimum: 0
@@ -1390,7 +1390,7 @@ spec:
                 - rule: "size(self) == 0 || self.exists(zone, !has(zone.weight) || zone.weight > 0)"
                   message: "at least one of `zones` must have a `weight` above 0: with all of them drained nothing would serve"
               loadBalancer:
-                description: "How requests come to the web tier. A plain Service, until `algorithm` or a clause of `resilience` is set: then HAProxy pods stand in front of the web pods."
+                description: "How requests reach the web tier. By default, a plain Service routes them. Setting `algorithm` or a field of `resilience` puts HAProxy pods in front of the web pods."
                 type: object
                 minProperties: 0
                 x-kubernetes-validations:
@@ -1402,12 +1402,12 @@ spec:
                   message: "`tlsSecretName` may only be set when `exposure` is `Ingress` or `Gateway`"
                 properties:
                   image:
-                    description: "HAProxy 2.6 or later, with a port above 1023, a user that is not root, and a shell. Default: `haproxy:3.4.3`."
+                    description: "Container image with HAProxy 2.6 or later and a shell. It must run as a non-root user, on a port above 1023. Default: `haproxy:3.4.3`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   algorithm:
-                    description: "How a web pod is chosen. `RoundRobin`: one after the other. `WeightedRoundRobin`: first a zone by its weight, then its pods one after the other. `LeastConnections`: the one with the fewest requests under way. `SourceIPHash`: a client keeps its pod; a pod that comes or goes moves few clients. With `exposure: LoadBalancer` only nodes with a pod of the outermost tier then take requests from outside (`externalTrafficPolicy: Local`): others hide who asks."
+                    description: "How a web pod is chosen. `RoundRobin`: each pod in turn. `WeightedRoundRobin`: a zone by weight, then each of its pods in turn. `LeastConnections`: the pod with the fewest requests in flight. `SourceIPHash`: the same pod for each client; adding or removing a pod moves few clients. With `SourceIPHash` and `exposure: LoadBalancer`, only nodes with a pod of the outermost tier accept external requests (`externalTrafficPolicy: Local`), to preserve client addresses."
                     type: string
                     enum:
                     - RoundRobin
@@ -1415,14 +1415,14 @@ spec:
                     - LeastConnections
                     - SourceIPHash
                   replicas:
-                    description: How many HAProxy pods.
+                    description: Number of HAProxy pods.
                     type: integer
                     format: int32
                     minimum: 2
                     maximum: 32
                     default: 2
                   resources:
-                    description: What each HAProxy pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the request if that is larger.
+                    description: "Resource requests and limits of each HAProxy pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1430,7 +1430,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1442,7 +1442,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1454,7 +1454,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: What is put onto the HAProxy pods beyond the fields above.
+                    description: Additional settings for the HAProxy pods.
                     type: object
                     minProperties: 0
                     properties:
@@ -1510,7 +1510,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -1519,7 +1519,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1534,7 +1534,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -1550,14 +1550,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -1568,7 +1568,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1586,12 +1586,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
                   exposure:
-                    description: "How requests from outside come in. `ClusterIP`: not at all. `LoadBalancer`: the platform gives the public Service an address, for plain HTTP on port 80. `Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an HTTPRoute of the Gateway API for `host`; the cluster must have that API."
+                    description: "How the application is exposed outside the cluster. `ClusterIP`: not exposed. `LoadBalancer`: the platform assigns the public Service an address, for plain HTTP on port 80. `Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an HTTPRoute for `host`; requires the Gateway API."
                     type: string
                     enum:
                     - ClusterIP
@@ -1600,7 +1600,7 @@ spec:
                     - Gateway
                     default: ClusterIP
                   host:
-                    description: "The DNS name that `Ingress` and `Gateway` answer to."
+                    description: DNS name that the Ingress or Gateway serves.
                     type: string
                     minLength: 1
                     maxLength: 253
@@ -1608,7 +1608,7 @@ spec:
                     - rule: "self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$')"
                       message: "`host` must be a DNS name in lower case, for example `shop.example.com`"
                   hosts:
-                    description: "Further names that they answer to, as `www.shop.example`; `*.shop.example` stands for every name with one more part. The certificate has to be good for all of them."
+                    description: "Additional DNS names to serve, such as `www.shop.example`. The wildcard in `*.shop.example` matches one label. The certificate must be valid for all names."
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -1621,12 +1621,12 @@ spec:
                       - rule: "self.matches('^([*][.])?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$')"
                         message: "`hosts` must be DNS names in lower case, for example `www.shop.example`; only the first part may be `*`"
                   tlsSecretName:
-                    description: "A Secret of the same namespace (type kubernetes.io/tls) with the certificate for `host`. With it requests come by HTTPS. A Gateway sends plain HTTP there; whether an Ingress does is a setting of its controller."
+                    description: "Secret of type kubernetes.io/tls in the same namespace, with the certificate for `host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that depends on the controller's settings."
                     type: string
                     minLength: 1
                     maxLength: 253
                   annotations:
-                    description: "Annotations of the object by which requests come in, for its controller: of the Ingress or the Gateway (of the HTTPRoute, where the Gateway is shared), else of the public Service."
+                    description: Annotations for the controller that exposes the application. They are set on the Ingress or Gateway (on the HTTPRoute if the Gateway is shared), or otherwise on the public Service.
                     type: array
                     minItems: 0
                     maxItems: 32
@@ -1653,7 +1653,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
               resilience:
-                description: What the HAProxy pods do when web pods are slow, fail or have too much to do.
+                description: How the HAProxy pods handle slow, failing or overloaded web pods.
                 type: object
                 minProperties: 0
                 x-kubernetes-validations:
@@ -1663,72 +1663,72 @@ spec:
                   message: "`circuitBreaker.halfOpenRequests` must not be greater than `bulkhead.maxConcurrentRequests`: probes would wait for each other"
                 properties:
                   timeoutSeconds:
-                    description: "How long a web pod may take for its answer, and a request may wait for a pod, in seconds; 60 when not given."
+                    description: How long a web pod may take to respond, and how long a request may wait for a pod, in seconds. Defaults to 60.
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 3600
                   circuitBreaker:
-                    description: Answers at once, without asking the web tier, while too many of its answers are errors (500 and above, or none). Each HAProxy pod judges by the requests it has seen itself.
+                    description: Responds immediately, without forwarding to the web tier, while its error rate is too high. An error is a status of 500 or above, or no response. Each HAProxy pod counts only its own requests.
                     type: object
                     minProperties: 0
                     properties:
                       errorRatePercent:
-                        description: Opens when this share of the answers within the window are errors, in percent.
+                        description: Percentage of error responses within the window that opens the breaker.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                         default: 50
                       windowSeconds:
-                        description: The window in which answers are counted, in seconds.
+                        description: Window over which responses are counted, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 300
                         default: 10
                       minimumRequests:
-                        description: With fewer answers within the window it does not open.
+                        description: Minimum number of responses within the window before the breaker can open.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100000
                         default: 20
                       openSeconds:
-                        description: How long it stays open before it lets probes through, in seconds.
+                        description: How long the breaker stays open before it allows trial requests, in seconds.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 3600
                         default: 15
                       halfOpenRequests:
-                        description: "So many requests are let through as probes; it closes when all of them succeed and opens again when one fails."
+                        description: Number of trial requests. The breaker closes if all succeed, and reopens if one fails.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                         default: 3
                   bulkhead:
-                    description: Bounds what the web tier has to work on at a time.
+                    description: Limits the number of concurrent requests to the web tier.
                     type: object
                     required:
                     - maxConcurrentRequests
                     properties:
                       maxConcurrentRequests:
-                        description: Requests that one web pod works on at a time. Each HAProxy pod has its share of them.
+                        description: Maximum number of concurrent requests per web pod. The limit is divided among the HAProxy pods.
                         type: integer
                         format: int32
                         minimum: 2
                         maximum: 100000
                       maxPendingRequests:
-                        description: "Requests that wait for a web pod; further ones are refused at once. Each HAProxy pod has its share of them."
+                        description: "Maximum number of requests waiting for a web pod; more are rejected immediately. The limit is divided among the HAProxy pods."
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 100000
                         default: 100
                   retry:
-                    description: "Asks another web pod when one answers 500, 502, 503 or 504, or breaks off without an answer. Only GET, HEAD, OPTIONS, PUT, DELETE and TRACE, and within `timeoutSeconds` of its arrival. A pod that does not even accept the connection is passed over for every method, at once."
+                    description: "Retries a request on another web pod after a 500, 502, 503 or 504, or if the connection closes without a response. Applies only to GET, HEAD, OPTIONS, PUT, DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that does not accept the connection is skipped immediately, for every method."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1736,52 +1736,52 @@ spec:
                       message: "`baseMilliseconds` must not be greater than `maxMilliseconds` (1000 when not given): the first wait would be above the longest"
                     properties:
                       attempts:
-                        description: How often a request is tried again.
+                        description: Maximum number of retries per request.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 10
                         default: 2
                       baseMilliseconds:
-                        description: "The wait before the first retry, in milliseconds; before each further one twice as long. A random part of up to a half is taken off, so that many do not come at once. 0 tries again at once."
+                        description: Backoff before the first retry, in milliseconds. It doubles with each retry, minus up to 50% random jitter to spread retries out. 0 retries immediately.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 10000
                         default: 50
                       maxMilliseconds:
-                        description: The longest wait before a retry, in milliseconds.
+                        description: Maximum backoff before a retry, in milliseconds.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 60000
                         default: 1000
                       budgetPercent:
-                        description: Retries may add this much to the requests in the long run, in percent.
+                        description: Long-term limit on retries, as a percentage of requests.
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 100
                         default: 20
                   degradation:
-                    description: What is answered when the web tier cannot be asked.
+                    description: Fallback for when the web tier is unavailable.
                     type: object
                     minProperties: 0
                     properties:
                       staticResponse:
-                        description: One answer for every request.
+                        description: Fixed response returned for every request.
                         type: object
                         minProperties: 0
                         properties:
                           statusCode:
-                            description: Status of the answer.
+                            description: HTTP status code of the response.
                             type: integer
                             format: int32
                             minimum: 200
                             maximum: 599
                             default: 503
                           body:
-                            description: Text of the answer.
+                            description: Body of the response.
                             type: string
                             minLength: 0
                             maxLength: 4096
@@ -1790,39 +1790,39 @@ spec:
                             - rule: "size(bytes(self)) <= 12288"
                               message: "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not give it out; shorten it"
                           retryAfterSeconds:
-                            description: "When clients may ask again (Retry-After), in seconds; 0 says nothing of it."
+                            description: Value of the Retry-After header, in seconds. 0 omits the header.
                             type: integer
                             format: int32
                             minimum: 0
                             maximum: 86400
                             default: 5
               cdn:
-                description: "An edge tier of nginx pods that keeps answers and stands in front of everything else; where zones are named, in every zone. Only GET and HEAD are kept, and never an answer that sets a cookie, calls itself private, no-store or no-cache, or belongs to a request with Authorization."
+                description: "Edge tier of nginx pods that caches responses in front of all other tiers; with `zones`, in every zone. Only responses to GET and HEAD are cached, and never one that sets a cookie, is marked private, no-store or no-cache, or belongs to a request with Authorization (unless that header is in `cacheKey`)."
                 type: object
                 required:
                 - paths
                 properties:
                   image:
-                    description: "nginx 1.22 or later with the standard modules, and a shell. Default: `nginx:1.30.4`."
+                    description: "Container image with nginx 1.22 or later, the standard modules and a shell. Default: `nginx:1.30.4`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   replicasPerZone:
-                    description: "How many nginx pods in each zone; in all, where no zones are named."
+                    description: "Number of nginx pods per zone, or in total if `zones` is not set."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 16
                     default: 1
                   cacheSizeMiB:
-                    description: "How much one nginx pod keeps on disk, in MiB; what was not asked for longest goes first."
+                    description: Disk cache size of each nginx pod, in MiB. The least recently used entries are evicted first.
                     type: integer
                     format: int32
                     minimum: 64
                     maximum: 1048576
                     default: 512
                   resources:
-                    description: What each nginx pod asks for and may use. What is not given is 100m cpu and 64Mi memory, with limits of 2 cpu and 512Mi memory, or of the request if that is larger.
+                    description: "Resource requests and limits of each nginx pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -1830,7 +1830,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1842,7 +1842,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1854,7 +1854,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: What is put onto the nginx pods beyond the fields above.
+                    description: Additional settings for the nginx pods.
                     type: object
                     minProperties: 0
                     properties:
@@ -1910,7 +1910,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -1919,7 +1919,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1934,7 +1934,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -1950,14 +1950,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -1968,7 +1968,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1986,12 +1986,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
                   paths:
-                    description: "What is kept, and for how long; the first that matches counts. What matches none goes through. One that never counts, because another before it matches all of it, is refused."
+                    description: Cache rules by path. The first match applies, and requests that match no rule are passed through. A rule that an earlier rule fully covers is rejected.
                     type: array
                     minItems: 1
                     maxItems: 32
@@ -2003,7 +2003,7 @@ spec:
                       - ttlSeconds
                       properties:
                         match:
-                          description: "The path, without the query; `*` stands for any characters."
+                          description: "Path to match, without the query string. `*` matches any characters."
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -2011,30 +2011,30 @@ spec:
                           - rule: "self.matches('^/[A-Za-z0-9/_.~*+@:,=-]*$')"
                             message: "`match` must begin with '/' and consist of letters, digits and /_.~+@:,=- ; '*' stands for any characters"
                         ttlSeconds:
-                          description: "How long an edge keeps an answer, whatever max-age the origin gives, in seconds. With 0 nothing is kept, and requests go through whole: an exception from a wider path behind it."
+                          description: "How long an edge caches a response, in seconds, regardless of the origin's max-age. 0 disables caching and passes requests through unchanged, to exclude a path from a broader rule listed after it."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 31536000
                         clientTTLSeconds:
-                          description: "How long a client may keep it without asking (no purge reaches it there), in seconds. 0 lets it ask each time. Default: 0."
+                          description: "How long a client may cache a response without revalidating it, in seconds. A purge does not clear client caches. With 0, clients revalidate every time. Default: 0."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 31536000
                         negativeTTLSeconds:
-                          description: "How long an edge keeps that there is nothing (404, 410), in seconds. 0: not at all. Default: 10."
+                          description: "How long an edge caches a 404 or 410 response, in seconds. 0 disables negative caching. Default: 10."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 3600
                         cacheKey:
-                          description: What of a request, beside host and path, makes another answer.
+                          description: Parts of a request that form the cache key, in addition to host and path.
                           type: object
                           minProperties: 0
                           properties:
                             headers:
-                              description: "Headers of the request. With `Authorization` or `Cookie` among them, each user has copies of their own."
+                              description: "Request headers in the cache key. With `Authorization` or `Cookie`, each user has separate cache entries."
                               type: array
                               minItems: 0
                               maxItems: 8
@@ -2047,7 +2047,7 @@ spec:
                                 - rule: "self.matches('^[A-Za-z0-9-]+$')"
                                   message: "`headers` must be names of letters, digits and '-', for example `Accept-Language`"
                             query:
-                              description: "Parameters of the query; the origin sees no others. Without this list the whole query counts."
+                              description: "Query parameters in the cache key; the origin receives no others. Defaults to the whole query string."
                               type: array
                               minItems: 0
                               maxItems: 16
@@ -2062,21 +2062,21 @@ spec:
                     x-kubernetes-list-map-keys:
                     - match
                   staleIfErrorSeconds:
-                    description: "How long after its time an answer is still given while no origin answers, in seconds. `ServingStale` tells of it."
+                    description: "How long an expired response is served while no origin responds, in seconds. The `ServingStale` condition reports this."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 31536000
                     default: 86400
                   staleWhileRevalidateSeconds:
-                    description: How long after its time an answer is still given while a new one is fetched in the background, in seconds.
+                    description: How long an expired response is served while a new one is fetched in the background, in seconds.
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 86400
                     default: 60
                   origins:
-                    description: "Where the edges get answers, in this order: the next one is asked when one cannot be reached or answers 502, 503 or 504 to a request that can be repeated. The web tier when not given."
+                    description: Origins, in the order in which edges try them. The next one is tried if an origin is unreachable, or returns 502, 503 or 504 for a request that is safe to repeat. Defaults to the web tier.
                     type: array
                     minItems: 1
                     maxItems: 4
@@ -2090,7 +2090,7 @@ spec:
                         message: "an origin must have a `host`; only `web`, the web tier itself, has neither `host` nor `port`"
                       properties:
                         name:
-                          description: "Its name; `web` is the web tier."
+                          description: "Name of the origin. `web` is the web tier."
                           type: string
                           minLength: 1
                           maxLength: 32
@@ -2098,7 +2098,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                             message: "`name` of an origin must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                         host:
-                          description: Its host name, which it also is asked for.
+                          description: "Host name of the origin, also sent as the `Host` header."
                           type: string
                           minLength: 1
                           maxLength: 253
@@ -2106,7 +2106,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
                             message: "`host` must be a host name or an IPv4 address, without scheme, port or path"
                         port:
-                          description: "Its port; on 443 it is asked by TLS and must prove its name. Default: 443."
+                          description: "Port of the origin. On port 443, edges use TLS and verify the certificate against `host`. Default: 443."
                           type: integer
                           format: int32
                           minimum: 1
@@ -2114,12 +2114,12 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   purgeToken:
-                    description: "Change it, and no edge gives out anything that it kept before. A rollout of the web tier does the same when its last old pod is gone. `kubectl scalableapp purge` sets it and waits."
+                    description: "Changing this value purges the cache of every edge. A rollout of the web tier also purges it, once the last old pod is gone. `kubectl scalableapp purge` sets this field and waits for the purge."
                     type: string
                     minLength: 0
                     maxLength: 128
                   providers:
-                    description: "Commercial CDNs that `kubectl scalableapp export` writes configuration and weighted DNS records for."
+                    description: "Commercial CDNs for which `kubectl scalableapp export` generates configuration and weighted DNS records."
                     type: array
                     minItems: 0
                     maxItems: 8
@@ -2139,7 +2139,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                             message: "`name` of a provider must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                         type:
-                          description: Whose configuration it is.
+                          description: CDN provider that the configuration is for.
                           type: string
                           enum:
                           - CloudFront
@@ -2147,13 +2147,13 @@ spec:
                           - Fastly
                           - GoogleCloud
                         weight:
-                          description: "Its share of the visitors, beside the weights of the others. Default: 100."
+                          description: "Share of the traffic, relative to the weights of the other providers. Default: 100."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 255
                         domain:
-                          description: "The host name that the provider gave; the DNS records lead there."
+                          description: Host name assigned by the provider. The DNS records point to it.
                           type: string
                           minLength: 1
                           maxLength: 253
@@ -2166,20 +2166,20 @@ spec:
                     - rule: "size(self) == 0 || self.exists(provider, !has(provider.weight) || provider.weight > 0)"
                       message: "at least one of `providers` must have a `weight` above 0: nobody would be sent anywhere"
               geo:
-                description: "What this cluster is among several that run the same application. It is exported only; no cluster talks to another."
+                description: "Role of this cluster among several that run the same application. Used only for exports; the clusters do not communicate."
                 type: object
                 required:
                 - region
                 properties:
                   role:
-                    description: "`Active` takes its share of visitors, `Standby` none while others do."
+                    description: "`Active` receives its share of the traffic. `Standby` receives none while an active cluster is serving."
                     type: string
                     enum:
                     - Active
                     - Standby
                     default: Active
                   region:
-                    description: The region of this cluster, different in each.
+                    description: Region of this cluster. Must be unique among the clusters.
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -2187,14 +2187,14 @@ spec:
                     - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                       message: "`region` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                   dns:
-                    description: "How its DNS record is exported; `DNSEndpoint` is ExternalDNS's."
+                    description: "Export format of the cluster's DNS record. `DNSEndpoint` is the ExternalDNS resource."
                     type: string
                     enum:
                     - None
                     - DNSEndpoint
                     default: DNSEndpoint
               database:
-                description: "PostgreSQL, replicated and failing over by itself. Its address and log-in reach the application's pods as DATABASE_URL and DATABASE_RO_URL, and under /bindings/database."
+                description: "PostgreSQL with replication and automatic failover. The application's pods receive its address and credentials as DATABASE_URL and DATABASE_RO_URL, and under /bindings/database."
                 type: object
                 minProperties: 0
                 x-kubernetes-validations:
@@ -2204,30 +2204,30 @@ spec:
                   message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
                   engine:
-                    description: The kind of database.
+                    description: Database engine.
                     type: string
                     enum:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "An image with PostgreSQL's programs, 14 or later. Of another major version, or another system, it cannot read the data that is there. Default: `postgres:17.11`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. An image with a different major version or operating system cannot read the existing data. Default: `postgres:17.11`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   replicas:
-                    description: "Standbys beside the primary. One of them takes over when the primary is lost; with 0 the database waits for its only pod."
+                    description: Number of standbys in addition to the primary. One takes over when the primary fails. With 0, the database is unavailable until its only pod is back.
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 4
                     default: 2
                   storage:
-                    description: The volume of each member.
+                    description: The PVC of each member.
                     type: object
                     minProperties: 0
                     properties:
                       sizeGiB:
-                        description: Its size, in GiB. It can be raised where the storage class allows growth, and never lowered.
+                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
                         type: integer
                         format: int32
                         minimum: 1
@@ -2237,7 +2237,7 @@ spec:
                         - rule: "self >= oldSelf"
                           message: "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
                       storageClassName:
-                        description: "The class it is made with; the cluster's default when not given. It cannot be changed."
+                        description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
                         minLength: 0
                         maxLength: 253
@@ -2247,7 +2247,7 @@ spec:
                           message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
                     default: {}
                   resources:
-                    description: Requests and limits of each member, for all of its containers.
+                    description: Resource requests and limits of each member, for all of its containers.
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -2255,7 +2255,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2267,7 +2267,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2279,14 +2279,14 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   durability:
-                    description: "What a commit waits for. `Synchronous` until a standby has it too, `PreferSynchronous` the same as long as there is one, `Asynchronous` for the primary alone, whose crash then loses up to 1 MiB of WAL and the last second. When not given, `Synchronous` from two standbys up and `PreferSynchronous` with one, whose loss would stop every write otherwise."
+                    description: "When a commit is acknowledged. `Synchronous` waits until a standby has it. `PreferSynchronous` does so while a standby is available. `Asynchronous` waits only for the primary, whose crash can lose up to 1 MiB of WAL plus the last second of writes. Defaults to `Synchronous` with two or more standbys, and to `PreferSynchronous` with one, whose loss would otherwise block all writes."
                     type: string
                     enum:
                     - Synchronous
                     - PreferSynchronous
                     - Asynchronous
                   parameters:
-                    description: Settings of PostgreSQL. Those that only count after a restart bring one, member by member.
+                    description: PostgreSQL settings. Changing one that requires a restart restarts the members one at a time.
                     type: array
                     minItems: 0
                     maxItems: 64
@@ -2363,7 +2363,7 @@ spec:
                           - wal_keep_size
                           - work_mem
                         value:
-                          description: Its value, as in postgresql.conf and without quotes.
+                          description: Value of the setting, as in postgresql.conf but without quotes.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -2375,7 +2375,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   overrides:
-                    description: "Further settings of the members' pods. A change replaces the members one by one. `serviceAccountName` cannot be set."
+                    description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set."
                     type: object
                     minProperties: 0
                     properties:
@@ -2431,7 +2431,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -2440,7 +2440,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -2455,7 +2455,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -2471,14 +2471,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -2489,7 +2489,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -2507,12 +2507,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               cache:
-                description: "Redis, for what can be looked up again and for visitors' sessions. Its address and log-in reach the application's pods as CACHE_URL and SESSION_URL, and under /bindings/cache and /bindings/sessions."
+                description: "Redis, for cached data and user sessions. The application's pods receive its address and credentials as CACHE_URL and SESSION_URL, and under /bindings/cache and /bindings/sessions."
                 type: object
                 minProperties: 0
                 x-kubernetes-validations:
@@ -2520,18 +2520,18 @@ spec:
                   message: "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: Session`: any other logs visitors out when memory is short"
                 properties:
                   engine:
-                    description: The kind of cache.
+                    description: Cache engine.
                     type: string
                     enum:
                     - Redis
                     default: Redis
                   image:
-                    description: "Redis 7 or later, with a shell. Default: `redis:7.4.11`."
+                    description: "Container image with Redis 7 or later and a shell. Default: `redis:7.4.11`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   purpose:
-                    description: "What it keeps; eviction and persistence are chosen as safe as that needs. Sessions have members of their own."
+                    description: Kind of data stored, which determines safe defaults for eviction and persistence. Sessions are stored on separate members.
                     type: string
                     enum:
                     - Cache
@@ -2539,18 +2539,18 @@ spec:
                     - CacheAndSession
                     default: Cache
                   highlyAvailable:
-                    description: Three members with Sentinel, one of which takes over when the primary is lost. Otherwise a single one.
+                    description: If true, runs three members with Sentinel, and a replica takes over when the primary fails. If false, runs a single member.
                     type: boolean
                     default: true
                   memoryMiB:
-                    description: "Memory of each member, in MiB; data may take 60 % of it."
+                    description: Memory of each member, in MiB. Data may use 60% of it.
                     type: integer
                     format: int32
                     minimum: 64
                     maximum: 262144
                     default: 256
                   evictionPolicy:
-                    description: "What goes when memory is full, by the names of Redis. When not given, `AllKeysLRU` for a cache and `NoEviction` for sessions."
+                    description: "Redis eviction policy, applied when memory is full. Defaults to `AllKeysLRU` for a cache and `NoEviction` for sessions."
                     type: string
                     enum:
                     - NoEviction
@@ -2562,14 +2562,14 @@ spec:
                     - VolatileRandom
                     - VolatileTTL
                   ttlSeconds:
-                    description: "How long the application is to keep an entry, in seconds. It is told so as CACHE_TTL_SECONDS; Redis itself does not enforce it."
+                    description: "Time to live of cache entries, in seconds. Passed to the application as CACHE_TTL_SECONDS; Redis does not enforce it."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 31536000
                     default: 300
                   persistence:
-                    description: "Whether what it holds is written to a volume and outlives the loss of all members. When not given, `None` for a cache and `AppendOnly` for sessions."
+                    description: "Whether data is written to a volume and survives the loss of all members. Defaults to `None` for a cache and `AppendOnly` for sessions."
                     type: string
                     enum:
                     - None
@@ -2587,18 +2587,18 @@ spec:
                     minProperties: 0
                     properties:
                       sizeGiB:
-                        description: "Its size, in GiB. Redis needs three times `memoryMiB`, so the PVC is never smaller than that. PVCs grow where the StorageClass allows it, and never shrink."
+                        description: "Size of the PVC, in GiB. Redis needs three times `memoryMiB`, so the PVC is never smaller than that. PVCs are expanded if the StorageClass allows it, and never shrink."
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 65536
                       storageClassName:
-                        description: "Its StorageClass; the cluster's default when not given. It cannot change while the set exists."
+                        description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed while the set exists."
                         type: string
                         minLength: 0
                         maxLength: 253
                   parameters:
-                    description: "Redis settings. A change restarts the members one at a time. Memory, eviction, persistence and failover have their own fields; replication, ports and logins belong to the operator."
+                    description: "Redis settings. A change restarts the members one at a time. Memory, eviction, persistence and failover have their own fields; the operator manages replication, ports and credentials."
                     type: array
                     minItems: 0
                     maxItems: 32
@@ -2653,7 +2653,7 @@ spec:
                           - zset-max-listpack-entries
                           - zset-max-listpack-value
                         value:
-                          description: Its value, as in redis.conf.
+                          description: Value of the setting, as in redis.conf.
                           type: string
                           minLength: 1
                           maxLength: 32
@@ -2716,7 +2716,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -2725,7 +2725,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -2740,7 +2740,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -2756,14 +2756,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -2774,7 +2774,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -2792,29 +2792,29 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               queue:
-                description: "RabbitMQ with replicated queues, each with a queue for its dead letters. Its address and log-in reach the application's pods as QUEUE_URL, and under /bindings/queue."
+                description: "RabbitMQ with replicated queues, each with a dead-letter queue. The application's pods receive its address and credentials as QUEUE_URL, and under /bindings/queue."
                 type: object
                 required:
                 - queues
                 properties:
                   engine:
-                    description: The kind of message broker.
+                    description: Message broker engine.
                     type: string
                     enum:
                     - RabbitMQ
                     default: RabbitMQ
                   image:
-                    description: "RabbitMQ 3.10 or later. Default: `rabbitmq:4.3.5`."
+                    description: "Container image with RabbitMQ 3.10 or later. Default: `rabbitmq:4.3.5`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   replicas:
-                    description: "Brokers. With 3 one may be lost; a single one is a single point of failure."
+                    description: "Number of brokers. Three tolerate the loss of one; a single broker is a single point of failure."
                     type: integer
                     format: int32
                     minimum: 1
@@ -2826,12 +2826,12 @@ spec:
                     - rule: "self >= oldSelf"
                       message: "`replicas` may not become smaller: every broker has data, and a majority of them is needed; set the number that it had"
                   storage:
-                    description: The volume of each broker.
+                    description: The PVC of each broker.
                     type: object
                     minProperties: 0
                     properties:
                       sizeGiB:
-                        description: Its size, in GiB. It can be raised where the storage class allows growth, and never lowered.
+                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
                         type: integer
                         format: int32
                         minimum: 1
@@ -2841,7 +2841,7 @@ spec:
                         - rule: "self >= oldSelf"
                           message: "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
                       storageClassName:
-                        description: "The class it is made with; the cluster's default when not given. It cannot be changed."
+                        description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
                         minLength: 0
                         maxLength: 253
@@ -2851,7 +2851,7 @@ spec:
                           message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
                     default: {}
                   resources:
-                    description: What each broker asks for and may use.
+                    description: Resource requests and limits of each broker.
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -2859,7 +2859,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2871,7 +2871,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2883,7 +2883,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   queues:
-                    description: The queues. What arrives in one of them is kept by a majority of the brokers.
+                    description: Queues to declare. Each message is stored on a majority of the brokers.
                     type: array
                     minItems: 1
                     maxItems: 32
@@ -2902,7 +2902,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                             message: "`name` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit: put any other name into `brokerName`"
                         brokerName:
-                          description: "The queue's name in RabbitMQ, such as `task_queue` or `Orders.created`; `name` when not given."
+                          description: "Name of the queue in RabbitMQ, such as `task_queue` or `Orders.created`. Defaults to `name`."
                           type: string
                           minLength: 1
                           maxLength: 200
@@ -2912,19 +2912,19 @@ spec:
                           - rule: "!self.startsWith('amq.') && !self.startsWith('.') && !self.endsWith('.dead')"
                             message: "`brokerName` must not begin with `.` or `amq.`, or end in `.dead`: such names are reserved"
                         deliveryLimit:
-                          description: "How often a message is redelivered after `basic.reject` or a lost connection before it goes to the dead letters. RabbitMQ 4.3 does not count `basic.nack`. Default: 20."
+                          description: "Number of times a message is redelivered after `basic.reject` or a lost connection before it is dead-lettered. RabbitMQ 4.3 does not count `basic.nack`. Default: 20."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000
                         messageTTLSeconds:
-                          description: "How long a message may wait before it goes to the dead letters, in seconds; for ever with 0. Default: 0."
+                          description: "How long a message may wait before it is dead-lettered, in seconds. 0 means no limit. Default: 0."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 31536000
                         maxLength:
-                          description: "Messages that may wait; publishers are refused beyond it. Default: 100000."
+                          description: "Maximum number of waiting messages. Further publishes are rejected. Default: 100000."
                           type: integer
                           format: int32
                           minimum: 1
@@ -2935,7 +2935,7 @@ spec:
                     - rule: "self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))"
                       message: "two of `queues` have the same name in RabbitMQ: change one `brokerName`"
                   parameters:
-                    description: Settings of rabbitmq.conf. A change restarts the brokers, one at a time.
+                    description: Settings for rabbitmq.conf. A change restarts the brokers one at a time.
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -2973,7 +2973,7 @@ spec:
                           - log.console.level
                           - max_message_size
                         value:
-                          description: Its value, as in rabbitmq.conf.
+                          description: Value of the setting, as in rabbitmq.conf.
                           type: string
                           minLength: 1
                           maxLength: 16
@@ -3036,7 +3036,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -3045,7 +3045,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3060,7 +3060,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -3076,14 +3076,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -3094,7 +3094,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -3112,12 +3112,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               workers:
-                description: "Long-running processes that take no requests: a fixed number of pods, a singleton, or as many as the backlog of a queue needs."
+                description: Long-running processes that serve no requests. Each runs as a fixed number of pods or as a singleton, or scales with the backlog of a queue.
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -3143,7 +3143,7 @@ spec:
                     message: "`scaling` follows the backlog of a queue: set `queue`, or use `replicas` or `scaling.mode: External`"
                   properties:
                     name:
-                      description: "Name of the worker; part of the names of its objects."
+                      description: Name of the worker, used in the names of its objects.
                       type: string
                       minLength: 1
                       maxLength: 20
@@ -3151,12 +3151,12 @@ spec:
                       - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                         message: "`name` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                     image:
-                      description: "The container image; the web tier's when not given."
+                      description: "Container image. Defaults to the web tier's image."
                       type: string
                       minLength: 0
                       maxLength: 512
                     command:
-                      description: "Replaces the image's entry point."
+                      description: "Overrides the image's entrypoint."
                       type: array
                       minItems: 0
                       maxItems: 64
@@ -3166,7 +3166,7 @@ spec:
                         minLength: 0
                         maxLength: 4096
                     args:
-                      description: "Arguments of the command, or of the image's entry point."
+                      description: "Arguments to `command`, or to the image's entrypoint."
                       type: array
                       minItems: 0
                       maxItems: 64
@@ -3176,7 +3176,7 @@ spec:
                         minLength: 0
                         maxLength: 4096
                     env:
-                      description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                      description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                       type: array
                       minItems: 0
                       maxItems: 128
@@ -3198,12 +3198,12 @@ spec:
                             - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
-                            description: The value itself. Put what is secret into a Secret and refer to it.
+                            description: Literal value. For sensitive data, reference a Secret instead.
                             type: string
                             minLength: 0
                             maxLength: 32768
                           valueFrom:
-                            description: Where the value is read from.
+                            description: Source of the value.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -3245,13 +3245,13 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               fieldRef:
-                                description: Something that the pod itself says.
+                                description: Selects a field of the pod.
                                 type: object
                                 required:
                                 - fieldPath
                                 properties:
                                   fieldPath:
-                                    description: "The field, for example `metadata.name` or `status.podIP`."
+                                    description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                     type: string
                                     minLength: 1
                                     maxLength: 128
@@ -3259,13 +3259,13 @@ spec:
                                     - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                       message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                               resourceFieldRef:
-                                description: What the container asks for or may use.
+                                description: Selects a resource request or limit of the container.
                                 type: object
                                 required:
                                 - resource
                                 properties:
                                   resource:
-                                    description: "Which amount: cpu in whole cores, memory in bytes."
+                                    description: Resource to select. CPU is in whole cores, memory in bytes.
                                     type: string
                                     enum:
                                     - limits.cpu
@@ -3275,7 +3275,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     envFrom:
-                      description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                      description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                       type: array
                       minItems: 0
                       maxItems: 16
@@ -3288,7 +3288,7 @@ spec:
                           message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                         properties:
                           secretRef:
-                            description: A Secret of the same namespace.
+                            description: A Secret in the same namespace.
                             type: object
                             required:
                             - name
@@ -3299,7 +3299,7 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           configMapRef:
-                            description: A ConfigMap of the same namespace.
+                            description: A ConfigMap in the same namespace.
                             type: object
                             required:
                             - name
@@ -3310,12 +3310,12 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           prefix:
-                            description: Put before the name of each variable.
+                            description: Prefix added to each variable name.
                             type: string
                             minLength: 0
                             maxLength: 64
                     volumes:
-                      description: "Files beside the image: each volume says what it is and where the application sees it."
+                      description: "Volumes of the pods, each with its source and its mount path in the application's container."
                       type: array
                       minItems: 0
                       maxItems: 32
@@ -3337,7 +3337,7 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !self.startsWith('binding-')"
                               message: "`name` of a volume must consist of lower-case letters, digits or '-', begin and end with a letter or digit, and may not begin with `binding-`"
                           mountPath:
-                            description: "Where the application sees it; without it only further containers do."
+                            description: "Mount path in the application's container. If unset, only init containers and sidecars can mount the volume."
                             type: string
                             minLength: 1
                             maxLength: 1024
@@ -3345,15 +3345,15 @@ spec:
                             - rule: "self.matches('^/[^:]*$')"
                               message: "`mountPath` must begin with '/' and may not have a ':'"
                           subPath:
-                            description: Only this file or folder of the volume, not all of it.
+                            description: File or directory within the volume to mount instead of its root.
                             type: string
                             minLength: 0
                             maxLength: 1024
                           readOnly:
-                            description: "Nothing can be written into it. Default: false."
+                            description: "If true, the volume is mounted read-only. Default: false."
                             type: boolean
                           configMap:
-                            description: The keys of a ConfigMap, as files.
+                            description: Mounts the keys of a ConfigMap as files.
                             type: object
                             required:
                             - name
@@ -3364,7 +3364,7 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           secret:
-                            description: The keys of a Secret, as files.
+                            description: Mounts the keys of a Secret as files.
                             type: object
                             required:
                             - secretName
@@ -3375,7 +3375,7 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           persistentVolumeClaim:
-                            description: A claim that is there already. Pods on several nodes can share it only where its access mode lets them.
+                            description: An existing PVC. Pods on different nodes can share it only if its access mode allows that.
                             type: object
                             required:
                             - claimName
@@ -3386,17 +3386,17 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           emptyDir:
-                            description: An empty folder that lasts as long as the pod.
+                            description: "An empty directory that shares the pod's lifetime."
                             type: object
                             minProperties: 0
                             properties:
                               medium:
-                                description: "In memory, where it counts against the pod's limit; on the node's disk when not given."
+                                description: "Storage medium. `Memory` counts against the pod's memory limit. Defaults to the node's disk."
                                 type: string
                                 enum:
                                 - Memory
                               sizeLimit:
-                                description: A pod that has more in it is evicted, for example 64Mi.
+                                description: Maximum size, such as 64Mi. A pod that exceeds it is evicted.
                                 type: string
                                 minLength: 1
                                 maxLength: 32
@@ -3406,7 +3406,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     initContainers:
-                      description: "Containers that run to their end, one after the other, before the application starts in this pod. What is to run once for all pods belongs into `migration`."
+                      description: "Containers that run to completion, in order, before the application starts in each pod. Use `migration` for a task that must run once for all pods."
                       type: array
                       minItems: 0
                       maxItems: 4
@@ -3425,12 +3425,12 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                               message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                           image:
-                            description: "The container image. The application's when not given, and then with its environment and volumes."
+                            description: "Container image. If unset, the container uses the application's image, environment and volumes."
                             type: string
                             minLength: 1
                             maxLength: 512
                           command:
-                            description: "Replaces the image's entry point."
+                            description: "Overrides the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -3440,7 +3440,7 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           args:
-                            description: "Arguments of the command, or of the image's entry point."
+                            description: "Arguments to `command`, or to the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -3450,7 +3450,7 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           env:
-                            description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                            description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -3472,12 +3472,12 @@ spec:
                                   - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
-                                  description: The value itself. Put what is secret into a Secret and refer to it.
+                                  description: Literal value. For sensitive data, reference a Secret instead.
                                   type: string
                                   minLength: 0
                                   maxLength: 32768
                                 valueFrom:
-                                  description: Where the value is read from.
+                                  description: Source of the value.
                                   type: object
                                   minProperties: 0
                                   x-kubernetes-validations:
@@ -3519,13 +3519,13 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                     fieldRef:
-                                      description: Something that the pod itself says.
+                                      description: Selects a field of the pod.
                                       type: object
                                       required:
                                       - fieldPath
                                       properties:
                                         fieldPath:
-                                          description: "The field, for example `metadata.name` or `status.podIP`."
+                                          description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                           type: string
                                           minLength: 1
                                           maxLength: 128
@@ -3533,13 +3533,13 @@ spec:
                                           - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                             message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                     resourceFieldRef:
-                                      description: What the container asks for or may use.
+                                      description: Selects a resource request or limit of the container.
                                       type: object
                                       required:
                                       - resource
                                       properties:
                                         resource:
-                                          description: "Which amount: cpu in whole cores, memory in bytes."
+                                          description: Resource to select. CPU is in whole cores, memory in bytes.
                                           type: string
                                           enum:
                                           - limits.cpu
@@ -3549,7 +3549,7 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                           envFrom:
-                            description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -3562,7 +3562,7 @@ spec:
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                               properties:
                                 secretRef:
-                                  description: A Secret of the same namespace.
+                                  description: A Secret in the same namespace.
                                   type: object
                                   required:
                                   - name
@@ -3573,7 +3573,7 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                 configMapRef:
-                                  description: A ConfigMap of the same namespace.
+                                  description: A ConfigMap in the same namespace.
                                   type: object
                                   required:
                                   - name
@@ -3584,12 +3584,12 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                 prefix:
-                                  description: Put before the name of each variable.
+                                  description: Prefix added to each variable name.
                                   type: string
                                   minLength: 0
                                   maxLength: 64
                           volumeMounts:
-                            description: "Which of `volumes` it sees, and where."
+                            description: "Entries of `volumes` to mount in the container."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -3606,7 +3606,7 @@ spec:
                                   minLength: 1
                                   maxLength: 63
                                 mountPath:
-                                  description: Where the container sees it.
+                                  description: Mount path in the container.
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
@@ -3614,17 +3614,17 @@ spec:
                                   - rule: "self.matches('^/[^:]*$')"
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
-                                  description: Only this file or folder of the volume, not all of it.
+                                  description: File or directory within the volume to mount instead of its root.
                                   type: string
                                   minLength: 0
                                   maxLength: 1024
                                 readOnly:
-                                  description: "Nothing can be written into it. Default: false."
+                                  description: "If true, the volume is mounted read-only. Default: false."
                                   type: boolean
                             x-kubernetes-list-map-keys:
                             - mountPath
                           resources:
-                            description: What it asks for and may use.
+                            description: Resource requests and limits of the container.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -3632,7 +3632,7 @@ spec:
                               message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                             properties:
                               requests:
-                                description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                                description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -3644,7 +3644,7 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                               limits:
-                                description: The most that each pod may use, by resource name.
+                                description: Maximum resources that each pod may use, by name.
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -3656,7 +3656,7 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                           runAsUser:
-                            description: The user that it runs as, for an image that would run as root.
+                            description: User ID of the container, for an image that would otherwise run as root.
                             type: integer
                             format: int32
                             minimum: 1
@@ -3664,7 +3664,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     sidecars:
-                      description: "Containers that run beside the application. They start before it and before `initContainers`, and end after it."
+                      description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it."
                       type: array
                       minItems: 0
                       maxItems: 4
@@ -3683,12 +3683,12 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                               message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                           image:
-                            description: "The container image. The application's when not given, and then with its environment and volumes."
+                            description: "Container image. If unset, the container uses the application's image, environment and volumes."
                             type: string
                             minLength: 1
                             maxLength: 512
                           command:
-                            description: "Replaces the image's entry point."
+                            description: "Overrides the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -3698,7 +3698,7 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           args:
-                            description: "Arguments of the command, or of the image's entry point."
+                            description: "Arguments to `command`, or to the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -3708,7 +3708,7 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           env:
-                            description: Environment variables, as a value or by reference to a Secret or ConfigMap of the same namespace, or to what the pod says of itself.
+                            description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -3730,12 +3730,12 @@ spec:
                                   - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
-                                  description: The value itself. Put what is secret into a Secret and refer to it.
+                                  description: Literal value. For sensitive data, reference a Secret instead.
                                   type: string
                                   minLength: 0
                                   maxLength: 32768
                                 valueFrom:
-                                  description: Where the value is read from.
+                                  description: Source of the value.
                                   type: object
                                   minProperties: 0
                                   x-kubernetes-validations:
@@ -3777,13 +3777,13 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                     fieldRef:
-                                      description: Something that the pod itself says.
+                                      description: Selects a field of the pod.
                                       type: object
                                       required:
                                       - fieldPath
                                       properties:
                                         fieldPath:
-                                          description: "The field, for example `metadata.name` or `status.podIP`."
+                                          description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                           type: string
                                           minLength: 1
                                           maxLength: 128
@@ -3791,13 +3791,13 @@ spec:
                                           - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                             message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                     resourceFieldRef:
-                                      description: What the container asks for or may use.
+                                      description: Selects a resource request or limit of the container.
                                       type: object
                                       required:
                                       - resource
                                       properties:
                                         resource:
-                                          description: "Which amount: cpu in whole cores, memory in bytes."
+                                          description: Resource to select. CPU is in whole cores, memory in bytes.
                                           type: string
                                           enum:
                                           - limits.cpu
@@ -3807,7 +3807,7 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                           envFrom:
-                            description: "Secrets and ConfigMaps of which every key becomes an environment variable. One that `env` has too is that of `env`."
+                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -3820,7 +3820,7 @@ spec:
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                               properties:
                                 secretRef:
-                                  description: A Secret of the same namespace.
+                                  description: A Secret in the same namespace.
                                   type: object
                                   required:
                                   - name
@@ -3831,7 +3831,7 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                 configMapRef:
-                                  description: A ConfigMap of the same namespace.
+                                  description: A ConfigMap in the same namespace.
                                   type: object
                                   required:
                                   - name
@@ -3842,12 +3842,12 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                 prefix:
-                                  description: Put before the name of each variable.
+                                  description: Prefix added to each variable name.
                                   type: string
                                   minLength: 0
                                   maxLength: 64
                           volumeMounts:
-                            description: "Which of `volumes` it sees, and where."
+                            description: "Entries of `volumes` to mount in the container."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -3864,7 +3864,7 @@ spec:
                                   minLength: 1
                                   maxLength: 63
                                 mountPath:
-                                  description: Where the container sees it.
+                                  description: Mount path in the container.
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
@@ -3872,17 +3872,17 @@ spec:
                                   - rule: "self.matches('^/[^:]*$')"
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
-                                  description: Only this file or folder of the volume, not all of it.
+                                  description: File or directory within the volume to mount instead of its root.
                                   type: string
                                   minLength: 0
                                   maxLength: 1024
                                 readOnly:
-                                  description: "Nothing can be written into it. Default: false."
+                                  description: "If true, the volume is mounted read-only. Default: false."
                                   type: boolean
                             x-kubernetes-list-map-keys:
                             - mountPath
                           resources:
-                            description: What it asks for and may use.
+                            description: Resource requests and limits of the container.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -3890,7 +3890,7 @@ spec:
                               message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                             properties:
                               requests:
-                                description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                                description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -3902,7 +3902,7 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                               limits:
-                                description: The most that each pod may use, by resource name.
+                                description: Maximum resources that each pod may use, by name.
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -3914,7 +3914,7 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                           runAsUser:
-                            description: The user that it runs as, for an image that would run as root.
+                            description: User ID of the container, for an image that would otherwise run as root.
                             type: integer
                             format: int32
                             minimum: 1
@@ -3922,12 +3922,12 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     queue:
-                      description: "The queue that it consumes, one of `queue.queues`. Leave it out for a worker that takes its jobs from Redis or the database."
+                      description: "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that takes its jobs from Redis or the database."
                       type: string
                       minLength: 1
                       maxLength: 40
                     resources:
-                      description: What each worker pod asks for and may use.
+                      description: Resource requests and limits of each worker pod.
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -3935,7 +3935,7 @@ spec:
                         message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                       properties:
                         requests:
-                          description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                          description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -3947,7 +3947,7 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                         limits:
-                          description: The most that each pod may use, by resource name.
+                          description: Maximum resources that each pod may use, by name.
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -3959,7 +3959,7 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                     maxProcessingSeconds:
-                      description: "The longest that one message takes, in seconds. A worker that is to go has so long to finish. Default: 60."
+                      description: "Maximum time to process one message, in seconds. A terminating worker has this long to finish. Default: 60."
                       type: integer
                       format: int32
                       minimum: 1
@@ -3982,43 +3982,43 @@ spec:
                         message: "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower `minReplicas`"
                       properties:
                         mode:
-                          description: "`Backlog` follows the messages that wait and are worked on. `External` leaves the count to an autoscaler of yours, such as KEDA. Default: `Backlog`."
+                          description: "`Backlog` scales by the number of waiting and in-progress messages. `External` leaves the replica count to your own autoscaler, such as KEDA. Default: `Backlog`."
                           type: string
                           enum:
                           - Backlog
                           - External
                         minReplicas:
-                          description: "The fewest; with 0 none runs while nothing is to be done. Default: 0."
+                          description: "Minimum number of pods. With 0, the worker scales to zero while idle. Default: 0."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 1000
                         maxReplicas:
-                          description: "The most. Default: 10."
+                          description: "Maximum number of pods. Default: 10."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000
                         messagesPerWorker:
-                          description: "Messages that one worker gets done in a minute. Default: 50."
+                          description: "Number of messages that one worker processes per minute. Default: 50."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 1000000
                         drainTargetSeconds:
-                          description: "A backlog is to be gone after so many seconds. Default: 60."
+                          description: "Target time to clear the backlog, in seconds. Default: 60."
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 86400
                         cooldownSeconds:
-                          description: "Fewer workers only once fewer were enough for so many seconds. Default: 60."
+                          description: "How long fewer workers must be sufficient before a scale-down, in seconds. Default: 60."
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 3600
                     health:
-                      description: "When a worker counts as healthy. With `command` or `port`, a pod is ready while the check succeeds and is restarted after six failures in a row."
+                      description: "Health check of the worker. With `command` or `port`, a pod is ready while the check succeeds and is restarted after six consecutive failures."
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -4028,7 +4028,7 @@ spec:
                         message: "`path` must begin with '/' and needs `port`"
                       properties:
                         command:
-                          description: "Runs in the worker's container; exit code 0 means healthy."
+                          description: "Command to run in the worker's container. Exit code 0 means healthy."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -4044,7 +4044,7 @@ spec:
                           minimum: 1
                           maximum: 65535
                         path:
-                          description: "With `port`: a path that must answer HTTP GET with 200 to 399."
+                          description: "Path on `port` that must respond to HTTP GET with a status of 200 to 399."
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -4129,7 +4129,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
-                          description: The pods run on nodes with these labels only.
+                          description: Labels that a node must have to run the pods.
                           type: object
                           minProperties: 0
                           maxProperties: 32
@@ -4138,7 +4138,7 @@ spec:
                             minLength: 0
                             maxLength: 63
                         tolerations:
-                          description: Taints of nodes that the pods put up with.
+                          description: Node taints that the pods tolerate.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -4153,7 +4153,7 @@ spec:
                               message: "`value` may not be set when `operator` is `Exists`"
                             properties:
                               key:
-                                description: "Key of the taint; none means every taint."
+                                description: Key of the taint. Empty matches all taints.
                                 type: string
                                 minLength: 0
                                 maxLength: 317
@@ -4169,14 +4169,14 @@ spec:
                                 minLength: 0
                                 maxLength: 63
                               effect:
-                                description: "Effect of the taint; none means every effect."
+                                description: Effect of the taint. Empty matches all effects.
                                 type: string
                                 enum:
                                 - NoSchedule
                                 - PreferNoSchedule
                                 - NoExecute
                               tolerationSeconds:
-                                description: "How long a `NoExecute` taint is put up with, in seconds."
+                                description: "How long a `NoExecute` taint is tolerated, in seconds."
                                 type: integer
                                 format: int32
                                 minimum: 0
@@ -4187,7 +4187,7 @@ spec:
                           minLength: 0
                           maxLength: 253
                         imagePullSecrets:
-                          description: "Secrets with the credentials of the image's registry."
+                          description: Secrets with credentials for the image registry.
                           type: array
                           minItems: 0
                           maxItems: 8
@@ -4205,20 +4205,20 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         podTemplatePatch:
-                          description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                          description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                           maxLength: 16384
                           pattern: "^(\\s*\\{|$)"
                           x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
               migration:
-                description: "What has to be done once before the first pod of each release (another `web.image` or another command), as a change of the database's schema. It runs with the image, environment, volumes and bindings of the web tier. Until it is done the pods there are stay; when it fails the release goes no further."
+                description: "Task that runs once before the first pod of each release (a new `web.image` or command), such as a database schema migration. It uses the web tier's image, environment, volumes and bindings. Existing pods keep running until it completes. If it fails, the release stops."
                 type: object
                 required:
                 - command
                 properties:
                   command:
-                    description: "The program and its arguments, in the application's image."
+                    description: "Command and arguments to run in the application's image."
                     type: array
                     minItems: 0
                     maxItems: 64
@@ -4231,7 +4231,7 @@ spec:
                     - rule: "size(self) > 0"
                       message: "`command` must have at least the name of a program"
                   timeoutSeconds:
-                    description: A migration that takes longer has failed, in seconds.
+                    description: Time after which the migration counts as failed, in seconds.
                     type: integer
                     format: int32
                     minimum: 1
@@ -4260,12 +4260,12 @@ spec:
                           - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
-                          description: The value itself. Put what is secret into a Secret and refer to it.
+                          description: Literal value. For sensitive data, reference a Secret instead.
                           type: string
                           minLength: 0
                           maxLength: 32768
                         valueFrom:
-                          description: Where the value is read from.
+                          description: Source of the value.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -4307,13 +4307,13 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                             fieldRef:
-                              description: Something that the pod itself says.
+                              description: Selects a field of the pod.
                               type: object
                               required:
                               - fieldPath
                               properties:
                                 fieldPath:
-                                  description: "The field, for example `metadata.name` or `status.podIP`."
+                                  description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                   type: string
                                   minLength: 1
                                   maxLength: 128
@@ -4321,13 +4321,13 @@ spec:
                                   - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                     message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                             resourceFieldRef:
-                              description: What the container asks for or may use.
+                              description: Selects a resource request or limit of the container.
                               type: object
                               required:
                               - resource
                               properties:
                                 resource:
-                                  description: "Which amount: cpu in whole cores, memory in bytes."
+                                  description: Resource to select. CPU is in whole cores, memory in bytes.
                                   type: string
                                   enum:
                                   - limits.cpu
@@ -4337,7 +4337,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   resources:
-                    description: "Requests and limits of the pod; `web.resources` if not set."
+                    description: "Resource requests and limits of the pod. Defaults to `web.resources`."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
@@ -4345,7 +4345,7 @@ spec:
                       message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -4357,7 +4357,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: The most that each pod may use, by resource name.
+                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -4425,7 +4425,7 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: The pods run on nodes with these labels only.
+                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -4434,7 +4434,7 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Taints of nodes that the pods put up with.
+                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -4449,7 +4449,7 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: "Key of the taint; none means every taint."
+                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
@@ -4465,14 +4465,14 @@ spec:
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: "Effect of the taint; none means every effect."
+                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is put up with, in seconds."
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
@@ -4483,7 +4483,7 @@ spec:
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: "Secrets with the credentials of the image's registry."
+                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -4501,12 +4501,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               jobs:
-                description: What runs on a schedule, with the image, environment, volumes and bindings of the web tier.
+                description: "Scheduled jobs. They use the web tier's image, environment, volumes and bindings."
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -4519,7 +4519,7 @@ spec:
                   - command
                   properties:
                     name:
-                      description: "Name of the job; part of the names of its objects."
+                      description: Name of the job, used in the names of its objects.
                       type: string
                       minLength: 1
                       maxLength: 46
@@ -4527,7 +4527,7 @@ spec:
                       - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                         message: "`name` of a job must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                     schedule:
-                      description: "Five fields: minute, hour, day of month, month, day of week, as in `0 6 * * MON-FRI`; or one of @yearly @monthly @weekly @daily @hourly."
+                      description: "Cron expression with five fields (minute, hour, day of month, month, day of week), such as `0 6 * * MON-FRI`, or one of @yearly, @monthly, @weekly, @daily and @hourly."
                       type: string
                       minLength: 1
                       maxLength: 200
@@ -4535,12 +4535,12 @@ spec:
                       - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
                         message: "`schedule` must have five fields, for example `0 6 * * *`"
                     timeZone:
-                      description: "The time zone of the schedule by its IANA name, as `Europe/Berlin`; as a rule UTC when not given."
+                      description: "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC."
                       type: string
                       minLength: 1
                       maxLength: 64
                     command:
-                      description: "The program and its arguments, in the application's image."
+                      description: "Command and arguments to run in the application's image."
                       type: array
                       minItems: 0
                       maxItems: 64
@@ -4553,13 +4553,13 @@ spec:
                       - rule: "size(self) > 0"
                         message: "`command` must have at least the name of a program"
                     timeoutSeconds:
-                      description: "A run that takes longer is stopped and has failed, in seconds. Retries and waiting for a node count. Default: 3600."
+                      description: "Time after which a run is stopped and counts as failed, in seconds. Includes retries and time spent waiting for a node. Default: 3600."
                       type: integer
                       format: int32
                       minimum: 1
                       maximum: 604800
                     retries:
-                      description: "How often a failed run is started again. Use 0 for a job that must not run twice. Default: 1."
+                      description: "Number of times a failed run is retried. Use 0 for a job that must not run twice. Default: 1."
                       type: integer
                       format: int32
                       minimum: 0
@@ -4587,12 +4587,12 @@ spec:
                             - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
-                            description: The value itself. Put what is secret into a Secret and refer to it.
+                            description: Literal value. For sensitive data, reference a Secret instead.
                             type: string
                             minLength: 0
                             maxLength: 32768
                           valueFrom:
-                            description: Where the value is read from.
+                            description: Source of the value.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -4634,13 +4634,13 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               fieldRef:
-                                description: Something that the pod itself says.
+                                description: Selects a field of the pod.
                                 type: object
                                 required:
                                 - fieldPath
                                 properties:
                                   fieldPath:
-                                    description: "The field, for example `metadata.name` or `status.podIP`."
+                                    description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                     type: string
                                     minLength: 1
                                     maxLength: 128
@@ -4648,13 +4648,13 @@ spec:
                                     - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                       message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                               resourceFieldRef:
-                                description: What the container asks for or may use.
+                                description: Selects a resource request or limit of the container.
                                 type: object
                                 required:
                                 - resource
                                 properties:
                                   resource:
-                                    description: "Which amount: cpu in whole cores, memory in bytes."
+                                    description: Resource to select. CPU is in whole cores, memory in bytes.
                                     type: string
                                     enum:
                                     - limits.cpu
@@ -4664,7 +4664,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     resources:
-                      description: "Requests and limits of the pod; `web.resources` if not set."
+                      description: "Resource requests and limits of the pod. Defaults to `web.resources`."
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -4672,7 +4672,7 @@ spec:
                         message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                       properties:
                         requests:
-                          description: "What is reserved for each pod, by resource name: `cpu: 500m`, not 0.5."
+                          description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -4684,7 +4684,7 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                         limits:
-                          description: The most that each pod may use, by resource name.
+                          description: Maximum resources that each pod may use, by name.
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -4752,7 +4752,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
-                          description: The pods run on nodes with these labels only.
+                          description: Labels that a node must have to run the pods.
                           type: object
                           minProperties: 0
                           maxProperties: 32
@@ -4761,7 +4761,7 @@ spec:
                             minLength: 0
                             maxLength: 63
                         tolerations:
-                          description: Taints of nodes that the pods put up with.
+                          description: Node taints that the pods tolerate.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -4776,7 +4776,7 @@ spec:
                               message: "`value` may not be set when `operator` is `Exists`"
                             properties:
                               key:
-                                description: "Key of the taint; none means every taint."
+                                description: Key of the taint. Empty matches all taints.
                                 type: string
                                 minLength: 0
                                 maxLength: 317
@@ -4792,14 +4792,14 @@ spec:
                                 minLength: 0
                                 maxLength: 63
                               effect:
-                                description: "Effect of the taint; none means every effect."
+                                description: Effect of the taint. Empty matches all effects.
                                 type: string
                                 enum:
                                 - NoSchedule
                                 - PreferNoSchedule
                                 - NoExecute
                               tolerationSeconds:
-                                description: "How long a `NoExecute` taint is put up with, in seconds."
+                                description: "How long a `NoExecute` taint is tolerated, in seconds."
                                 type: integer
                                 format: int32
                                 minimum: 0
@@ -4810,7 +4810,7 @@ spec:
                           minLength: 0
                           maxLength: 253
                         imagePullSecrets:
-                          description: "Secrets with the credentials of the image's registry."
+                          description: Secrets with credentials for the image registry.
                           type: array
                           minItems: 0
                           maxItems: 8
@@ -4828,25 +4828,25 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         podTemplatePatch:
-                          description: "A strategic merge patch of the pod template, for what no field covers, as an object or as JSON text: `{spec: {priorityClassName: high}}`. Containers, volumes, environment and the like are merged by their key (`kubectl scalableapp plan` shows the containers' names), other lists are replaced; null, or \"$patch\": \"delete\", takes away. Labels that select the pods cannot be changed."
+                          description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                           maxLength: 16384
                           pattern: "^(\\s*\\{|$)"
                           x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
           status:
-            description: What was found, written by the operator.
+            description: Observed state, written by the operator.
             type: object
             default:
               observedGeneration: -1
             properties:
               observedGeneration:
-                description: "The generation of the spec that this status speaks of; -1 before there is any."
+                description: "Generation of the spec that this status is based on; -1 before the first status is written."
                 type: integer
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application is as asked for. `Reconciling`: it is on the way there. `Stalled`: it will not get there without somebody's help. `Paused`: the operator only observes. `WebReady`: the web tier serves with the capacity asked for. `ZonesSatisfied`: every zone that is named has its share of pods (`ZoneLost`: the others have it for now). `LoadBalancerReady`: HAProxy stands in front of the web tier. `CircuitOpen`: a circuit breaker answers in the web tier's place (Unknown: the operator cannot ask the balancers). `Exposed`: the way in from outside is made and has an address. `PartiallyEnforced`: a clause of the spec that this way in cannot keep. `CDNReady`: the edges stand in front of everything, and none gives out anything older than the present epoch. `ServingStale`: no origin answers an edge, which gives out what it kept beyond its time. `DatabaseReady`: the primary takes writes, with the standby that `durability` asks for. `ReplicationHealthy`: every standby follows it closely. `QueueReady`: a majority of the brokers takes and hands out messages, and every queue is there. `WorkersReady`: the fewest workers that are asked for are ready, and those that a backlog calls for start."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start."
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -4862,18 +4862,18 @@ spec:
                   - message
                   properties:
                     type:
-                      description: Name of the condition.
+                      description: Type of the condition.
                       type: string
                       maxLength: 316
                     status:
-                      description: Whether it holds.
+                      description: Status of the condition.
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     observedGeneration:
-                      description: The generation of the spec that the condition speaks of.
+                      description: Generation of the spec that the condition is based on.
                       type: integer
                       format: int64
                       minimum: 0
@@ -4882,21 +4882,21 @@ spec:
                       type: string
                       format: date-time
                     reason:
-                      description: The cause as one word, for programs.
+                      description: Machine-readable reason, in one word.
                       type: string
                       minLength: 1
                       maxLength: 1024
                       pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
                     message:
-                      description: The cause in words, for people.
+                      description: Human-readable explanation.
                       type: string
                       maxLength: 32768
               stage:
-                description: "The furthest stage of growth that the spec describes, from `SingleServer` over `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb` and `MultiZone` to `Queue`."
+                description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`."
                 type: string
                 maxLength: 64
               endpoints:
-                description: Where the application can be reached.
+                description: Addresses at which the application is reachable.
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -4909,11 +4909,11 @@ spec:
                   - address
                   properties:
                     name:
-                      description: What it leads to.
+                      description: Name of the endpoint.
                       type: string
                       maxLength: 63
                     address:
-                      description: "URL. `web` is as seen from inside the cluster, `public` from outside."
+                      description: "URL of the endpoint. `web` is for clients inside the cluster, `public` for those outside."
                       type: string
                       maxLength: 512
               web:
@@ -4921,12 +4921,12 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Pods that there are.
+                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Pods that are ready.
+                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
@@ -4935,11 +4935,11 @@ spec:
                     type: string
                     maxLength: 1024
                   summary:
-                    description: Ready and wanted pods, for the eye.
+                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   zones:
-                    description: Its pods by zone, where zones are named.
+                    description: "Web pods by zone, if `zones` is set."
                     type: array
                     maxItems: 32
                     x-kubernetes-list-type: map
@@ -4951,26 +4951,26 @@ spec:
                       - name
                       properties:
                         name:
-                          description: The zone.
+                          description: Name of the zone.
                           type: string
                           maxLength: 63
                         weight:
-                          description: "Its weight; 0 while it is drained."
+                          description: "Weight of the zone; 0 while it is drained."
                           type: integer
                           format: int32
                           minimum: 0
                         replicas:
-                          description: Pods that there are.
+                          description: Current number of pods.
                           type: integer
                           format: int32
                           minimum: 0
                         ready:
-                          description: Pods that are ready.
+                          description: Number of ready pods.
                           type: integer
                           format: int32
                           minimum: 0
                   zoneSummary:
-                    description: Zones that have their share of pods and zones that are to have one, for the eye.
+                    description: Zones that have their share of pods, out of those that should, for display.
                     type: string
                     maxLength: 32
               loadBalancer:
@@ -4978,38 +4978,38 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Pods that there are.
+                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Pods that are ready.
+                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted pods, for the eye.
+                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   entry:
-                    description: Which pods the public Service leads to.
+                    description: Tier that the public Service routes to.
                     type: string
                     enum:
                     - Web
                     - LoadBalancer
               exposure:
-                description: The way in from outside.
+                description: The external entry point.
                 type: object
                 properties:
                   type:
-                    description: What it is made of.
+                    description: Type of the entry point.
                     type: string
                     enum:
                     - LoadBalancer
                     - Ingress
                     - Gateway
                   address:
-                    description: "The address that the platform gave it; names of `host` have to lead there."
+                    description: "Address assigned by the platform. DNS records for `host` must point to it."
                     type: string
                     maxLength: 253
               cdn:
@@ -5017,29 +5017,29 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Pods that there are.
+                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Pods that are ready.
+                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted pods, for the eye.
+                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   epoch:
-                    description: "What the edges may give out belongs to this; a new one (after a rollout of the web tier, or with a new `purgeToken`) lets go of everything kept before."
+                    description: "Current cache epoch. Edges serve only responses of this epoch, so a new one (after a rollout of the web tier or a change of `purgeToken`) invalidates the cache."
                     type: string
                     maxLength: 64
                   edgesOnEpoch:
-                    description: Edges that said they are on this epoch, and all of them, for the eye.
+                    description: Edges that report this epoch, out of all edges, for display.
                     type: string
                     maxLength: 32
                   entry:
-                    description: Whether the public Service leads to the edges or past them.
+                    description: Whether the public Service routes to the edges or bypasses them.
                     type: string
                     enum:
                     - Edge
@@ -5049,43 +5049,43 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Pods that there are, the primary included.
+                    description: Current number of pods, including the primary.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Pods that are ready.
+                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted pods, for the eye.
+                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   primary:
-                    description: "The pod that takes writes; absent while there is none."
+                    description: "The pod that accepts writes; absent while there is none."
                     type: string
                     maxLength: 253
                   primaryZone:
-                    description: Its zone, where pods are labelled with theirs.
+                    description: Zone of the primary, if pods have a zone label.
                     type: string
                     maxLength: 63
                   synchronousStandby:
-                    description: The pod that has every acknowledged write, and takes over. Absent when commits wait for no standby.
+                    description: The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.
                     type: string
                     maxLength: 253
                   timeline:
-                    description: "PostgreSQL's count of primaries; one more for each change."
+                    description: PostgreSQL timeline, which increases by one with each change of primary.
                     type: integer
                     format: int64
                     minimum: 0
                   lagMiB:
-                    description: "How far the slowest standby is behind, in coarse steps; 0 below 64 MiB."
+                    description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."
                     type: integer
                     format: int64
                     minimum: 0
                   members:
-                    description: Each member that Patroni knows.
+                    description: Members known to Patroni.
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: atomic
@@ -5096,31 +5096,31 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Its pod.
+                          description: "Name of the member's pod."
                           type: string
                           maxLength: 253
                         role:
-                          description: What it does.
+                          description: Role of the member.
                           type: string
                           enum:
                           - Primary
                           - SynchronousStandby
                           - Standby
                         state:
-                          description: "In Patroni's words: a healthy primary is `running`, a healthy standby `streaming`."
+                          description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
                           type: string
                           maxLength: 64
                         zone:
-                          description: Its zone, where pods are labelled with theirs.
+                          description: Zone of the member, if pods have a zone label.
                           type: string
                           maxLength: 63
                         timeline:
-                          description: The timeline that it is on.
+                          description: PostgreSQL timeline of the member.
                           type: integer
                           format: int64
                           minimum: 0
                         lagMiB:
-                          description: "How far this standby is behind, in coarse steps; 0 below 64 MiB."
+                          description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."
                           type: integer
                           format: int64
                           minimum: 0
@@ -5138,7 +5138,7 @@ spec:
                               format: int64
                               minimum: 0
                             keptBytes:
-                              description: How much of it was saved.
+                              description: Size of the saved part.
                               type: integer
                               format: int64
                               minimum: 0
@@ -5148,25 +5148,25 @@ spec:
                               format: int64
                               minimum: 0
               cache:
-                description: The members of the cache, those for sessions included.
+                description: The cache members, including those for sessions.
                 type: object
                 properties:
                   members:
-                    description: Members that there are to be.
+                    description: Desired number of members.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Members that have the data.
+                    description: Number of members that have the data.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted members, for the eye.
+                    description: Ready and desired members, for display.
                     type: string
                     maxLength: 32
                   primary:
-                    description: "The pod that takes writes; one for the cache and one for sessions where there are both."
+                    description: The pod that accepts writes. With both a cache and sessions, one pod for each.
                     type: string
                     maxLength: 256
               queue:
@@ -5174,17 +5174,17 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Brokers that there are.
+                    description: Current number of brokers.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Brokers that are ready.
+                    description: Number of ready brokers.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted brokers, for the eye.
+                    description: Ready and desired brokers, for display.
                     type: string
                     maxLength: 32
                   primary:
@@ -5196,34 +5196,34 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: Pods that there are.
+                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Pods that are ready.
+                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and wanted pods, for the eye.
+                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
               migration:
-                description: The migration of the release that is asked for.
+                description: The migration of the desired release.
                 type: object
                 properties:
                   job:
-                    description: The Job that it is, whose log tells what it did.
+                    description: "Name of the migration's Job, whose log has the output."
                     type: string
                     maxLength: 63
                   retries:
-                    description: How often it was started again because a server was unavailable.
+                    description: Number of retries because a server was unavailable.
                     type: integer
                     format: int32
                     minimum: 0
                   lastLogLines:
-                    description: The end of the log of its last failed run, with credentials masked.
+                    description: Last log lines of the most recent failed run, with credentials masked.
                     type: array
                     maxItems: 20
                     x-kubernetes-list-type: atomic
@@ -5231,26 +5231,26 @@ spec:
                       type: string
                       maxLength: 300
               jobs:
-                description: What runs on a schedule.
+                description: The scheduled jobs.
                 type: object
                 properties:
                   scheduled:
-                    description: Jobs that there are.
+                    description: Number of scheduled jobs.
                     type: integer
                     format: int32
                     minimum: 0
                   failing:
-                    description: Jobs of which the last run has failed or cannot start.
+                    description: Number of jobs whose last run failed or cannot start.
                     type: integer
                     format: int32
                     minimum: 0
                   finishing:
-                    description: Jobs that were removed from the spec and still finish a run.
+                    description: Number of jobs that were removed from the spec and are still finishing a run.
                     type: integer
                     format: int32
                     minimum: 0
               singlePointsOfFailure:
-                description: What takes the application down when it fails alone.
+                description: Components whose failure alone takes the application down.
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: atomic
@@ -5262,56 +5262,56 @@ spec:
                   - why
                   properties:
                     tier:
-                      description: The tier it belongs to.
+                      description: Tier of the component.
                       type: string
                       maxLength: 63
                     what:
-                      description: What can fail.
+                      description: The component that can fail.
                       type: string
                       maxLength: 256
                     why:
-                      description: Why nothing takes over, and what would help.
+                      description: Why there is no failover, and how to add it.
                       type: string
                       maxLength: 512
               effective:
-                description: Defaults that depend on other fields, as they were resolved.
+                description: Resolved values of defaults that depend on other fields.
                 type: object
                 properties:
                   web:
-                    description: "The web tier's."
+                    description: Resolved defaults of the web tier.
                     type: object
                     properties:
                       replicas:
-                        description: "How many pods, where neither `replicas` nor `autoscaling` was given."
+                        description: "Number of pods, if neither `replicas` nor `autoscaling` is set."
                         type: integer
                         format: int32
                         minimum: 0
                       minReplicas:
-                        description: "The fewest pods, where `autoscaling.minReplicas` are too few for the zones."
+                        description: "Minimum number of pods, if `autoscaling.minReplicas` is too low for the zones."
                         type: integer
                         format: int32
                         minimum: 0
                       cpuRequest:
-                        description: The request for cpu that autoscaling is measured against, where none was given.
+                        description: CPU request that autoscaling measures against, if none is set.
                         type: string
                         maxLength: 32
                   database:
-                    description: "The database's."
+                    description: Resolved defaults of the database.
                     type: object
                     properties:
                       durability:
-                        description: "What a commit waits for, where `durability` was not given."
+                        description: "Durability mode, if `durability` is not set."
                         type: string
                         enum:
                         - Synchronous
                         - PreferSynchronous
                         - Asynchronous
                   exposure:
-                    description: Of the way in from outside.
+                    description: Resolved defaults of the external entry point.
                     type: object
                     properties:
                       gatewayClassName:
-                        description: The GatewayClass, the only one of the cluster or the one the operator was given.
+                        description: "The GatewayClass in use: the one configured for the operator, or the only one in the cluster."
                         type: string
                         maxLength: 253
           apiVersion:
