@@ -518,7 +518,7 @@ spec:
               cpu: 500m
               memory: 128Mi
             requests:
-              cpu: 10m
+              cpu: 100m
               memory: 32Mi
           securityContext:
             allowPrivilegeEscalation: false

@@ -64,8 +64,8 @@ chaos:
   dashboard:
     enabled: false     # a ConfigMap for Grafana's sidecar
     labels: {grafana_dashboard: "1"}
-  resources:
-    requests: {cpu: 10m, memory: 32Mi}
+  resources:           # a controller that gets no CPU for 3 s on a busy node cannot judge a run
+    requests: {cpu: 100m, memory: 32Mi}
     limits: {cpu: 500m, memory: 128Mi}
 
 alerts:                # application not Ready, stalled, circuit open or not scaling; operator behind or absent

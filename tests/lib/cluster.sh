@@ -85,13 +85,13 @@ localImageValues() {
 }
 
 # installOperator ID: with Helm, or brings it to this build. The ID makes pods start anew when only the image changed. The
-# limits of the chart are for a release build: one for tests needs several times the processor.
+# chart's resources are for a release build: a debug build needs several times the CPU.
 installOperator() {
     # shellcheck disable=SC2046  # a command of several words
     $(helmCommand) upgrade --install scalableapp charts/scalableapp --namespace "$system" --create-namespace \
         --set-string "image.repository=${operatorImage%:*}" --set-string "image.tag=${operatorImage##*:}" \
         $(localImageValues) --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true \
-        --set resources.limits.cpu=null,chaos.resources.limits.cpu=null \
+        --set resources.limits.cpu=null,chaos.resources.limits.cpu=null,chaos.resources.requests.cpu=400m \
         --set-string "podAnnotations.build=$1" --wait --timeout 180s
 }
 

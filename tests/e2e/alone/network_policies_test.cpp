@@ -157,7 +157,11 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
         EXPECT_EQ(get(stranger, metrics), "") << process;
     }
 
-    // The policies let a run's ledger in.
+    // The policies let a run's ledger in. Nine idle servers of the other tiers take so much of two
+    // slow CPUs that the chaos controller cannot observe a steady state, so they go first.
+    becomes(R"({"spec":{"cache":null,"queue":null,"workers":null}})", 180s);
+    kubectl({"delete", "pods", "-l", "scalableapp.dev/tier in (cache,queue)", "--grace-period=1",
+             "--timeout=30s"});
     EXPECT_GT(
         base::intAt(survives("database-failover"), "/status/measurements/writes/acknowledged"), 0);
 }
