@@ -34,11 +34,14 @@ spec:
     command: [sleep, infinity]
     securityContext: *locked
     envFrom: [{secretRef: {name: shop-sessions}}]
+    env: [{name: REDISCLI_AUTH, valueFrom: {secretKeyRef: {name: shop-sessions, key: password}}}]
   - name: queue
     image: base:1
     command: [sleep, infinity]
     securityContext: *locked
     envFrom: [{secretRef: {name: shop-queue}}]
+    # The application's user has no access to the management API.
+    env: [{name: login, valueFrom: {secretKeyRef: {name: shop-rabbitmq, key: login}}}]
 )";
 
 class FirstRelease : public ClusterTest {
@@ -105,7 +108,7 @@ class FirstRelease : public ClusterTest {
     }
 
     static std::string post(const std::string& path, const std::string& body) {
-        return R"(curl -fsS -u "$username:$password" -H content-type:application/json )"
+        return R"(curl -fsS -u "$login" -H content-type:application/json )"
                "\"http://$host:15672/api/" +
                path + "\" -d '" + body + "'";
     }
@@ -113,7 +116,7 @@ class FirstRelease : public ClusterTest {
     void fill() const {
         in("database",
            R"sh(psql "$uri" -c "create table kept as select generate_series(1, 1000) n")sh");
-        in("sessions", R"(seq -f 'set session:%g kept' 100 | redis-cli -u "$uri")");
+        in("sessions", R"(seq -f 'set session:%g kept' 100 | redis-cli -h "$host" | grep -c OK)");
         in("queue", "for _ in $(seq 20); do " +
                         post("exchanges/%2F/amq.default/publish",
                              R"({"routing_key":"kept","payload":"order","payload_encoding":)"
@@ -125,13 +128,17 @@ class FirstRelease : public ClusterTest {
         EXPECT_EQ(in("database", R"(psql "$uri" -Atc "select count(*), sum(n) from kept")"),
                   "1000|500500\n");
         EXPECT_EQ(
-            in("sessions", R"(seq -f 'get session:%g' 100 | redis-cli -u "$uri" | grep -c kept)"),
+            in("sessions", R"(seq -f 'get session:%g' 100 | redis-cli -h "$host" | grep -c kept)"),
             "100\n");
         auto messages = base::parseJson(
             in("queue", post("queues/%2F/kept/get",
                              R"({"count":50,"ackmode":"ack_requeue_false","encoding":"auto"})")));
         ASSERT_TRUE(messages.ok());
         EXPECT_EQ(messages->size(), 20U);
+        EXPECT_TRUE(eventually(60s, "the worker logs in with its old password", [&] {
+            return in("queue", R"(curl -fsS -u "$login" "http://$host:15672/api/consumers")")
+                       .find(R"("name":"orders")") != std::string::npos;
+        }));
     }
 
     void restart(const std::string& tier) const {
@@ -169,6 +176,7 @@ TEST_F(FirstRelease, IsUpgradedWithoutARestartAndItsDataSurvivesOne) {
     apply(kClients);
     ASSERT_TRUE(kubectl({"wait", "--for=condition=Ready", "pod/clients"}).ok());
     fill();
+    ASSERT_FALSE(HasFailure());
     const auto pods = podsOf("scalableapp.dev/app=shop");
 
     ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
