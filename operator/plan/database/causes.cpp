@@ -78,7 +78,9 @@ std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCl
         return std::tuple(member.timeline, member.lagBytes >= 0, -member.lagBytes);
     };
     for (const auto& member : cluster.members) {
-        if (member.state == "running" && (best == nullptr || rank(member) > rank(*best))) {
+        // The first member of a new cluster also runs without a leader, but has no timeline yet.
+        const bool standby = member.state == "running" && member.timeline > 0;
+        if (standby && (best == nullptr || rank(member) > rank(*best))) {
             best = &member;
         }
     }

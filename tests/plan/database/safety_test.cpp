@@ -69,6 +69,16 @@ TEST(DatabaseSafety, WithoutASafeStandbyTheStatusSaysHowToPromoteOne) {
     EXPECT_THAT(ready(), HasSubstr("pod shop-pg-1 scalableapp.dev/promote=accept-data-loss"));
 }
 
+TEST(DatabaseSafety, ASlowBootstrapIsNotALostPrimary) {
+    auto spec = app(R"({"replicas":0})");
+    auto seen = running(spec, {{"replica", {.state = "running"}}});
+    patchAnswers(seen, "/cluster", [](Json& cluster) { cluster["members"][0].erase("timeline"); });
+    auto status = plan::planApp(spec, seen).status;
+    spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+    seen.now += std::chrono::seconds(30);
+    EXPECT_THAT(base::dumpJson(plan::planApp(spec, seen).status), Not(HasSubstr("NoSafeStandby")));
+}
+
 TEST(DatabaseSafety, AStandbyIsPromotedByForceOnlyWithoutALeader) {
     auto planWith = [](const Member& first, const char* request) {
         auto seen = running(app(), {first, {"replica", {.state = "running"}}});
