@@ -77,7 +77,7 @@ TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
     ASSERT_TRUE(readySays("database: ClaimPending \"data-shop-pg-0\""));
     provideSmallVolume();
     ASSERT_TRUE(becomesReady("shop", 240s));
-    ask("shop-pg-0", "create table written as select 1 as number");
+    ASSERT_EQ(ask("shop-pg-0", "create table written as select 1 as number"), "SELECT 1\n");
 
     kubectl({"exec", "disk", "--", "cp", "/dev/zero", "/disk/ballast"});
     ASSERT_TRUE(readySays("database: DiskFull \"data-shop-pg-0\""));
@@ -93,7 +93,7 @@ TEST_F(ServerCauses, APendingClaimAndAFullDisk) {
 
     ASSERT_TRUE(kubectl({"exec", "disk", "--", "rm", "/disk/ballast"}).ok());
     ASSERT_TRUE(becomesReady("shop", 240s));
-    EXPECT_EQ(stored(), std::set{1});
+    EXPECT_TRUE(eventually(30s, "the row is there", [&] { return stored() == std::set{1}; }));
 }
 
 TEST_F(ServerCauses, AParameterThatKeepsPostgresqlFromStarting) {
