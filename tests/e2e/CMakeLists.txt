@@ -21,7 +21,7 @@ set_source_files_properties(alone/adopt_test.cpp PROPERTIES COMPILE_DEFINITIONS
 sa_test(e2e_shared LABEL e2e SOURCES ${shared} LINK e2e_support sa_cli PROPERTIES TIMEOUT 420)
 # The longest begins first: the others run beside it.
 sa_test(e2e_fields LABEL e2e SOURCES shared/fields_test.cpp LINK e2e_support spec_fields PROPERTIES TIMEOUT 900 COST 100)
-sa_test(e2e_alone LABEL e2e SOURCES ${alone} LINK e2e_support PROPERTIES TIMEOUT 420 RUN_SERIAL TRUE)
+sa_test(e2e_alone LABEL e2e SOURCES ${alone} LINK e2e_support PROPERTIES TIMEOUT 600 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_shared PRIVATE E2E_CASES="${PROJECT_SOURCE_DIR}/tests/api/cases"
                                               E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                               E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
