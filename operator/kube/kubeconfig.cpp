@@ -15,16 +15,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
+struct Named {
+    YAML::Node node;
+    KubeconfigOrigin origin;
+};
+
 // The merged files. Their entries are still YAML: only those that the context selects are read.
 struct Kubeconfig {
-    std::map<std::string, KubeconfigEntry> clusters;
-    std::map<std::string, KubeconfigEntry> users;
-    std::map<std::string, KubeconfigEntry> contexts;
+    std::map<std::string, Named> clusters;
+    std::map<std::string, Named> users;
+    std::map<std::string, Named> contexts;
     std::string currentContext;
     std::string sources;
 };
 
-std::string listNames(const std::map<std::string, KubeconfigEntry>& parts) {
+std::string listNames(const std::map<std::string, Named>& parts) {
     std::string out;
     for (const auto& [name, part] : parts) {
         out += (out.empty() ? "" : ", ") + name;
@@ -32,12 +37,12 @@ std::string listNames(const std::map<std::string, KubeconfigEntry>& parts) {
     return out.empty() ? "none is defined" : "use one of " + out;
 }
 
-void collect(const YAML::Node& root, const char* list, const char* part,
-             const KubeconfigEntry& origin, std::map<std::string, KubeconfigEntry>& out) {
+void collect(const YAML::Node& root, const char* list, const char* part, const Named& origin,
+             std::map<std::string, Named>& out) {
     for (const auto& written : root[list]) {
         const YAML::Node entry = withMergedKeys(written);
         if (entry.IsMap() && entry["name"] && entry["name"].IsScalar()) {
-            KubeconfigEntry named = origin;
+            Named named = origin;
             named.node =
                 entry[part] ? withMergedKeys(entry[part]) : YAML::Node(YAML::NodeType::Map);
             out.emplace(entry["name"].Scalar(), named);  // the first file that names it wins
@@ -55,7 +60,7 @@ base::Status merge(const std::string& yaml, const std::string& source, const std
             return base::fail(
                 source + ": no kubeconfig: want a YAML map with clusters, users and " + "contexts");
         }
-        const KubeconfigEntry origin{{}, source, directory};
+        const Named origin{{}, {source, directory}};
         for (const char* list : {"clusters", "users", "contexts"}) {
             if (root[list] && !root[list].IsSequence() && !root[list].IsNull()) {
                 return base::fail(source + ": field " + list + ": want a list");
@@ -97,7 +102,7 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
                           " does not exist: " + listNames(config.contexts));
     }
     const YAML::Node& node = context->second.node;
-    const std::string at = context->second.source + ": context " + inQuotes(name);
+    const std::string at = context->second.origin.source + ": context " + inQuotes(name);
     ClusterConfig out;
     out.contextName = name;
     auto cluster = config.clusters.find(scalarAt(node, "cluster"));
@@ -105,7 +110,9 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
         return base::fail(at + ": cluster " + inQuotes(scalarAt(node, "cluster")) +
                           " does not exist: " + listNames(config.clusters));
     }
-    if (auto read = readClusterEntry(cluster->first, cluster->second, out); !read) {
+    if (auto read =
+            readClusterEntry(cluster->first, cluster->second.node, cluster->second.origin, out);
+        !read) {
         return base::fail(read.error().message);
     }
     if (!scalarAt(node, "user").empty()) {
@@ -114,7 +121,8 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
             return base::fail(at + ": user " + inQuotes(scalarAt(node, "user")) +
                               " does not exist: " + listNames(config.users));
         }
-        if (auto read = readUserEntry(user->first, user->second, out); !read) {
+        if (auto read = readUserEntry(user->first, user->second.node, user->second.origin, out);
+            !read) {
             return base::fail(read.error().message);
         }
     }

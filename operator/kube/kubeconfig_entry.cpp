@@ -1,5 +1,7 @@
 #include "kube/kubeconfig_entry.h"
 
+#include <yaml-cpp/yaml.h>
+
 #include <cmath>
 #include <filesystem>
 #include <map>
@@ -19,10 +21,11 @@ namespace fs = std::filesystem;
 // Reads the fields of one named part; the first thing wrong is kept.
 class Reader {
   public:
-    Reader(const KubeconfigEntry& part, std::string what) : part_(part), what_(std::move(what)) {}
+    Reader(const YAML::Node& node, const KubeconfigOrigin& origin, std::string what)
+        : node_(node), origin_(origin), what_(std::move(what)) {}
 
-    std::string string(const char* field) const { return scalarAt(part_.node, field); }
-    bool boolean(const char* field) { return boolean(part_.node, field, field); }
+    std::string string(const char* field) const { return scalarAt(node_, field); }
+    bool boolean(const char* field) { return boolean(node_, field, field); }
     // `name` is what messages call it.
     bool boolean(const YAML::Node& node, const char* field, const char* name) {
         const std::string value = scalarAt(node, field);
@@ -45,17 +48,17 @@ class Reader {
             return out;
         }
         for (const auto& entry : map) {
-            const std::string key = entry.first.as<std::string>("");
+            const auto key = entry.first.as<std::string>("");
             readList(entry.second, field + ("." + key), out[key]);
         }
         return out;
     }
-    YAML::Node node(const char* field) const { return part_.node[field]; }
+    YAML::Node node(const char* field) const { return node_[field]; }
 
     std::string path(const char* field) {
         std::string value = string(field);
         if (!value.empty() && fs::path(value).is_relative()) {
-            value = (fs::path(part_.directory) / value).lexically_normal().string();
+            value = (fs::path(origin_.directory) / value).lexically_normal().string();
         }
         return value;
     }
@@ -87,7 +90,7 @@ class Reader {
     }
     void fail(const std::string& field, const std::string& message) {
         if (!error_) {
-            error_ = part_.source + ": " + what_ + ": field " + field + ": " + message;
+            error_ = origin_.source + ": " + what_ + ": field " + field + ": " + message;
         }
     }
     base::Status status() const {
@@ -108,7 +111,8 @@ class Reader {
         }
     }
 
-    const KubeconfigEntry& part_;
+    const YAML::Node& node_;
+    const KubeconfigOrigin& origin_;
     std::string what_;
     std::optional<std::string> error_;
 };
@@ -222,7 +226,7 @@ void readCluster(Reader& cluster, ClusterConfig& out) {
     }
 }
 
-void readExec(Reader& user, const KubeconfigEntry& part, ClusterConfig& out) {
+void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) {
     const YAML::Node exec = withMergedKeys(user.node("exec"));
     if (!exec || !exec.IsMap()) {
         return;
@@ -249,7 +253,7 @@ void readExec(Reader& user, const KubeconfigEntry& part, ClusterConfig& out) {
     if (out.exec.command.find('/') != std::string::npos &&
         fs::path(out.exec.command).is_relative()) {
         out.exec.command =
-            (fs::path(part.directory) / out.exec.command).lexically_normal().string();
+            (fs::path(origin.directory) / out.exec.command).lexically_normal().string();
     }
     for (const auto& arg : exec["args"]) {
         out.exec.args.push_back(arg.as<std::string>(""));
@@ -285,7 +289,7 @@ void readAuthProvider(Reader& user, ClusterConfig& out) {
     }
 }
 
-void readUser(Reader& user, const KubeconfigEntry& part, ClusterConfig& out) {
+void readUser(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) {
     out.clientCertificate = user.material("client-certificate");
     out.clientKey = user.material("client-key");
     if (out.clientCertificate.empty() != out.clientKey.empty()) {
@@ -294,7 +298,7 @@ void readUser(Reader& user, const KubeconfigEntry& part, ClusterConfig& out) {
     }
     out.token.data = user.string("token");
     out.token.file = user.readable("tokenFile");
-    readExec(user, part, out);
+    readExec(user, origin, out);
     readImpersonation(user, out.impersonate);
     readAuthProvider(user, out);
     if (!user.string("username").empty()) {
@@ -315,17 +319,17 @@ std::string inQuotes(const std::string& name) {
     return "\"" + name + "\"";
 }
 
-base::Status readClusterEntry(const std::string& name, const KubeconfigEntry& entry,
-                              ClusterConfig& out) {
-    Reader reader(entry, "cluster " + inQuotes(name));
+base::Status readClusterEntry(const std::string& name, const YAML::Node& node,
+                              const KubeconfigOrigin& origin, ClusterConfig& out) {
+    Reader reader(node, origin, "cluster " + inQuotes(name));
     readCluster(reader, out);
     return reader.status();
 }
 
-base::Status readUserEntry(const std::string& name, const KubeconfigEntry& entry,
-                           ClusterConfig& out) {
-    Reader reader(entry, "user " + inQuotes(name));
-    readUser(reader, entry, out);
+base::Status readUserEntry(const std::string& name, const YAML::Node& node,
+                           const KubeconfigOrigin& origin, ClusterConfig& out) {
+    Reader reader(node, origin, "user " + inQuotes(name));
+    readUser(reader, origin, out);
     return reader.status();
 }
 
