@@ -87,6 +87,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"web.volumes[].emptyDir.sizeLimit", {"1Gi", "2Gi"}},
         {"web.initContainers[].volumeMounts[].mountPath", {"/a", "/b"}},
         {"web.health.livenessPath", {"/a", "/b"}},
+        {"jobs[].retries", {0, 2}},  // the default, 1, is not in the schema
         {"jobs[].schedule", {"0 6 * * *", "@daily"}},
         {"jobs[].timeZone", {"Europe/Berlin", "UTC"}},
         {"web.health.path", {"/healthz", "/other"}},

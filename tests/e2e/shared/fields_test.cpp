@@ -94,6 +94,10 @@ class Fields : public ClusterTest {
     Children children() const {
         Children out;
         for (const auto& object : list(kKinds, "scalableapp.dev/app")) {
+            // The salt outlives the tier that needed it, as that tier's Secrets do.
+            if (base::textAt(object, "/metadata/name").ends_with("-password-salt")) {
+                continue;
+            }
             auto app = base::stringAt(object, "/metadata/labels/scalableapp.dev~1app").value_or("");
             out[app][object.value("kind", "") + "/" +
                      base::stringAt(object, "/metadata/name").value_or("")] = intended(object);
