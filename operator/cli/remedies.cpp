@@ -1,10 +1,10 @@
 #include "cli/remedies.h"
 
 #include "base/json.h"
+#include "plan/common/filled.h"
 #include "plan/failures.h"
 #include "plan/root_cause.h"
 #include "plan/tier.h"
-#include "plan/workload/filled.h"
 
 namespace cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/lookup.h"
-#include "plan/workload/kept_template.h"
+#include "plan/stateful/kept_template.h"
 
 namespace cli {
 namespace {

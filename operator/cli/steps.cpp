@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "plan/common/children.h"
 #include "plan/diff.h"
-#include "plan/workload/children.h"
 
 namespace cli {
 namespace {

@@ -4,10 +4,10 @@
 #include <tuple>
 
 #include "api/condition.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/pod/web_pods.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

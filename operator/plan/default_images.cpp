@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "base/json.h"
-#include "plan/workload/children.h"
+#include "plan/common/children.h"
 
 namespace plan {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "plan/workload/filled.h"
+#include "plan/common/filled.h"
 
 namespace plan {
 namespace {

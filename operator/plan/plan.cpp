@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <set>
 
+#include "plan/common/children.h"
+#include "plan/common/load_count.h"
+#include "plan/common/names.h"
+#include "plan/common/requeue.h"
 #include "plan/diff.h"
+#include "plan/stateful/kept_template.h"
 #include "plan/status.h"
 #include "plan/tier.h"
-#include "plan/workload/children.h"
-#include "plan/workload/kept_template.h"
-#include "plan/workload/load_count.h"
-#include "plan/workload/names.h"
-#include "plan/workload/requeue.h"
 
 namespace plan {
 namespace {

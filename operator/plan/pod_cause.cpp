@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "base/redact.h"
 #include "base/text.h"
-#include "plan/workload/web_pods.h"
+#include "plan/pod/web_pods.h"
 
 namespace plan {
 namespace {

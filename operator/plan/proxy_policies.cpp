@@ -3,12 +3,12 @@
 #include "api/condition.h"
 #include "plan/cdn/cdn.h"
 #include "plan/cdn/nginx.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/network_policy.h"
 
 namespace plan {
 namespace {

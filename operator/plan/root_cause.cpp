@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "plan/common/annotations.h"
 #include "plan/failures.h"
+#include "plan/pod/web_pods.h"
 #include "plan/pod_cause.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

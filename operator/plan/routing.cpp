@@ -6,12 +6,12 @@
 #include "api/labels.h"
 #include "plan/adoption.h"
 #include "plan/cdn/cdn.h"
+#include "plan/common/children.h"
+#include "plan/common/edge_key.h"
+#include "plan/common/names.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/pod/web_pods.h"
 #include "plan/tier.h"
-#include "plan/workload/children.h"
-#include "plan/workload/edge_key.h"
-#include "plan/workload/names.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

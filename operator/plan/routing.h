@@ -17,8 +17,8 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/common/web_groups.h"
 #include "plan/plan.h"
-#include "plan/workload/web_groups.h"
 
 namespace plan {
 

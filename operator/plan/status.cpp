@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "plan/common/requeue.h"
 #include "plan/stage.h"
-#include "plan/workload/requeue.h"
 
 namespace plan {
 namespace {

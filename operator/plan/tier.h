@@ -25,7 +25,7 @@ namespace plan {
 
 struct TierIntents {
     std::vector<base::Json> objects;
-    // Where they may be missing (see workload/secrets.h): each costs a request.
+    // Where they may be missing (see stateful/secrets.h): each costs a request.
     std::vector<SecretIntent> secrets = {};
     // To its pods, once its objects are applied. The next reconcile sees what came of them.
     std::vector<PodRequest> orders = {};

@@ -5,8 +5,8 @@
 #include "base/json.h"
 #include "base/log.h"
 #include "plan/adoption.h"
+#include "plan/common/children.h"
 #include "plan/diff.h"
-#include "plan/workload/children.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {

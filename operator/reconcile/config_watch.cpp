@@ -1,7 +1,7 @@
 #include "reconcile/config_watch.h"
 
 #include "kube/client.h"
-#include "plan/workload/config.h"
+#include "plan/pod/config.h"
 
 namespace reconcile {
 namespace {

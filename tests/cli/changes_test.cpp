@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include "plan/workload/kept_template.h"
+#include "plan/stateful/kept_template.h"
 
 namespace {
 

@@ -5,9 +5,9 @@
 
 #include "plan/cdn/epoch.h"
 #include "plan/cdn/reports.h"
+#include "plan/common/children.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
-#include "plan/workload/children.h"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // A changed ConfigMap or Secret reaches the pods that use it by a rollout, and nothing else does.
-#include "plan/workload/config.h"
+#include "plan/pod/config.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // Whoever stands before the web pods checks them as their readiness probe does.
-#include "plan/workload/web_health.h"
+#include "plan/pod/web_health.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // An operator upgrade restarts no server; a change of its pods' spec and `restart --tier` do.
-#include "plan/workload/kept_template.h"
+#include "plan/stateful/kept_template.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,10 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/common/children.h"
 #include "plan/loadbalancer/circuits.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
-#include "plan/workload/children.h"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // What of a log may stand in a status.
-#include "plan/workload/log_excerpt.h"
+#include "plan/common/log_excerpt.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // How long who waits for whom: no proxy gives up before the one behind it, and none is ended while
 // it still has a request.
-#include "plan/workload/timeouts.h"
+#include "plan/common/timeouts.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

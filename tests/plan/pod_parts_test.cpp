@@ -8,7 +8,7 @@
 
 #include "cli/yaml.h"
 #include "plan/objects.h"
-#include "plan/workload/web_pods.h"
+#include "plan/pod/web_pods.h"
 
 namespace {
 

@@ -2,10 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/common/network_policy.h"
 #include "plan/objects.h"
 #include "plan/proxy_policies.h"
 #include "plan/simulation.h"
-#include "plan/workload/network_policy.h"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // Pods are split by weight, and one more pod never moves another.
-#include "plan/workload/apportion.h"
+#include "plan/common/apportion.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "plan/common/children.h"
 #include "plan/diff.h"
 #include "plan/objects.h"
-#include "plan/workload/children.h"
 
 namespace plan_test {
 namespace {

@@ -1,5 +1,5 @@
 // A patch of a pod template is merged as the API server's own strategic merge does it.
-#include "plan/workload/strategic_merge.h"
+#include "plan/pod/strategic_merge.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "plan/objects.h"
+#include "plan/pod/pod_resources.h"
 #include "plan/resizing.h"
-#include "plan/workload/pod_resources.h"
 
 namespace {
 

@@ -2,9 +2,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/common/rollout.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
-#include "plan/workload/rollout.h"
 
 namespace {
 

@@ -8,7 +8,7 @@
 #include "cli/adopt/tools.h"
 #include "cli/adopt/way_in.h"
 #include "plan/plan.h"
-#include "plan/workload/web_pods.h"
+#include "plan/pod/web_pods.h"
 
 namespace cli::adopt {
 namespace {

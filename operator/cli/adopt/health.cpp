@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "plan/workload/web_pods.h"
+#include "plan/pod/web_pods.h"
 
 namespace cli::adopt {
 namespace {

@@ -6,8 +6,8 @@
 #include "cli/adopt/defaults.h"
 #include "cli/adopt/fields.h"
 #include "cli/adopt/health.h"
-#include "plan/workload/strategic_merge.h"
-#include "plan/workload/web_pods.h"
+#include "plan/pod/strategic_merge.h"
+#include "plan/pod/web_pods.h"
 
 namespace cli::adopt {
 namespace {

@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "kube/encoding.h"
-#include "plan/workload/brokers.h"
+#include "plan/queue/backlog.h"
 
 namespace cli::remote {
 namespace {

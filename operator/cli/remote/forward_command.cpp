@@ -7,7 +7,7 @@
 #include "cli/remote/tunnel.h"
 #include "plan/cache/sets.h"
 #include "plan/database/names.h"
-#include "plan/workload/brokers.h"
+#include "plan/queue/backlog.h"
 
 namespace cli::remote {
 namespace {

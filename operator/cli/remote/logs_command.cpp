@@ -16,13 +16,13 @@
 #include "kube/encoding.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
+#include "plan/common/release.h"
 #include "plan/database/names.h"
 #include "plan/jobs/jobs.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/pod/web_pods.h"
+#include "plan/queue/backlog.h"
 #include "plan/workers/workers.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/release.h"
-#include "plan/workload/web_pods.h"
 
 namespace cli::remote {
 namespace {

@@ -12,8 +12,8 @@
 #include "cli/remote/tunnel.h"
 #include "cli/table.h"
 #include "kube/encoding.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
-#include "plan/workload/brokers.h"
 
 namespace cli::remote {
 namespace {

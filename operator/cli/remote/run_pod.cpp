@@ -1,7 +1,7 @@
 #include "cli/remote/run_pod.h"
 
-#include "plan/workload/names.h"
-#include "plan/workload/program_pod.h"
+#include "plan/common/names.h"
+#include "plan/pod/program_pod.h"
 
 namespace cli::remote {
 namespace {

@@ -9,7 +9,7 @@
 #include "cli/remote/interrupt.h"
 #include "plan/cache/sets.h"
 #include "plan/database/names.h"
-#include "plan/workload/brokers.h"
+#include "plan/queue/backlog.h"
 #include "reconcile/resources.h"
 
 namespace cli::remote {

@@ -7,14 +7,14 @@
 #include "plan/cache/rollout.h"
 #include "plan/cache/sets.h"
 #include "plan/cache/state.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/network_policy.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/secrets.h"
-#include "plan/workload/stateful_set.h"
-#include "plan/workload/volumes.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/common/rollout.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/stateful_set.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "base/quantity.h"
 #include "plan/cache/embedded.h"
+#include "plan/common/names.h"
 #include "plan/default_images.h"
-#include "plan/workload/kept_template.h"
-#include "plan/workload/names.h"
-#include "plan/workload/pod_template.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {

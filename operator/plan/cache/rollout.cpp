@@ -4,7 +4,7 @@
 
 #include "plan/diff.h"
 #include "plan/root_cause.h"
-#include "plan/workload/stateful_set.h"
+#include "plan/stateful/stateful_set.h"
 
 namespace plan {
 namespace {

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "plan/cache/limits.h"
-#include "plan/workload/children.h"
+#include "plan/common/children.h"
 
 namespace plan {
 namespace {

@@ -5,10 +5,10 @@
 #include "api/condition.h"
 #include "plan/cache/rollout.h"
 #include "plan/cache/sets.h"
-#include "plan/workload/requeue.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/stateful_set.h"
-#include "plan/workload/volumes.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/stateful/stateful_set.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

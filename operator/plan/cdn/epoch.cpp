@@ -5,13 +5,13 @@
 #include <map>
 
 #include "plan/cdn/groups.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/web_groups.h"
 #include "plan/diff.h"
+#include "plan/pod/pod_resources.h"
+#include "plan/pod/web_pods.h"
 #include "plan/root_cause.h"
-#include "plan/workload/children.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_resources.h"
-#include "plan/workload/web_groups.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

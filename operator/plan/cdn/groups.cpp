@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "plan/common/children.h"
 #include "plan/root_cause.h"
-#include "plan/workload/children.h"
 
 namespace plan {
 

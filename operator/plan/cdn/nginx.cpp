@@ -6,7 +6,7 @@
 #include <cstring>
 
 #include "plan/cdn/nginx_parts.h"
-#include "plan/workload/timeouts.h"
+#include "plan/common/timeouts.h"
 
 namespace plan {
 namespace {

@@ -28,7 +28,7 @@
 #include <string>
 
 #include "api/cdn.h"
-#include "plan/workload/limits.h"
+#include "plan/common/limits.h"
 
 namespace plan {
 

@@ -1,6 +1,6 @@
 #include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx.h"
-#include "plan/workload/filled.h"
+#include "plan/common/filled.h"
 
 namespace plan {
 

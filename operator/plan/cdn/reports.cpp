@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
-#include "plan/workload/questions.h"
+#include "plan/common/polls.h"
 
 namespace plan {
 namespace {

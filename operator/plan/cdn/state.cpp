@@ -9,9 +9,9 @@
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
 #include "plan/cdn/reports.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/rollout.h"
 
 namespace plan {
 namespace {

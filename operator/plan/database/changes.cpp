@@ -4,12 +4,12 @@
 #include <vector>
 
 #include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/root_cause.h"
-#include "plan/workload/children.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/stateful_set.h"
+#include "plan/stateful/stateful_set.h"
 
 namespace plan {
 namespace {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "plan/common/children.h"
+#include "plan/common/network_policy.h"
 #include "plan/database/changes.h"
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
@@ -9,12 +11,10 @@
 #include "plan/database/pods.h"
 #include "plan/database/state.h"
 #include "plan/database/validation.h"
-#include "plan/workload/children.h"
-#include "plan/workload/network_policy.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/secrets.h"
-#include "plan/workload/stateful_set.h"
-#include "plan/workload/volumes.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/stateful_set.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

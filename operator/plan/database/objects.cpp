@@ -4,12 +4,12 @@
 #include <string>
 
 #include "api/labels.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
 #include "plan/database/names.h"
 #include "plan/root_cause.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/secrets.h"
-#include "plan/workload/volumes.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

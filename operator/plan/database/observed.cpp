@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "plan/common/children.h"
 #include "plan/database/names.h"
-#include "plan/workload/children.h"
 
 namespace plan {
 namespace {

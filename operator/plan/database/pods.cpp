@@ -1,11 +1,11 @@
 #include "plan/database/pods.h"
 
 #include "base/version.h"
+#include "plan/common/annotations.h"
+#include "plan/common/names.h"
 #include "plan/database/names.h"
 #include "plan/database/patroni.h"
-#include "plan/workload/names.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_template.h"
+#include "plan/pod/pod_template.h"
 
 namespace plan {
 namespace {

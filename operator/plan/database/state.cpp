@@ -4,13 +4,13 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
 #include "plan/database/causes.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
-#include "plan/workload/children.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/volumes.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

@@ -4,10 +4,10 @@
 
 #include "api/condition.h"
 #include "plan/adoption.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/pod/web_pods.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

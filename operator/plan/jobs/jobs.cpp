@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "api/labels.h"
-#include "plan/workload/children.h"
-#include "plan/workload/job_runs.h"
-#include "plan/workload/log_excerpt.h"
-#include "plan/workload/names.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/program_pod.h"
-#include "plan/workload/release.h"
-#include "plan/workload/requeue.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/log_excerpt.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/common/requeue.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/program_pod.h"
 
 namespace plan {
 namespace {

@@ -2,11 +2,11 @@
 
 #include <string_view>
 
+#include "plan/common/children.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
-#include "plan/workload/children.h"
-#include "plan/workload/questions.h"
-#include "plan/workload/rollout.h"
 
 namespace plan {
 namespace {

@@ -6,11 +6,11 @@
 #include <cstdio>
 #include <numeric>
 
+#include "plan/common/edge_key.h"
+#include "plan/common/timeouts.h"
 #include "plan/loadbalancer/haproxy_breaker.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
-#include "plan/workload/edge_key.h"
-#include "plan/workload/timeouts.h"
 
 namespace plan {
 namespace {

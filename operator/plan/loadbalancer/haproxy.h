@@ -26,7 +26,7 @@
 #include <vector>
 
 #include "api/traffic.h"
-#include "plan/workload/limits.h"
+#include "plan/common/limits.h"
 
 namespace plan {
 
@@ -50,7 +50,7 @@ enum class AddressFrom { Connection, AnyHeader, HeaderOfEdges };
 struct HaproxyModel {
     std::string app;
     std::vector<HaproxyPool> pools;
-    // How a pod is checked (workload/web_health.h); without a path it only has to take a connection.
+    // How a pod is checked (pod/web_health.h); without a path it only has to take a connection.
     std::string healthPath = "/healthz";
     std::vector<api::NameValue> healthHeaders = {};
     int64_t healthPort = 0;  // 0: that of requests

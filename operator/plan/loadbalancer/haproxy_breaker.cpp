@@ -3,8 +3,8 @@
 #include <cctype>
 #include <cstdio>
 
+#include "plan/common/filled.h"
 #include "plan/loadbalancer/embedded.h"
-#include "plan/workload/filled.h"
 
 namespace plan {
 namespace {

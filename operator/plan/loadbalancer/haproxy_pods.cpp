@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <vector>
 
+#include "plan/common/children.h"
+#include "plan/common/filled.h"
+#include "plan/common/web_groups.h"
 #include "plan/loadbalancer/embedded.h"
-#include "plan/workload/children.h"
-#include "plan/workload/filled.h"
-#include "plan/workload/web_groups.h"
-#include "plan/workload/web_pods.h"
+#include "plan/pod/web_pods.h"
 
 namespace plan {
 namespace {

@@ -1,7 +1,7 @@
 #include "plan/loadbalancer/haproxy_retry.h"
 
+#include "plan/common/filled.h"
 #include "plan/loadbalancer/embedded.h"
-#include "plan/workload/filled.h"
 
 namespace plan {
 namespace {

@@ -1,6 +1,6 @@
+#include "plan/common/filled.h"
 #include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy.h"
-#include "plan/workload/filled.h"
 
 namespace plan {
 

@@ -3,24 +3,24 @@
 #include <algorithm>
 #include <set>
 
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/edge_key.h"
+#include "plan/common/limits.h"
+#include "plan/common/names.h"
+#include "plan/common/timeouts.h"
+#include "plan/common/web_groups.h"
 #include "plan/diff.h"
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
 #include "plan/loadbalancer/state.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/web_health.h"
+#include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/edge_key.h"
-#include "plan/workload/limits.h"
-#include "plan/workload/names.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/timeouts.h"
-#include "plan/workload/web_groups.h"
-#include "plan/workload/web_health.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

@@ -1,12 +1,12 @@
 #include "plan/loadbalancer/state.h"
 
 #include "api/condition.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/routing.h"
-#include "plan/workload/children.h"
-#include "plan/workload/rollout.h"
 
 namespace plan {
 namespace {

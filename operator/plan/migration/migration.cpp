@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/state.h"
-#include "plan/workload/children.h"
-#include "plan/workload/job_runs.h"
-#include "plan/workload/names.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/program_pod.h"
-#include "plan/workload/release.h"
-#include "plan/workload/requeue.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/program_pod.h"
 
 namespace plan {
 namespace {

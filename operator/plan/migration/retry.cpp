@@ -4,10 +4,10 @@
 #include <array>
 #include <cstdlib>
 
+#include "plan/common/annotations.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/release.h"
 #include "plan/failures.h"
-#include "plan/workload/job_runs.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/release.h"
 
 namespace plan {
 namespace {

@@ -1,10 +1,10 @@
 #include "plan/migration/state.h"
 
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/log_excerpt.h"
+#include "plan/common/release.h"
 #include "plan/migration/retry.h"
-#include "plan/workload/children.h"
-#include "plan/workload/job_runs.h"
-#include "plan/workload/log_excerpt.h"
-#include "plan/workload/release.h"
 
 namespace plan {
 namespace {

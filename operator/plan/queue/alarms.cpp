@@ -1,7 +1,7 @@
 #include "plan/queue/alarms.h"
 
+#include "plan/queue/backlog.h"
 #include "plan/queue/topology.h"
-#include "plan/workload/brokers.h"
 
 namespace plan {
 namespace {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/pod/pod_template.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_template.h"
 
 namespace plan {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "plan/queue/backlog.h"
 #include "plan/queue/settings.h"
-#include "plan/workload/brokers.h"
 
 namespace plan {
 namespace {

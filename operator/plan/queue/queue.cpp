@@ -2,23 +2,23 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/common/rollout.h"
+#include "plan/pod/pod_template.h"
 #include "plan/queue/alarms.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/embedded.h"
 #include "plan/queue/placement.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/state.h"
 #include "plan/queue/topology.h"
 #include "plan/queue/versions.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/names.h"
-#include "plan/workload/network_policy.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/secrets.h"
-#include "plan/workload/stateful_set.h"
-#include "plan/workload/volumes.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/stateful_set.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

@@ -1,14 +1,14 @@
 #include "plan/queue/state.h"
 
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
 #include "plan/queue/alarms.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/topology.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/volumes.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/notes.h"
 
 namespace plan {
 namespace {

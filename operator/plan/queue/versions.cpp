@@ -4,12 +4,12 @@
 #include <charconv>
 #include <set>
 
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/topology.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/volumes.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
+#include "plan/common/requeue.h"
 #include "plan/diff.h"
+#include "plan/pod/pod_resources.h"
+#include "plan/pod/web_pods.h"
 #include "plan/root_cause.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_resources.h"
-#include "plan/workload/requeue.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

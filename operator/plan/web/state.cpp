@@ -5,12 +5,12 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
+#include "plan/common/web_groups.h"
+#include "plan/pod/web_pods.h"
 #include "plan/status.h"
 #include "plan/web/resize.h"
-#include "plan/workload/children.h"
-#include "plan/workload/rollout.h"
-#include "plan/workload/web_groups.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

@@ -3,18 +3,18 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "plan/common/children.h"
+#include "plan/common/lost_zones.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/common/requeue.h"
+#include "plan/common/web_groups.h"
+#include "plan/pod/config.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/web_pods.h"
 #include "plan/routing.h"
 #include "plan/web/resize.h"
 #include "plan/web/state.h"
-#include "plan/workload/children.h"
-#include "plan/workload/config.h"
-#include "plan/workload/lost_zones.h"
-#include "plan/workload/names.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/release.h"
-#include "plan/workload/requeue.h"
-#include "plan/workload/web_groups.h"
-#include "plan/workload/web_pods.h"
 
 namespace plan {
 namespace {

@@ -4,15 +4,15 @@
 #include <list>
 
 #include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
 #include "plan/diff.h"
+#include "plan/pod/config.h"
 #include "plan/pod_cause.h"
+#include "plan/queue/backlog.h"
 #include "plan/workers/workers.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/config.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/requeue.h"
-#include "plan/workload/rollout.h"
 
 namespace plan {
 namespace {

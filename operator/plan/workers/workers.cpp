@@ -3,19 +3,19 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/load_count.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/pod/config.h"
+#include "plan/pod/environment.h"
+#include "plan/pod/pod_parts.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/program_pod.h"
+#include "plan/queue/backlog.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
-#include "plan/workload/brokers.h"
-#include "plan/workload/children.h"
-#include "plan/workload/config.h"
-#include "plan/workload/environment.h"
-#include "plan/workload/load_count.h"
-#include "plan/workload/names.h"
-#include "plan/workload/notes.h"
-#include "plan/workload/pod_parts.h"
-#include "plan/workload/pod_template.h"
-#include "plan/workload/program_pod.h"
-#include "plan/workload/release.h"
 
 namespace plan {
 namespace {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/database/members.h"
-#include "plan/workload/kept_template.h"
+#include "plan/stateful/kept_template.h"
 
 namespace {
 

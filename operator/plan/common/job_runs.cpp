@@ -1,0 +1,141 @@
+#include "plan/common/job_runs.h"
+
+#include <algorithm>
+
+#include "plan/common/children.h"
+#include "plan/common/log_excerpt.h"
+#include "plan/common/release.h"
+#include "plan/pod_cause.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+std::vector<const Json*> newestFirst(std::vector<const Json*> objects) {
+    std::stable_sort(objects.begin(), objects.end(), [](const Json* a, const Json* b) {
+        return textAt(*a, "/metadata/creationTimestamp") >
+               textAt(*b, "/metadata/creationTimestamp");
+    });
+    return objects;
+}
+
+std::vector<const Json*> allPodsOf(const Json& job, const Observed& observed) {
+    auto out = childrenOf(observed, tierOf(job));
+    std::erase_if(out, [&](const Json* child) {
+        return textAt(*child, "/kind") != "Pod" ||
+               textAt(*child, "/metadata/ownerReferences/0/uid") != textAt(job, "/metadata/uid");
+    });
+    return newestFirst(std::move(out));
+}
+
+bool programStarted(const Json& pod) {
+    const auto& containers = base::arrayAt(pod, "/status/containerStatuses");
+    return std::any_of(containers.begin(), containers.end(), [](const Json& container) {
+        return base::at(container, "/state/running") != nullptr ||
+               base::at(container, "/state/terminated") != nullptr;
+    });
+}
+
+const Json* failedIn(const Json& pod, const char* list) {
+    for (const auto& container : base::arrayAt(pod, list)) {
+        if (base::intAt(container, "/state/terminated/exitCode").value_or(0) != 0) {
+            return &container;
+        }
+    }
+    return nullptr;
+}
+
+}  // namespace
+
+std::vector<const Json*> jobsOf(const Observed& observed, const std::string& tier) {
+    auto out = childrenOf(observed, tier);
+    std::erase_if(out, [](const Json* child) {
+        return textAt(*child, "/kind") != "Job" ||
+               base::at(*child, "/metadata/deletionTimestamp") != nullptr;
+    });
+    return newestFirst(std::move(out));
+}
+
+std::vector<const Json*> podsOfJob(const Json& job, const Observed& observed) {
+    auto out = allPodsOf(job, observed);
+    std::erase_if(out, [](const Json* pod) {
+        const auto* disrupted = conditionOf(*pod, "DisruptionTarget");
+        return disrupted != nullptr && textAt(*disrupted, "/status") == "True";
+    });
+    return out;
+}
+
+bool isFinished(const Json& job) {
+    return endedAs(job, "Complete") != nullptr || endedAs(job, "Failed") != nullptr;
+}
+
+bool isActivePod(const Json& pod) {
+    auto phase = textAt(pod, "/status/phase");
+    return phase != "Succeeded" && phase != "Failed";
+}
+
+std::optional<Cause> whyNotStarted(const Json& job, const Observed& observed) {
+    Workload run;
+    run.deployment = &job;
+    run.current = &job;
+    run.upToDate = true;
+    run.pods = allPodsOf(job, observed);
+    bool succeeded = std::any_of(run.pods.begin(), run.pods.end(), [](const Json* pod) {
+        return textAt(*pod, "/status/phase") == "Succeeded";
+    });
+    std::erase_if(run.pods, [](const Json* pod) { return !isActivePod(*pod); });
+    if (succeeded || isFinished(job) ||
+        std::any_of(run.pods.begin(), run.pods.end(),
+                    [](const Json* pod) { return programStarted(*pod); })) {
+        return std::nullopt;
+    }
+    return rootCause(run);
+}
+
+bool isUnderWay(const Json& job, const Observed& observed) {
+    auto cause = whyNotStarted(job, observed);
+    return !isFinished(job) && (!cause || cause->starting);
+}
+
+const Json* failedContainer(const std::vector<const Json*>& pods, bool initContainers) {
+    for (const auto* pod : pods) {
+        const auto* found = failedIn(*pod, "/status/containerStatuses");
+        if (found == nullptr && initContainers) {
+            found = failedIn(*pod, "/status/initContainerStatuses");
+        }
+        if (found != nullptr) {
+            return found;
+        }
+    }
+    return nullptr;
+}
+
+std::string exitOf(const std::vector<const Json*>& pods) {
+    const auto* container = failedContainer(pods, true);
+    if (container == nullptr) {
+        return "";
+    }
+    bool memory = textAt(*container, "/state/terminated/reason") == "OOMKilled";
+    return "exit code " +
+           std::to_string(base::intAt(*container, "/state/terminated/exitCode").value_or(0)) +
+           " of container " + textAt(*container, "/name") + (memory ? " (OOMKilled)" : "");
+}
+
+bool ranOutOfTime(const Json& job, const std::vector<const Json*>& pods) {
+    const auto* failed = endedAs(job, "Failed");
+    return (failed != nullptr && textAt(*failed, "/reason") == "DeadlineExceeded") ||
+           std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
+               return textAt(*pod, "/status/reason") == "DeadlineExceeded";
+           });
+}
+
+std::vector<std::string> lastLogLines(const api::ScalableApp& app,
+                                      const std::vector<const Json*>& pods) {
+    const auto* container = failedContainer(pods, true);
+    return logExcerpt(app,
+                      container == nullptr ? "" : textAt(*container, "/state/terminated/message"));
+}
+
+}  // namespace plan

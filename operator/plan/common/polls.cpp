@@ -1,0 +1,50 @@
+#include "plan/common/polls.h"
+
+#include <utility>
+
+namespace plan {
+namespace {
+
+// Calls `use` with the pod's name and what is known of it.
+template <typename Known, typename Use>
+void forEachPod(const std::map<std::string, Known>& known, const std::string& question, Use use) {
+    const std::string prefix = question + "/";
+    for (auto one = known.lower_bound(prefix);
+         one != known.end() && one->first.compare(0, prefix.size(), prefix) == 0; ++one) {
+        use(one->first.substr(prefix.size()), one->second);
+    }
+}
+
+}  // namespace
+
+std::vector<PodRequest> askEach(const std::vector<const base::Json*>& pods,
+                                const PodRequest& question) {
+    std::vector<PodRequest> out;
+    for (const auto* pod : pods) {
+        auto request = question;
+        request.id += "/" + base::textAt(*pod, "/metadata/name");
+        request.address = base::textAt(*pod, "/status/podIP");
+        if (!request.address.empty()) {
+            out.push_back(std::move(request));
+        }
+    }
+    return out;
+}
+
+std::map<std::string, const PodAnswer*> answersTo(const Observed& observed,
+                                                  const std::string& question) {
+    std::map<std::string, const PodAnswer*> out;
+    forEachPod(observed.answers, question,
+               [&](const std::string& pod, const PodAnswer& answer) { out[pod] = &answer; });
+    return out;
+}
+
+size_t silentFor(std::chrono::seconds time, const Observed& observed, const std::string& question) {
+    size_t out = 0;
+    forEachPod(observed.silentSince, question, [&](const std::string&, base::WallTime since) {
+        out += observed.now - since >= time ? 1U : 0U;
+    });
+    return out;
+}
+
+}  // namespace plan

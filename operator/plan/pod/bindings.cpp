@@ -1,0 +1,68 @@
+#include "plan/pod/bindings.h"
+
+#include <algorithm>
+
+#include "plan/tier.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kFolder = "/bindings";
+
+void addVariable(Json& container, Json variable) {
+    auto& env = container["env"];
+    bool given = std::any_of(env.begin(), env.end(), [&](const Json& one) {
+        return one.at("name") == variable.at("name");
+    });
+    if (given) {
+        return;
+    }
+    // Kubernetes expands $(NAME) only from variables that stand earlier in the list.
+    auto reference = "$(" + base::textAt(variable, "/name") + ")";
+    auto user = std::find_if(env.begin(), env.end(), [&](const Json& one) {
+        return base::textAt(one, "/value").find(reference) != std::string::npos;
+    });
+    if (user == env.end()) {
+        env.push_back(std::move(variable));
+    } else {
+        env.insert(user, std::move(variable));
+    }
+}
+
+Json fromSecret(const std::string& name, const std::string& secret, const std::string& key) {
+    return {{"name", name}, {"valueFrom", {{"secretKeyRef", {{"name", secret}, {"key", key}}}}}};
+}
+
+}  // namespace
+
+void bind(const api::ScalableApp& app, Json& podTemplate) {
+    auto& container = podTemplate["spec"]["containers"][0];
+    bool any = false;
+    for (const auto& tier : tiers()) {
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            continue;
+        }
+        for (const auto& binding : tier.bindings(app)) {
+            any = true;
+            std::string volume = "binding-" + binding.type;
+            for (const auto& [name, key] : binding.environment) {
+                addVariable(container, fromSecret(name, binding.secret, key));
+            }
+            for (const auto& [name, value] : binding.values) {
+                addVariable(container, {{"name", name}, {"value", value}});
+            }
+            container["volumeMounts"].push_back({{"name", volume},
+                                                 {"mountPath", kFolder + ("/" + binding.type)},
+                                                 {"readOnly", true}});
+            podTemplate["spec"]["volumes"].push_back(
+                {{"name", volume}, {"secret", {{"secretName", binding.secret}}}});
+        }
+    }
+    if (any) {
+        addVariable(container, {{"name", "SERVICE_BINDING_ROOT"}, {"value", kFolder}});
+    }
+}
+
+}  // namespace plan

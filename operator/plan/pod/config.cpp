@@ -1,0 +1,138 @@
+#include "plan/pod/config.h"
+
+#include <algorithm>
+#include <map>
+#include <sstream>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+using Versions = std::map<std::string, std::string>;
+
+void add(const char* kind, const std::string& name, std::set<std::string>& out) {
+    if (!name.empty()) {
+        out.insert(std::string(kind) + "/" + name);
+    }
+}
+
+void addEnvironment(const std::vector<api::EnvVar>& env, const std::vector<api::EnvSource>& sources,
+                    std::set<std::string>& out) {
+    for (const auto& variable : env) {
+        add("Secret", variable.secretKeyRef ? variable.secretKeyRef->name : "", out);
+        add("ConfigMap", variable.configMapKeyRef ? variable.configMapKeyRef->name : "", out);
+    }
+    for (const auto& source : sources) {
+        add("Secret", source.secret, out);
+        add("ConfigMap", source.configMap, out);
+    }
+}
+
+std::string textOf(const Versions& versions) {
+    std::string out;
+    for (const auto& [object, version] : versions) {
+        out += (out.empty() ? "" : " ") + object + "=" + version;
+    }
+    return out;
+}
+
+Versions versionsIn(const std::string& text) {
+    Versions out;
+    std::istringstream words(text);
+    std::string word;
+    while (words >> word) {
+        size_t end = word.find('=');
+        out[word.substr(0, end)] = end == std::string::npos ? "" : word.substr(end + 1);
+    }
+    return out;
+}
+
+// What is told of one side only has not changed: it was added, or is not known any more.
+bool hasChanged(const Versions& before, const Versions& now) {
+    return std::any_of(now.begin(), now.end(), [&](const auto& one) {
+        auto then = before.find(one.first);
+        return then != before.end() && then->second != one.second;
+    });
+}
+
+// Both at once, so that no change is followed twice.
+Patch rolloutOf(const Json& deployment, const std::string& versions) {
+    Json sameOne{{"op", "test"},
+                 {"path", "/metadata/uid"},
+                 {"value", base::textAt(deployment, "/metadata/uid")}};
+    Json note{{"op", "add"},
+              {"path", "/metadata/annotations/scalableapp.dev~1config"},
+              {"value", versions}};
+    const char* places = "/spec/template/metadata/annotations";
+    Json pods{{"op", "add"}, {"path", places}, {"value", {{kConfigAnnotation, versions}}}};
+    if (base::at(deployment, places) != nullptr) {
+        pods["path"] = std::string(places) + "/scalableapp.dev~1config";
+        pods["value"] = versions;
+    }
+    return {.apiVersion = "apps/v1",
+            .kind = "Deployment",
+            .namespace_ = base::textAt(deployment, "/metadata/namespace"),
+            .name = base::textAt(deployment, "/metadata/name"),
+            .subresource = "",
+            .operations = Json::array({std::move(sameOne), std::move(note), std::move(pods)})};
+}
+
+}  // namespace
+
+std::set<std::string> configOf(const std::vector<api::EnvVar>& env, const api::PodParts& parts) {
+    std::set<std::string> out;
+    addEnvironment(env, parts.envFrom, out);
+    for (const auto& volume : parts.volumes) {
+        add("Secret", volume.secret, out);
+        add("ConfigMap", volume.configMap, out);
+    }
+    for (const auto* containers : {&parts.initContainers, &parts.sidecars}) {
+        for (const auto& container : *containers) {
+            addEnvironment(container.env, container.envFrom, out);
+        }
+    }
+    return out;
+}
+
+std::set<std::string> configOf(const api::ScalableApp& app) {
+    if (!app.web.restartOnConfigChange) {
+        return {};
+    }
+    auto out = configOf(app.web.env, app.web.parts);
+    addEnvironment(app.env, app.envFrom, out);
+    for (const auto& worker : app.workers) {
+        out.merge(configOf(worker.env, worker.parts));
+    }
+    return out;
+}
+
+void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses,
+                  const Json* deployment, const Observed& observed, TierIntents& out) {
+    if (deployment == nullptr || !app.web.restartOnConfigChange) {
+        return;
+    }
+    auto all = uses;
+    addEnvironment(app.env, app.envFrom, all);
+    Versions now;
+    for (const auto& object : all) {
+        auto known = observed.around.configVersions.find(object);
+        if (known != observed.around.configVersions.end()) {
+            now.insert(*known);
+        }
+    }
+    auto text = textOf(now);
+    auto before = noteOn(*deployment, kConfigAnnotation);
+    if (now.empty() || text == before) {
+        return;
+    }
+    if (!hasChanged(versionsIn(before), now)) {
+        out.notes.push_back(noteFor(*deployment, kConfigAnnotation, text));
+    } else if (!observed.refusedPatches.contains(tierOf(*deployment))) {
+        out.patches.push_back(rolloutOf(*deployment, text));
+    }
+}
+
+}  // namespace plan

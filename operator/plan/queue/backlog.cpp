@@ -1,0 +1,205 @@
+#include "plan/queue/backlog.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cstdlib>
+#include <string_view>
+
+#include "plan/common/children.h"
+#include "plan/root_cause.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr const char* kBacklogPath = "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics";
+
+constexpr const char* kClientQuestion = "queue/clients";
+// Those with the most come first, so that what has no room in the answer is idle.
+constexpr const char* kClientPath =
+    "/api/channels?page=1&page_size=500&sort=messages_unacknowledged&sort_reverse=true"
+    "&columns=messages_unacknowledged,connection_details.peer_host";
+
+// A queue takes about 350 bytes, and programs may declare any number of them.
+constexpr size_t kMostBacklogBytes = size_t{2} << 20;
+
+std::string backlogQuestionOf(const Json& broker) {
+    return "queue/backlog/" + textAt(broker, "/metadata/name");
+}
+
+// In the line `rabbitmq_detailed_queue_messages{vhost="/",queue="orders"} 12`; the order of the
+// labels is the broker's.
+std::optional<int64_t> countIn(std::string_view line, const std::string& queue) {
+    constexpr std::string_view kMetric = "rabbitmq_detailed_queue_messages{";
+    size_t end = line.find("} ");
+    if (!line.starts_with(kMetric) || end == std::string_view::npos ||
+        line.substr(0, end).find("queue=\"" + queue + "\"") == std::string_view::npos) {
+        return std::nullopt;
+    }
+    // Large numbers come as 1.0e6.
+    return static_cast<int64_t>(std::strtod(std::string(line.substr(end + 2)).c_str(), nullptr));
+}
+
+const PodAnswer* answerTo(const Observed& observed, const std::string& question) {
+    auto answer = observed.answers.find(question);
+    bool good = answer != observed.answers.end() && answer->second.status == 200;
+    return good ? &answer->second : nullptr;
+}
+
+std::map<std::string, int64_t> backlogByLeader(const Observed& observed, const std::string& queue) {
+    std::map<std::string, int64_t> out;
+    for (const auto* broker : runningBrokers(observed)) {
+        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        std::string_view text = answer == nullptr ? "" : std::string_view(answer->body);
+        // What does not end with a line feed was cut off, perhaps within a number.
+        for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+            if (auto count = countIn(text.substr(0, end), queue)) {
+                out[textAt(*broker, "/metadata/name")] = *count;
+            }
+            text.remove_prefix(end + 1);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string nameInBroker(const api::MessageQueue& queue) {
+    return queue.brokerName.empty() ? queue.name : queue.brokerName;
+}
+
+std::string nameInBroker(const api::ScalableApp& app, const std::string& name) {
+    if (app.queue) {
+        for (const auto& queue : app.queue->queues) {
+            if (queue.name == name) {
+                return nameInBroker(queue);
+            }
+        }
+    }
+    return name;
+}
+
+std::string deadLettersOf(const api::MessageQueue& queue) {
+    return nameInBroker(queue) + ".dead";
+}
+
+std::vector<const Json*> runningBrokers(const Observed& observed) {
+    auto out = childrenOf(observed, kQueueTier);
+    std::erase_if(out, [](const Json* child) {
+        return textAt(*child, "/kind") != "Pod" || textAt(*child, "/status/phase") != "Running" ||
+               textAt(*child, "/status/podIP").empty() ||
+               // Its address may belong to another pod by now.
+               base::at(*child, "/metadata/deletionTimestamp") != nullptr;
+    });
+    return out;
+}
+
+std::vector<const Json*> readyBrokers(const Observed& observed) {
+    auto out = runningBrokers(observed);
+    std::erase_if(out, [](const Json* broker) { return !isReadyPod(*broker); });
+    return out;
+}
+
+const Json* brokerToAsk(const Observed& observed) {
+    auto brokers = readyBrokers(observed);
+    if (brokers.empty()) {
+        return nullptr;
+    }
+    auto time = std::chrono::duration_cast<std::chrono::seconds>(observed.now.time_since_epoch());
+    return brokers[static_cast<size_t>(time.count() / 30) % brokers.size()];
+}
+
+PodRequest managementRequest(const Json& broker, const std::string& id, const std::string& path) {
+    return {.id = id,
+            .address = textAt(broker, "/status/podIP"),
+            .port = kBrokerManagementPort,
+            .path = path,
+            .login = Login{.user = kOperatorUser, .purpose = kOperatorPurpose}};
+}
+
+PodRequest managementOrder(const Json& broker, const char* method, const std::string& path,
+                           const Json& body) {
+    auto out = managementRequest(broker, "queue" + path, path);
+    out.method = method;
+    out.body = base::dumpJson(body);
+    return out;
+}
+
+std::string pathSegment(const std::string& name) {
+    constexpr std::string_view kHex = "0123456789ABCDEF";
+    std::string out;
+    for (char c : name) {
+        auto byte = static_cast<unsigned char>(c);
+        bool plain = std::isalnum(byte) != 0 || c == '-' || c == '_' || c == '.';
+        out += plain ? std::string{c} : std::string{'%', kHex[byte / 16], kHex[byte % 16]};
+    }
+    return out;
+}
+
+std::vector<PodRequest> backlogQuestions(const Observed& observed) {
+    std::vector<PodRequest> out;
+    for (const auto* broker : runningBrokers(observed)) {
+        out.push_back({.id = backlogQuestionOf(*broker),
+                       .address = textAt(*broker, "/status/podIP"),
+                       .port = kBrokerMetricsPort,
+                       .path = kBacklogPath});
+        out.back().mostBytes = kMostBacklogBytes;
+    }
+    return out;
+}
+
+bool backlogIsCutOff(const Observed& observed) {
+    auto brokers = runningBrokers(observed);
+    return std::any_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
+        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        return answer != nullptr && answer->tooLong;
+    });
+}
+
+std::optional<int64_t> backlogOf(const Observed& observed, const std::string& queue) {
+    std::optional<int64_t> out;
+    // Of two that say they lead it one does no longer: the higher count stops no worker.
+    for (const auto& [broker, count] : backlogByLeader(observed, queue)) {
+        out = std::max(out.value_or(0), count);
+    }
+    return out;
+}
+
+std::string leaderOf(const Observed& observed, const std::string& queue) {
+    auto leaders = backlogByLeader(observed, queue);
+    return leaders.size() == 1 ? leaders.begin()->first : "";
+}
+
+bool brokersAreSilent(const Observed& observed) {
+    constexpr std::chrono::seconds kLong{15};
+    auto brokers = readyBrokers(observed);
+    return !brokers.empty() && std::all_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
+        auto since = observed.silentSince.find(backlogQuestionOf(*broker));
+        return since != observed.silentSince.end() && since->second + kLong <= observed.now;
+    });
+}
+
+std::vector<PodRequest> clientQuestions(const Observed& observed) {
+    const auto* broker = brokerToAsk(observed);
+    return broker == nullptr
+               ? std::vector<PodRequest>()
+               : std::vector{managementRequest(*broker, kClientQuestion, kClientPath)};
+}
+
+std::optional<std::map<std::string, int64_t>> unconfirmedByClient(const Observed& observed) {
+    const auto* answer = answerTo(observed, kClientQuestion);
+    auto channels = base::parseJson(answer == nullptr ? "" : answer->body);
+    if (!channels || base::at(*channels, "/items") == nullptr) {
+        return std::nullopt;
+    }
+    std::map<std::string, int64_t> out;
+    for (const auto& channel : base::arrayAt(*channels, "/items")) {
+        out[textAt(channel, "/connection_details/peer_host")] +=
+            base::intAt(channel, "/messages_unacknowledged").value_or(0);
+    }
+    return out;
+}
+
+}  // namespace plan
