@@ -17,9 +17,9 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
+#include "reconcile/environment.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
-#include "reconcile/surroundings.h"
 
 namespace cli {
 namespace {
@@ -232,13 +232,13 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         seen.children = std::move(*found);
     }
     plan::useDefaultImages(manifest.app, manifest.object, plan::imagesSeen(before, seen.children));
-    reconcile::SurroundingsReader reader(client, settingsSeen(seen.children), base::systemClock());
+    reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
-    auto around = reader.look(manifest.app, before, {});
-    if (!around) {
-        return base::failWith(around.error());
+    auto environment = reader.look(manifest.app, before, {});
+    if (!environment) {
+        return base::failWith(environment.error());
     }
-    seen.around = std::move(around).value();
+    seen.environment = std::move(environment).value();
     auto steps = stepsOf(manifest.app, seen);
     auto objects = liveObjects(client, steps, meta);
     if (!objects) {

@@ -66,7 +66,7 @@ bool canServeAdopted(const Plan& plan) {
 }
 
 bool isGivenTo(const Json& object, const std::string& app) {
-    return noteOn(object, kAdoptAnnotation) == app;
+    return annotationOf(object, kAdoptAnnotation) == app;
 }
 
 const Json* givenChild(const api::ScalableApp& app, const Observed& observed,

@@ -141,7 +141,7 @@ class Planner {
         }
         auto verdict = judge(app_, reports, undone_, observed_.now, observed_.chaos);
         plan_.status = std::move(verdict.status);
-        if (observed_.around.operatorReplicas == 1) {
+        if (observed_.environment.operatorReplicas == 1) {
             plan_.status["singlePointsOfFailure"].push_back(
                 {{"tier", "operator"},
                  {"what", "the only replica"},
@@ -187,10 +187,11 @@ class Planner {
         for (auto& object : wanted.objects) {
             plan_.intents.push_back({std::move(object)});
         }
-        for (auto& order : wanted.orders) {
-            plan_.orders.emplace_back(std::move(order)).tier = tier.name;
+        for (auto& command : wanted.commands) {
+            plan_.commands.emplace_back(std::move(command)).tier = tier.name;
         }
-        plan_.notes.insert(plan_.notes.end(), wanted.notes.begin(), wanted.notes.end());
+        plan_.annotations.insert(plan_.annotations.end(), wanted.annotations.begin(),
+                                 wanted.annotations.end());
         for (auto& patch : wanted.patches) {
             plan_.patches.emplace_back(std::move(patch)).tier = tier.name;
         }
@@ -262,9 +263,10 @@ Objects objectsOf(const ScalableApp& app) {
         if (!tier.wanted(app)) {
             continue;
         }
-        auto wanted = tier.intents(
-            app,
-            {.children = {}, .now = {}, .assumeServing = true, .around = {.gatewayApi = true}});
+        auto wanted = tier.intents(app, {.children = {},
+                                         .now = {},
+                                         .assumeServing = true,
+                                         .environment = {.gatewayApi = true}});
         if (wanted.problem) {
             out.refusals.push_back(wanted.problem->text(tier.name));
         }

@@ -27,7 +27,7 @@ enum class Presence { Unknown, There, Missing };
 
 // What is so outside of an app and decides about it: how the operator was set up, what the cluster
 // offers, and what the app refers to.
-struct Surroundings {
+struct Environment {
     int64_t operatorReplicas = 0;          // 0: nobody said
     std::string operatorNamespace = {};    // empty: not known
     std::string ingressClass = {};         // empty: the cluster's default
@@ -94,7 +94,7 @@ struct Observed {
     base::WallTime now;
     // What has to wait for something to serve waits for nothing: the plan is what it all ends in.
     bool assumeServing = false;
-    Surroundings around = {};
+    Environment environment = {};
     std::optional<ChaosRun> chaos = {};
     // Why the API server refused a patch of an earlier plan, by tier.
     std::map<std::string, std::string> refusedPatches = {};
@@ -133,7 +133,7 @@ struct Scale {
 };
 
 // An annotation on an object that somebody else made and that is ours all the same: a pod.
-struct Note {
+struct AnnotationPatch {
     std::string apiVersion;
     std::string kind;
     std::string namespace_;
@@ -141,7 +141,7 @@ struct Note {
     std::string uid;  // the patch's precondition
     std::string annotation;
     std::string value;
-    bool operator==(const Note&) const = default;
+    bool operator==(const AnnotationPatch&) const = default;
 };
 
 // A change of an object that somebody else made and that is ours all the same, which nothing but a
@@ -177,10 +177,10 @@ struct Plan {
     std::vector<Intent> intents;        // in the order of creation
     std::vector<Scale> scales;          // those that hold already included
     std::vector<Removal> removals;      // what nothing asks for any more, pods that are replaced
-    std::vector<Note> notes;            // those that are missing
-    std::vector<Patch> patches;         // to be sent once their tier's objects are applied
-    std::vector<PodRequest> orders;     // likewise
-    base::Json status;                  // the whole `status`, ready to write
+    std::vector<AnnotationPatch> annotations;  // those that are missing
+    std::vector<Patch> patches;                // to be sent once their tier's objects are applied
+    std::vector<PodRequest> commands;          // likewise
+    base::Json status;                         // the whole `status`, ready to write
     std::vector<EventIntent> events;
     std::vector<std::string> refusals;  // what of the spec cannot be built, and why
     // When time alone may change the answer (a deadline): look again then.

@@ -41,32 +41,32 @@ bool edgesAloneAsk(const ScalableApp& app, const Observed& observed) {
 }  // namespace
 
 void closeBalancers(const ScalableApp& app, const Observed& observed, std::vector<Json>& objects) {
-    const auto& around = observed.around;
-    if (around.metricsReaders.is_null()) {
+    const auto& environment = observed.environment;
+    if (environment.metricsReaders.is_null()) {
         return;
     }
     std::vector<Opening> openings{
         {.ports = {kBalancerPort}},
-        {.ports = {kBalancerAdminPort}, .from = operatorPods(around.operatorNamespace)}};
+        {.ports = {kBalancerAdminPort}, .from = operatorPods(environment.operatorNamespace)}};
     if (edgesAloneAsk(app, observed)) {
         openings.front().from = podsWith(selectorFor(app, kEdgeTier));
     }
     // An empty list would be everybody.
-    if (!around.metricsReaders.empty()) {
-        openings.push_back({.ports = {kBalancerAdminPort}, .from = around.metricsReaders});
+    if (!environment.metricsReaders.empty()) {
+        openings.push_back({.ports = {kBalancerAdminPort}, .from = environment.metricsReaders});
     }
     objects.push_back(openOnly(app, balancerName(app), kBalancerTier, openings));
 }
 
 void closeEdges(const ScalableApp& app, const Observed& observed, std::vector<Json>& objects) {
-    const auto& around = observed.around;
-    if (around.metricsReaders.is_null()) {
+    const auto& environment = observed.environment;
+    if (environment.metricsReaders.is_null()) {
         return;
     }
-    objects.push_back(
-        openOnly(app, edgeName(app, ""), kEdgeTier,
-                 {{.ports = {kEdgePort}},
-                  {.ports = {kEdgeAdminPort}, .from = operatorPods(around.operatorNamespace)}}));
+    objects.push_back(openOnly(
+        app, edgeName(app, ""), kEdgeTier,
+        {{.ports = {kEdgePort}},
+         {.ports = {kEdgeAdminPort}, .from = operatorPods(environment.operatorNamespace)}}));
 }
 
 Json metricsReadersSeen(const std::vector<Json>& children) {

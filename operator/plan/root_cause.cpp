@@ -130,7 +130,8 @@ void blameImage(const Json& pod, Cause& cause) {
 }
 
 int64_t revisionOf(const Json& object) {
-    return std::strtoll(noteOn(object, "deployment.kubernetes.io/revision").c_str(), nullptr, 10);
+    return std::strtoll(annotationOf(object, "deployment.kubernetes.io/revision").c_str(), nullptr,
+                        10);
 }
 
 }  // namespace

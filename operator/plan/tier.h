@@ -28,9 +28,9 @@ struct TierIntents {
     // Where they may be missing (see stateful/secrets.h): each costs a request.
     std::vector<SecretIntent> secrets = {};
     // To its pods, once its objects are applied. The next reconcile sees what came of them.
-    std::vector<PodRequest> orders = {};
+    std::vector<PodRequest> commands = {};
     std::vector<Scale> scales;
-    std::vector<Note> notes = {};
+    std::vector<AnnotationPatch> annotations = {};
     std::vector<Patch> patches = {};
     std::vector<EventIntent> events = {};
     // Pods of a StatefulSet that are to be made anew, with its present template.
@@ -161,8 +161,8 @@ struct Tier {
     bool outside = false;  // requests come by it before they come to the application's Service
     std::optional<ProxyRole> proxy = {};
     // What its pods are asked before each plan; null: nothing.
-    std::vector<PodRequest> (*questions)(const api::ScalableApp& app,
-                                         const Observed& observed) = nullptr;
+    std::vector<PodRequest> (*polls)(const api::ScalableApp& app,
+                                     const Observed& observed) = nullptr;
     // What its pods count, by pod, out of their answers; null: nothing.
     std::map<std::string, Counts> (*counts)(const Observed& observed) = nullptr;
     std::vector<CountMetric> countMetrics = {};

@@ -190,8 +190,8 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
     }
     // A patch may build on a note or a count, and those name no tier: their problems stop all.
     const size_t problemsOfObjects = applied.problems.size();
-    for (const auto& note : plan.notes) {
-        if (!noteOne(app, note, context, applied)) {
+    for (const auto& note : plan.annotations) {
+        if (!annotate(app, note, context, applied)) {
             return applied;
         }
     }
@@ -397,8 +397,8 @@ bool Applier::removeOne(const kube::Meta& app, const plan::Removal& removal,
     return fail(removal.kind + " \"" + removal.name + "\"", removed.error(), applied);
 }
 
-bool Applier::noteOne(const kube::Meta& app, const plan::Note& note,
-                      const runtime::ReconcileContext& context, Applied& applied) const {
+bool Applier::annotate(const kube::Meta& app, const plan::AnnotationPatch& note,
+                       const runtime::ReconcileContext& context, Applied& applied) const {
     const auto* type = childType(note.apiVersion, note.kind);
     if (type == nullptr) {
         applied.retry = unknownKind(note.apiVersion, note.kind);

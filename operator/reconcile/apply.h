@@ -102,8 +102,8 @@ class Applier {
                Applied& applied) const;
     bool removeOne(const kube::Meta& app, const plan::Removal& removal,
                    const runtime::ReconcileContext& context, Applied& applied) const;
-    bool noteOne(const kube::Meta& app, const plan::Note& note,
-                 const runtime::ReconcileContext& context, Applied& applied) const;
+    bool annotate(const kube::Meta& app, const plan::AnnotationPatch& note,
+                  const runtime::ReconcileContext& context, Applied& applied) const;
     bool patchOne(const kube::Meta& app, const plan::Patch& patch,
                   const runtime::ReconcileContext& context, Applied& applied) const;
     bool scaleOne(const kube::Meta& app, const plan::Scale& scale,

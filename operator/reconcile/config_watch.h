@@ -2,7 +2,7 @@
 // asked for, and nothing as long as no app uses any.
 //
 //   ConfigWatch watch({.secrets = false}, startInformer, wake);
-//   around.configVersions = watch.versionsFor(app);     // {"ConfigMap/shop": "12"}
+//   environment.configVersions = watch.versionsFor(app);     // {"ConfigMap/shop": "12"}
 //
 // Secrets are watched only where the operator was told to: whoever may watch them may read them.
 // Thread safety: all members from any thread.

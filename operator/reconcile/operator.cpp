@@ -43,8 +43,8 @@ runtime::Controller& makeController(runtime::Manager& manager, int workers, Reco
 
 Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
     : namespaces_(options.namespaces),
-      surroundings_(manager.client(), at(options.exposure, manager.homeNamespace()),
-                    manager.clock(), [this, &manager] { watchGatewayApi(manager); }),
+      environment_(manager.client(), at(options.exposure, manager.homeNamespace()), manager.clock(),
+                   [this, &manager] { watchGatewayApi(manager); }),
       config_(options.secrets,
               [this, &manager](const kube::ResourceType& type, const ConfigWatch::Users& users) {
                   return watchConfig(manager, type, users);
@@ -117,18 +117,18 @@ void Operator::watchChaos(runtime::Manager& manager, const std::string& namespac
                     {.firstList = false, .burst = kBurst});
 }
 
-Reconciler::Around Operator::look(const api::ScalableApp& app, const base::Json& object,
-                                  std::stop_token stop) {
-    auto around = surroundings_.look(app, object, std::move(stop));
-    if (!around) {
-        return runtime::Outcome::retry(around.error());
+Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,
+                                                const base::Json& object, std::stop_token stop) {
+    auto environment = environment_.look(app, object, std::move(stop));
+    if (!environment) {
+        return runtime::Outcome::retry(environment.error());
     }
     // What is not listed yet would be taken for missing.
-    if (around->gatewayApi && !gatewaysSeen()) {
+    if (environment->gatewayApi && !gatewaysSeen()) {
         return runtime::Outcome::after(kUnseen);
     }
-    around->configVersions = config_.versionsFor(app);
-    return std::move(around).value();
+    environment->configVersions = config_.versionsFor(app);
+    return std::move(environment).value();
 }
 
 // The first list concerns everybody who uses one of them: until then nothing is known of it.

@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "reconcile/config_watch.h"
+#include "reconcile/environment.h"
 #include "reconcile/observe.h"
 #include "reconcile/reconciler.h"
-#include "reconcile/surroundings.h"
 #include "runtime/informer.h"
 #include "runtime/manager.h"
 
@@ -39,8 +39,8 @@ class Operator {
     void watchApps(runtime::Manager& manager, const std::string& namespace_);
     void watchChildren(runtime::Manager& manager, const kube::ResourceType& type,
                        const std::string& namespace_);
-    Reconciler::Around look(const api::ScalableApp& app, const base::Json& object,
-                            std::stop_token stop);
+    Reconciler::EnvironmentOrOutcome look(const api::ScalableApp& app, const base::Json& object,
+                                          std::stop_token stop);
     void watchChaos(runtime::Manager& manager, const std::string& namespace_);
     // Kinds that were not there when the process started.
     void watchGatewayApi(runtime::Manager& manager);
@@ -51,7 +51,7 @@ class Operator {
 
     std::vector<std::string> namespaces_;  // the empty one: all
     Observer observer_;
-    SurroundingsReader surroundings_;
+    EnvironmentReader environment_;
     ConfigWatch config_;
     Passwords passwords_;
     Reconciler reconciler_;

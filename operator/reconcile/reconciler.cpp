@@ -9,9 +9,9 @@
 #include "plan/default_images.h"
 #include "plan/tier.h"
 #include "reconcile/chaos_runs.h"
+#include "reconcile/environment.h"
 #include "reconcile/resources.h"
 #include "reconcile/status.h"
-#include "reconcile/surroundings.h"
 #include "runtime/object_series.h"
 
 namespace reconcile {
@@ -30,7 +30,7 @@ constexpr std::chrono::milliseconds kRequeueSoon = 100ms;
 // busy operator the apps that were reconciled once would starve those that never were.
 constexpr int kLookPriority = runtime::kStartupPriority;
 
-constexpr std::chrono::milliseconds kAfterOrder = 1s;
+constexpr std::chrono::milliseconds kAfterCommand = 1s;
 constexpr int kUnauthorized = 401;
 
 // A condition's message is read in a table.
@@ -45,12 +45,13 @@ plan::EventIntent eventFor(const Problem& problem) {
     return {.warning = true, .reason = problem.reason, .action = "Apply", .note = problem.message};
 }
 
-plan::EventIntent loginRefused(const plan::PodRequest& order) {
+plan::EventIntent loginRefused(const plan::PodRequest& command) {
     return {.warning = true,
             .reason = "LoginRefused",
             .action = "Apply",
-            .note = order.tier + ": its pods refuse the operator's password: restore the Secret `" +
-                    kKeySecret + "` that they were made with, and restart the operator"};
+            .note = command.tier +
+                    ": its pods refuse the operator's password: restore the Secret `" + kKeySecret +
+                    "` that they were made with, and restart the operator"};
 }
 
 // What no cache holds may decide about it: what its pods say when they are asked, and what its
@@ -58,7 +59,7 @@ plan::EventIntent loginRefused(const plan::PodRequest& order) {
 bool hasUnwatched(const api::ScalableApp& app, const base::Json& object,
                   const plan::Observed& seen) {
     bool asked = !seen.answers.empty() || !seen.silentSince.empty();
-    return asked || dependsOnSurroundings(app, object);
+    return asked || dependsOnEnvironment(app, object);
 }
 
 runtime::Outcome outcomeOf(const Applied& applied, const plan::Plan& plan) {
@@ -78,15 +79,16 @@ runtime::Outcome outcomeOf(const Applied& applied, const plan::Plan& plan) {
 }  // namespace
 
 Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink events,
-                       runtime::Metrics& metrics, const base::Clock& clock, LookAround lookAround,
-                       Passwords* passwords, AskPods pods, plan::DefaultImages images)
+                       runtime::Metrics& metrics, const base::Clock& clock,
+                       ReadEnvironment readEnvironment, Passwords* passwords, AskPods pods,
+                       plan::DefaultImages images)
     : client_(client),
       observer_(observer),
       applier_(client, observer, passwords),
       events_(std::move(events)),
       metrics_(metrics.ofObjects()),
       clock_(clock),
-      lookAround_(std::move(lookAround)),
+      readEnvironment_(std::move(readEnvironment)),
       askPods_(std::move(pods)),
       images_(std::move(images)),
       passwords_(passwords),
@@ -111,17 +113,18 @@ runtime::Outcome Reconciler::reconcile(const kube::ObjectKey& key,
         forget(key);
         return runtime::Outcome::done();
     }
-    if (rests_.has(key) && rests_.knows(key, sightOf(*object, observer_.family(object->meta()),
-                                                     observer_.chaosRuns(key)))) {
+    if (unchanged_.has(key) &&
+        unchanged_.knows(key, fingerprintOf(*object, observer_.family(object->meta()),
+                                            observer_.chaosRuns(key)))) {
         return runtime::Outcome::done();
     }
-    rests_.forget(key);
+    unchanged_.forget(key);
     return look(object, context);
 }
 
 void Reconciler::wake(const kube::ObjectKey& app) {
     ++wakes_;
-    rests_.forget(app);
+    unchanged_.forget(app);
 }
 
 runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
@@ -139,15 +142,16 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         passwords_->track(key, object->meta().uid);
     }
     // First: it may be what makes further kinds of children seen.
-    Around around = lookAround_ ? lookAround_(*app, before, context.stop) : plan::Surroundings{};
-    if (auto* ended = std::get_if<runtime::Outcome>(&around)) {
+    EnvironmentOrOutcome environment =
+        readEnvironment_ ? readEnvironment_(*app, before, context.stop) : plan::Environment{};
+    if (auto* ended = std::get_if<runtime::Outcome>(&environment)) {
         return *ended;
     }
     auto family = observer_.family(object->meta());
     auto runs = observer_.chaosRuns(key);
-    auto sight = sightOf(*object, family, runs);
+    auto fingerprint = fingerprintOf(*object, family, runs);
     plan::Observed seen = observe(*object, *app, std::move(family),
-                                  std::get<plan::Surroundings>(around), context.stop);
+                                  std::get<plan::Environment>(environment), context.stop);
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);
@@ -169,11 +173,11 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     if (applied.retry) {
         return *applied.retry;
     }
-    std::erase_if(plan.orders, [&](const plan::PodRequest& one) {
+    std::erase_if(plan.commands, [&](const plan::PodRequest& one) {
         return applied.blockedTiers.contains(one.tier);
     });
-    if (!plan.orders.empty()) {
-        order(object->meta(), plan, context.stop);
+    if (!plan.commands.empty()) {
+        command(object->meta(), plan, context.stop);
     }
     if (lookAgain) {
         plan.requeueAfter = std::min(plan.requeueAfter.value_or(*lookAgain), *lookAgain);
@@ -208,20 +212,20 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     bool wrote = applied.confirmed || !sameStatus(before, status);
     if (!wrote && outcome.kind() == runtime::Outcome::Kind::Done &&
         !hasUnwatched(*app, before, seen)) {
-        rests_.note(key, std::move(sight));
+        unchanged_.note(key, std::move(fingerprint));
         if (wakes != wakes_) {
-            rests_.forget(key);  // it may not have seen what it was woken for
+            unchanged_.forget(key);  // it may not have seen what it was woken for
         }
     }
     return outcome;
 }
 
 plan::Observed Reconciler::observe(const kube::Object& object, const api::ScalableApp& app,
-                                   std::vector<kube::ObjectPtr> family, plan::Surroundings around,
-                                   const std::stop_token& stop) {
+                                   std::vector<kube::ObjectPtr> family,
+                                   plan::Environment environment, const std::stop_token& stop) {
     plan::Observed out;
     out.now = clock_.wall();
-    out.around = std::move(around);
+    out.environment = std::move(environment);
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
     askTiers(object.meta().key, app, out, stop);
@@ -248,19 +252,19 @@ void Reconciler::askTiers(const kube::ObjectKey& key, const api::ScalableApp& ap
 }
 
 // What comes of an order is seen by the next reconcile, which asks for it again if it has to.
-void Reconciler::order(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop) {
-    auto answers = askPods_ ? askPods_(app.key, plan.orders, stop) : PodAnswers();
-    for (const auto& order : plan.orders) {
-        auto answer = answers.find(order.id);
-        base::logInfo("ordered", {{"order", order.id},
+void Reconciler::command(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop) {
+    auto answers = askPods_ ? askPods_(app.key, plan.commands, stop) : PodAnswers();
+    for (const auto& command : plan.commands) {
+        auto answer = answers.find(command.id);
+        base::logInfo("ordered", {{"order", command.id},
                                   {"answer", answer == answers.end()
                                                  ? "none in time"
                                                  : std::to_string(answer->second.status)}});
         if (answer != answers.end() && answer->second.status == kUnauthorized) {
-            tell(app, loginRefused(order));
+            tell(app, loginRefused(command));
         }
     }
-    plan.requeueAfter = std::min(plan.requeueAfter.value_or(kAfterOrder), kAfterOrder);
+    plan.requeueAfter = std::min(plan.requeueAfter.value_or(kAfterCommand), kAfterCommand);
 }
 
 runtime::Outcome Reconciler::refuse(const kube::ObjectPtr& app, const std::string& message,
@@ -338,7 +342,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     podEvents_.forget(key);
     rewrites_.forget(key);
     changedBack_.forget(key);
-    rests_.forget(key);
+    unchanged_.forget(key);
     metrics_.remove(key, {"scalableapp_ready"});
     metrics_.remove(key, {"scalableapp_stalled"});
     for (const auto& tier : plan::tiers()) {

@@ -27,7 +27,7 @@
 #include "reconcile/passwords.h"
 #include "reconcile/pod_events.h"
 #include "reconcile/pods.h"
-#include "reconcile/rest.h"
+#include "reconcile/unchanged.h"
 #include "runtime/controller.h"
 #include "runtime/events.h"
 #include "runtime/metrics.h"
@@ -39,13 +39,14 @@ class Reconciler {
     using EventSink = std::function<void(runtime::Event)>;
     // What surrounds the app or, where that cannot be told yet, how the run ends. Empty: nothing is
     // known of the surroundings.
-    using Around = std::variant<plan::Surroundings, runtime::Outcome>;
-    using LookAround = std::function<Around(const api::ScalableApp& app, const base::Json& object,
-                                            std::stop_token stop)>;
+    using EnvironmentOrOutcome = std::variant<plan::Environment, runtime::Outcome>;
+    using ReadEnvironment = std::function<EnvironmentOrOutcome(
+        const api::ScalableApp& app, const base::Json& object, std::stop_token stop)>;
 
     Reconciler(kube::Client& client, const Observer& observer, EventSink events,
-               runtime::Metrics& metrics, const base::Clock& clock, LookAround lookAround = {},
-               Passwords* passwords = nullptr, AskPods pods = {}, plan::DefaultImages images = {});
+               runtime::Metrics& metrics, const base::Clock& clock,
+               ReadEnvironment readEnvironment = {}, Passwords* passwords = nullptr,
+               AskPods pods = {}, plan::DefaultImages images = {});
 
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
@@ -64,12 +65,12 @@ class Reconciler {
                                             const std::vector<plan::EventIntent>& events,
                                             const runtime::ReconcileContext& context);
     plan::Observed observe(const kube::Object& object, const api::ScalableApp& app,
-                           std::vector<kube::ObjectPtr> family, plan::Surroundings around,
+                           std::vector<kube::ObjectPtr> family, plan::Environment environment,
                            const std::stop_token& stop);
     // The questions of the tiers and what their pods answer.
     void askTiers(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
                   const std::stop_token& stop);
-    void order(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
+    void command(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
     void tell(const kube::Meta& app, const plan::EventIntent& event);
     void measure(const kube::ObjectKey& key, const base::Json& status);
     void forget(const kube::ObjectKey& key);
@@ -83,8 +84,8 @@ class Reconciler {
     RewriteBook rewrites_;
     std::atomic<uint64_t> wakes_ = 0;
     ChangedBackBook changedBack_;
-    RestBook rests_;
-    LookAround lookAround_;
+    UnchangedCache unchanged_;
+    ReadEnvironment readEnvironment_;
     AskPods askPods_;
     plan::DefaultImages images_;
     Passwords* passwords_;

@@ -168,10 +168,10 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     cluster.seen.children.push_back(edgePod("a"));
     cluster.seen.children.push_back(edgePod("b", epoch));
     cluster.step();
-    ASSERT_EQ(cluster.last.notes.size(), 1U);
-    EXPECT_EQ(cluster.last.notes[0].name, "a");
-    EXPECT_EQ(cluster.last.notes[0].uid, "a-uid");
-    EXPECT_EQ(cluster.last.notes[0].value, epoch);
+    ASSERT_EQ(cluster.last.annotations.size(), 1U);
+    EXPECT_EQ(cluster.last.annotations[0].name, "a");
+    EXPECT_EQ(cluster.last.annotations[0].uid, "a-uid");
+    EXPECT_EQ(cluster.last.annotations[0].value, epoch);
     EXPECT_EQ(condition(cluster.last, "CDNReady")->reason, "Purging");
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
                 HasSubstr("b is silent: let the operator's pods reach its port 8405"));
@@ -362,7 +362,7 @@ TEST(Cdn, EdgesThatRunAreAskedReadyOrNot) {
     status["podIP"] = "10.0.0.1";
     auto ids = [&] {
         std::vector<std::string> out;
-        for (const auto& question : plan::edgeQuestions(app(kWeb, kCdn), seen)) {
+        for (const auto& question : plan::edgePolls(app(kWeb, kCdn), seen)) {
             out.push_back(question.id);
         }
         return out;

@@ -24,7 +24,7 @@ struct ConfiguredCluster {
 
     plan::Plan look() {
         auto plan = plan::planApp(shop, seen);
-        for (const auto& note : plan.notes) {
+        for (const auto& note : plan.annotations) {
             (*find(seen, note.kind, note.name))["metadata"]["annotations"][note.annotation] =
                 note.value;
         }
@@ -43,32 +43,32 @@ TEST(Config, OfTheWholeApplicationIsFollowedToo) {
     ConfiguredCluster cluster;
     cluster.shop = app(R"({"image":"shop:1"})", R"({"envFrom":[{"configMapRef":{"name":"all"}}]})");
     EXPECT_THAT(plan::configOf(cluster.shop), ElementsAre("ConfigMap/all"));
-    cluster.seen.around.configVersions = {{"ConfigMap/all", "1"}};
+    cluster.seen.environment.configVersions = {{"ConfigMap/all", "1"}};
     EXPECT_THAT(cluster.look().patches, IsEmpty());
-    cluster.seen.around.configVersions = {{"ConfigMap/all", "2"}};
+    cluster.seen.environment.configVersions = {{"ConfigMap/all", "2"}};
     EXPECT_EQ(cluster.look().patches.size(), 1U);
 }
 
 TEST(Config, WhatWasNeverLookedAtStartsNothing) {
     ConfiguredCluster cluster;
-    EXPECT_THAT(cluster.look().notes, IsEmpty());
-    cluster.seen.around.configVersions = {{"ConfigMap/shop", "1"}, {"ConfigMap/other", "1"}};
+    EXPECT_THAT(cluster.look().annotations, IsEmpty());
+    cluster.seen.environment.configVersions = {{"ConfigMap/shop", "1"}, {"ConfigMap/other", "1"}};
     EXPECT_THAT(cluster.look().patches, IsEmpty());
     EXPECT_EQ(cluster.noted(), "ConfigMap/shop=1");
     // The operator may look at Secrets from now on.
-    cluster.seen.around.configVersions["Secret/keys"] = "5";
+    cluster.seen.environment.configVersions["Secret/keys"] = "5";
     EXPECT_THAT(cluster.look().patches, IsEmpty());
     EXPECT_EQ(cluster.noted(), "ConfigMap/shop=1 Secret/keys=5");
     auto rest = cluster.look();
-    EXPECT_THAT(rest.notes, IsEmpty());
+    EXPECT_THAT(rest.annotations, IsEmpty());
     EXPECT_THAT(rest.patches, IsEmpty());
 }
 
 TEST(Config, AChangeReachesThePodsOnce) {
     ConfiguredCluster cluster;
-    cluster.seen.around.configVersions = {{"ConfigMap/shop", "1"}};
+    cluster.seen.environment.configVersions = {{"ConfigMap/shop", "1"}};
     cluster.look();
-    cluster.seen.around.configVersions["ConfigMap/shop"] = "2";
+    cluster.seen.environment.configVersions["ConfigMap/shop"] = "2";
     auto plan = cluster.look();
     ASSERT_EQ(plan.patches.size(), 1U);
     auto& deployment = *find(cluster.seen, "Deployment");
@@ -78,16 +78,16 @@ TEST(Config, AChangeReachesThePodsOnce) {
               "ConfigMap/shop=2");
     EXPECT_THAT(cluster.look().patches, IsEmpty());
     // A second time beside other annotations.
-    cluster.seen.around.configVersions["ConfigMap/shop"] = "3";
+    cluster.seen.environment.configVersions["ConfigMap/shop"] = "3";
     deployment.patch_inplace(cluster.look().patches.at(0).operations);
     EXPECT_EQ(cluster.noted(), "ConfigMap/shop=3");
 }
 
 TEST(Config, OneThatIsGoneStartsNothing) {
     ConfiguredCluster cluster;
-    cluster.seen.around.configVersions = {{"ConfigMap/shop", "1"}, {"Secret/keys", "1"}};
+    cluster.seen.environment.configVersions = {{"ConfigMap/shop", "1"}, {"Secret/keys", "1"}};
     cluster.look();
-    cluster.seen.around.configVersions.erase("ConfigMap/shop");
+    cluster.seen.environment.configVersions.erase("ConfigMap/shop");
     EXPECT_THAT(cluster.look().patches, IsEmpty());
 }
 
@@ -96,8 +96,8 @@ TEST(Config, AFieldTurnsItOff) {
     web["restartOnConfigChange"] = false;
     ConfiguredCluster cluster(base::dumpJson(web));
     EXPECT_THAT(plan::configOf(cluster.shop), IsEmpty());
-    cluster.seen.around.configVersions = {{"ConfigMap/shop", "1"}};
-    EXPECT_THAT(cluster.look().notes, IsEmpty());
+    cluster.seen.environment.configVersions = {{"ConfigMap/shop", "1"}};
+    EXPECT_THAT(cluster.look().annotations, IsEmpty());
 }
 
 TEST(Config, IsAllThatPodsReferTo) {

@@ -18,14 +18,14 @@ using namespace std::chrono_literals;
 
 constexpr const char* kExposedWeb = R"({"image":"shop:1","replicas":2})";
 
-Simulation exposed(const std::string& loadBalancer, const plan::Surroundings& around = {}) {
+Simulation exposed(const std::string& loadBalancer, const plan::Environment& environment = {}) {
     Simulation cluster(app(kExposedWeb, R"({"loadBalancer":)" + loadBalancer + "}"));
-    cluster.seen.around = around;
+    cluster.seen.environment = environment;
     cluster.settle();
     return cluster;
 }
 
-plan::Surroundings withGateways() {
+plan::Environment withGateways() {
     return {.gatewayApi = true, .gatewayClass = "envoy"};
 }
 
@@ -183,7 +183,7 @@ TEST(Exposure, WithoutTheGatewayApiItSaysSoAndComesWhenItComes) {
     EXPECT_EQ(endpoint(cluster.last, "public"), "");
     ASSERT_TRUE(cluster.last.requeueAfter);
     EXPECT_LE(*cluster.last.requeueAfter, 15s);
-    cluster.seen.around = withGateways();
+    cluster.seen.environment = withGateways();
     cluster.settle();
     EXPECT_TRUE(cluster.has("HTTPRoute", "shop"));
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "True");
@@ -202,7 +202,7 @@ TEST(Exposure, WhatWasThereStaysUntilTheNextWayInCanBeMade) {
     cluster.spec(app(kExposedWeb, std::string(R"({"loadBalancer":)") + kGateway + "}"));
     cluster.settle();
     EXPECT_TRUE(cluster.has("Ingress", "shop"));
-    cluster.seen.around = withGateways();
+    cluster.seen.environment = withGateways();
     cluster.settle();
     EXPECT_FALSE(cluster.has("Ingress", "shop"));
     EXPECT_TRUE(cluster.has("Gateway", "shop"));
@@ -273,7 +273,7 @@ TEST(Exposure, AMissingCertificateIsNamedAndKeepsNothingFromBeingMade) {
     EXPECT_EQ(condition(cluster.last, "Stalled"), nullptr) << "an issuer may make it yet";
     EXPECT_EQ(condition(cluster.last, "WebReady")->status, "True");
     EXPECT_LE(*cluster.last.requeueAfter, 15s);
-    cluster.seen.around.tlsSecret = plan::Presence::There;
+    cluster.seen.environment.tlsSecret = plan::Presence::There;
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "True");
     EXPECT_TRUE(cluster.last.requeueAfter) << "no watch tells when it goes";
@@ -313,7 +313,7 @@ TEST(Exposure, AnnotationsAreThoseOfTheObjectByWhichRequestsComeIn) {
     };
     struct Case {
         std::string loadBalancer;
-        plan::Surroundings around;
+        plan::Environment environment;
         std::string kind;
     };
     auto shared = withGateways();
@@ -324,7 +324,7 @@ TEST(Exposure, AnnotationsAreThoseOfTheObjectByWhichRequestsComeIn) {
           Case{R"({"exposure":"Ingress","host":"a.example")", {}, "Ingress"},
           Case{R"({"exposure":"Gateway","host":"a.example")", withGateways(), "Gateway"},
           Case{R"({"exposure":"Gateway","host":"a.example")", shared, "HTTPRoute"}}) {
-        auto cluster = exposed(one.loadBalancer + annotations, one.around);
+        auto cluster = exposed(one.loadBalancer + annotations, one.environment);
         for (const char* kind : {"Service", "Ingress", "Gateway", "HTTPRoute"}) {
             EXPECT_EQ(has(cluster, kind), kind == one.kind) << one.loadBalancer << ": " << kind;
         }

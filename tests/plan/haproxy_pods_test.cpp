@@ -84,8 +84,8 @@ TEST(PodsText, EveryBalancerIsToldAndOnlyWhenItIsNews) {
         "metadata":{"name":"lb-1","namespace":"ns","uid":"u",
                     "labels":{"scalableapp.dev/tier":"loadBalancer"}}})"));
     auto notesFor = [&](const std::string& pod) {
-        std::vector<plan::Note> out;
-        for (const auto& note : plan::planApp(shop, seen).notes) {
+        std::vector<plan::AnnotationPatch> out;
+        for (const auto& note : plan::planApp(shop, seen).annotations) {
             if (note.name == pod && note.annotation == plan::kPodsAnnotation) {
                 out.push_back(note);
             }

@@ -491,8 +491,8 @@ TEST(Circuit, OnlyReadyBalancersOfAnAppWithABreakerAreAsked) {
                                            balancerPod("new", "loadBalancer", "False"),
                                            balancerPod("web", "web", "True")},
                               .now = clockStart()};
-    EXPECT_THAT(plan::circuitQuestions(balanced(), seen), IsEmpty());
-    auto questions = plan::circuitQuestions(balanced(kBreaker), seen);
+    EXPECT_THAT(plan::circuitPolls(balanced(), seen), IsEmpty());
+    auto questions = plan::circuitPolls(balanced(kBreaker), seen);
     ASSERT_EQ(questions.size(), 1U);
     EXPECT_EQ(questions[0].id, "loadBalancer/circuit/lb");
     EXPECT_EQ(questions[0].address, "10.0.0.1");

@@ -73,7 +73,7 @@ TEST(Plan, WhatNothingAsksForGoes) {
 // Ready is False because of what the operator leaves as it is, and says so.
 void expectPaused(const plan::Plan& plan, const std::string& what) {
     EXPECT_TRUE(plan.intents.empty() && plan.scales.empty() && plan.removals.empty() &&
-                plan.notes.empty() && plan.patches.empty());
+                plan.annotations.empty() && plan.patches.empty());
     EXPECT_EQ(condition(plan, "Ready")->status, "False");
     EXPECT_EQ(condition(plan, "Ready")->reason, "Paused");
     EXPECT_THAT(condition(plan, "Ready")->message,

@@ -42,18 +42,18 @@ TEST(ProxyPolicies, AreMadeWhereTheOperatorWasToldTo) {
     Simulation cluster(app(kWeb, kBoth));
     cluster.settle();
     EXPECT_THAT(cluster.names("NetworkPolicy"), IsEmpty());
-    cluster.seen.around.metricsReaders = Json::array();
+    cluster.seen.environment.metricsReaders = Json::array();
     cluster.settle();
     EXPECT_THAT(cluster.names("NetworkPolicy"), ElementsAre("shop-edge", "shop-lb"));
-    cluster.seen.around.metricsReaders = nullptr;
+    cluster.seen.environment.metricsReaders = nullptr;
     cluster.settle();
     EXPECT_THAT(cluster.names("NetworkPolicy"), IsEmpty());
 }
 
 TEST(ProxyPolicies, LetVisitorsInAndKeepPortsForWhomTheyAre) {
     Simulation cluster(app(kWeb, kBoth));
-    cluster.seen.around.operatorNamespace = "system";
-    cluster.seen.around.metricsReaders =
+    cluster.seen.environment.operatorNamespace = "system";
+    cluster.seen.environment.metricsReaders =
         *base::parseJson(R"([{"namespaceSelector":{"matchLabels":{"team":"monitoring"}}}])");
     cluster.settle();
     const std::string operator_ =
@@ -72,14 +72,15 @@ TEST(ProxyPolicies, LetVisitorsInAndKeepPortsForWhomTheyAre) {
                      "from":[{"namespaceSelector":{"matchLabels":{"team":"monitoring"}}}]}])")
                    .c_str());
     // So the plugin knows what the operator would do.
-    EXPECT_EQ(plan::metricsReadersSeen(cluster.seen.children), cluster.seen.around.metricsReaders);
+    EXPECT_EQ(plan::metricsReadersSeen(cluster.seen.children),
+              cluster.seen.environment.metricsReaders);
     EXPECT_EQ(plan::operatorNamespaceIn(*cluster.find("NetworkPolicy", "shop-edge")), "system");
     EXPECT_TRUE(plan::metricsReadersSeen({}).is_null());
 }
 
 TEST(ProxyPolicies, LoadBalancersAnswerEdgesAloneOnceNobodyElseIsLedThere) {
     Simulation cluster(app(kWeb, kBalancer));
-    cluster.seen.around.metricsReaders = Json::array();
+    cluster.seen.environment.metricsReaders = Json::array();
     cluster.settle();
     EXPECT_TRUE(visitorsOf(cluster).is_null());
     cluster.spec(app(kWeb, kBoth));
@@ -98,7 +99,7 @@ TEST(ProxyPolicies, LoadBalancersAnswerEdgesAloneOnceNobodyElseIsLedThere) {
 
 TEST(ProxyPolicies, LoadBalancersAnswerVisitorsWheneverTheServiceLeadsThere) {
     Simulation cluster(app(kWeb, kBoth));
-    cluster.seen.around.metricsReaders = Json::array();
+    cluster.seen.environment.metricsReaders = Json::array();
     cluster.settle();
     cluster.pass(61s);
     cluster.settle();

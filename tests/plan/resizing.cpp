@@ -47,7 +47,7 @@ void raiseGeneration(Json& object, const Json& before) {
 
 Resizing::Resizing(const api::ScalableApp& first) : app(first) {
     seen.now = clockStart();
-    seen.around.resizeInPlace = true;
+    seen.environment.resizeInPlace = true;
 }
 
 Json* Resizing::find(const std::string& kind, const std::string& name) {

@@ -121,7 +121,7 @@ void cutOffTheOrigin(Simulation& cluster) {
 }
 
 void loseTheCertificate(Simulation& cluster) {
-    cluster.seen.around.tlsSecret = plan::Presence::Missing;
+    cluster.seen.environment.tlsSecret = plan::Presence::Missing;
 }
 
 void loseAZone(Simulation& cluster) {

@@ -201,7 +201,7 @@ TEST_F(WebResize, TheEdgesKeepWhatTheyHave) {
 // --- by rolling
 
 TEST_F(WebResize, AClusterThatCannotRolls) {
-    cluster.seen.around.resizeInPlace = false;
+    cluster.seen.environment.resizeInPlace = false;
     cluster.app = withCpu("200m");
     cluster.settle();
     EXPECT_EQ(cluster.rollouts, 1);
@@ -356,10 +356,10 @@ TEST_F(WebResize, APodThatStartsIsWaitedFor) {
 }
 
 TEST_F(WebResize, AnEarlierReplicaSetOfTheSameWouldBeRolledTo) {
-    cluster.seen.around.resizeInPlace = false;
+    cluster.seen.environment.resizeInPlace = false;
     cluster.app = withCpu("200m");
     cluster.settle();
-    cluster.seen.around.resizeInPlace = true;
+    cluster.seen.environment.resizeInPlace = true;
     cluster.app = withCpu("100m");
     cluster.settle();
     EXPECT_EQ(cluster.cpus(), Names{"100m"});

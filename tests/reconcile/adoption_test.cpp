@@ -166,7 +166,7 @@ TEST(Adoption, AnIngressFollowsItsService) {
     world.put(oldService());
     world.put(oldIngress());
     world.put(openShop());
-    world.around.ingressClass = "nginx";
+    world.environment.ingressClass = "nginx";
     world.servePods();
     give(world, "Ingress");
     world.settle();

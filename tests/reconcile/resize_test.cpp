@@ -18,7 +18,7 @@ constexpr const char* kCpu = "/spec/containers/0/resources/requests/cpu";
 class InPlace : public testing::Test {
   protected:
     InPlace() {
-        world.around.resizeInPlace = true;
+        world.environment.resizeInPlace = true;
         world.put(
             test::app({{"replicas", 2},
                        {"resources", {{"requests", {{"cpu", "100m"}, {"memory", "64Mi"}}}}}}));

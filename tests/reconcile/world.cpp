@@ -68,7 +68,7 @@ World::World(std::shared_ptr<ApiServer> onServer)
           metrics, clock,
           [this](const auto&...) {
               ++looks;
-              return around;
+              return environment;
           },
           nullptr,
           [this](const auto&, const auto& questions, const auto&) { return said(questions); }) {

@@ -61,7 +61,7 @@ class World {
     std::vector<std::pair<std::string, std::string>> written;  // what the gate was told
     std::stop_source stop;
     reconcile::PodAnswers answers;  // what pods say when they are asked, by the question's id
-    plan::Surroundings around;
+    plan::Environment environment;
     int looks = 0;  // that went beyond what was at rest
 
   private:

@@ -216,7 +216,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(budget(app, set));
         if (startsUnlimited(set, observed)) {
             open.operator_ = {kRedisPort, kMembersPort};
-            addLimitOrders(set, observed, out);
+            addLimitCommands(set, observed, out);
         }
         const auto* there = statefulSetOf(set, observed);
         if (set.members > 1 && addresses.empty()) {
@@ -236,7 +236,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     }
     // First, so that no member is created when the policy cannot be.
     out.objects.insert(out.objects.begin(), closedTo(app, app.name + "-cache", kCacheTier, open,
-                                                     observed.around.operatorNamespace));
+                                                     observed.environment.operatorNamespace));
     return out;
 }
 
@@ -272,7 +272,7 @@ Tier cacheTier() {
             .intents = intents,
             .state = cacheState,
             .hop = hop,
-            .questions = cacheQuestions,
+            .polls = cachePolls,
             .bindings = bindings,
             .remedies = {
                 {"NoPrimary",

@@ -62,7 +62,7 @@ std::string limitCommand(int64_t memoryMiB) {
            " 0 0 pubsub " + clients + " 8mb 60\"";
 }
 
-std::vector<PodRequest> limitQuestions(const CacheSet& set, const Observed& observed) {
+std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto* pod : unlimitedPods(set, observed)) {
         if (isReadyPod(*pod)) {
@@ -72,13 +72,13 @@ std::vector<PodRequest> limitQuestions(const CacheSet& set, const Observed& obse
     return out;
 }
 
-void addLimitOrders(const CacheSet& set, const Observed& observed, TierIntents& out) {
+void addLimitCommands(const CacheSet& set, const Observed& observed, TierIntents& out) {
     for (const auto* pod : unlimitedPods(set, observed)) {
         // A restarted container has lost the limits, and no watch has to report that.
         out.requeueAfter = kAskAgain;
         auto answer = observed.answers.find(idOf(*pod, "limits"));
         if (answer != observed.answers.end() && answer->second.body.ends_with("\r\n0\r\n")) {
-            out.orders.push_back(
+            out.commands.push_back(
                 request(set, *pod, "set-limits", limitCommand(memoryMiBOf(set, *pod))));
         }
     }

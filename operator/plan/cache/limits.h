@@ -1,8 +1,8 @@
 // Limits the client buffers of members that the first release started, without restarting them. Its
 // start script set no such limits, so a single client could get Redis OOM-killed.
 //
-//   questions = plan::limitQuestions(set, observed);   // CONFIG GET, before each plan
-//   plan::addLimitOrders(set, observed, intents);      // CONFIG SET, where there is no limit
+//   polls = plan::limitPolls(set, observed);   // CONFIG GET, before each plan
+//   plan::addLimitCommands(set, observed, intents);      // CONFIG SET, where there is no limit
 //
 // Newer members get the same limits from redis.sh. Thread safety: pure functions.
 #pragma once
@@ -16,8 +16,8 @@ namespace plan {
 // Whether any pod of the set starts without the limits. The operator needs its Redis port then.
 bool startsUnlimited(const CacheSet& set, const Observed& observed);
 
-std::vector<PodRequest> limitQuestions(const CacheSet& set, const Observed& observed);
-void addLimitOrders(const CacheSet& set, const Observed& observed, TierIntents& out);
+std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed);
+void addLimitCommands(const CacheSet& set, const Observed& observed, TierIntents& out);
 
 // The CONFIG SET command for a container with this much memory.
 std::string limitCommand(int64_t memoryMiB);

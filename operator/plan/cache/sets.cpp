@@ -15,7 +15,7 @@ using api::CachePurpose;
 using api::ScalableApp;
 using base::Json;
 
-std::string questionId(const std::string& pod) {
+std::string pollId(const std::string& pod) {
     return std::string(kCacheTier) + "/" + pod + "/members";
 }
 
@@ -146,7 +146,7 @@ std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observ
     return out;
 }
 
-std::vector<PodRequest> cacheQuestions(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto& set : cacheSets(app)) {
         for (const auto* child : childrenOf(set, observed)) {
@@ -155,13 +155,13 @@ std::vector<PodRequest> cacheQuestions(const ScalableApp& app, const Observed& o
             bool asks = base::arrayAt(*child, "/spec/containers").size() > 1;
             if (base::textAt(*child, "/kind") == "Pod" && !address.empty() && asks &&
                 base::at(*child, "/metadata/deletionTimestamp") == nullptr) {
-                out.push_back({.id = questionId(base::textAt(*child, "/metadata/name")),
+                out.push_back({.id = pollId(base::textAt(*child, "/metadata/name")),
                                .address = address,
                                .port = kMembersPort,
                                .path = "/members"});
             }
         }
-        auto limits = limitQuestions(set, observed);
+        auto limits = limitPolls(set, observed);
         out.insert(out.end(), limits.begin(), limits.end());
     }
     return out;
@@ -170,7 +170,7 @@ std::vector<PodRequest> cacheQuestions(const ScalableApp& app, const Observed& o
 CacheView viewOf(const CacheSet& set, const Observed& observed) {
     CacheView out;
     for (int64_t i = 0; i < set.members; ++i) {
-        auto answer = observed.answers.find(questionId(memberName(set, i)));
+        auto answer = observed.answers.find(pollId(memberName(set, i)));
         if (answer == observed.answers.end()) {
             continue;
         }

@@ -85,7 +85,7 @@ inline std::string loginsSecret(const CacheSet& set) {
 // In order. What a set began with it keeps. Empty: not all are known yet, or it is a set of one.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
 
-std::vector<PodRequest> cacheQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> cachePolls(const api::ScalableApp& app, const Observed& observed);
 CacheView viewOf(const CacheSet& set, const Observed& observed);
 
 }  // namespace plan

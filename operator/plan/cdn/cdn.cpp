@@ -220,7 +220,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.staying = leavingEdges(app, observed);
     }
     // Not by the Deployment's template: that would be a rollout.
-    tellPods(observed, kEdgeTier, kEpochAnnotation, epoch, out);
+    annotatePods(observed, kEdgeTier, kEpochAnnotation, epoch, out);
     return out;
 }
 
@@ -271,7 +271,7 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
 }
 
 bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
-    return noteOn(pod, kConfigAnnotation) == configOf(app);
+    return annotationOf(pod, kConfigAnnotation) == configOf(app);
 }
 
 Tier cdnTier() {
@@ -286,7 +286,7 @@ Tier cdnTier() {
         .hop = cdnHop,
         .proxy =
             ProxyRole{.behind = "loadBalancer", .rolledOut = edgesCurrent, .serves = edgesServe},
-        .questions = edgeQuestions,
+        .polls = edgePolls,
         .counts = edgeCounts,
         .countMetrics =
             {{.name = "scalableapp_cdn_responses_total",

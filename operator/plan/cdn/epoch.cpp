@@ -28,7 +28,7 @@ std::string digestOf(const Json& content) {
 }
 
 int64_t revisionOf(const Json& deployment) {
-    return std::strtoll(noteOn(deployment, kRevision).c_str(), nullptr, 10);
+    return std::strtoll(annotationOf(deployment, kRevision).c_str(), nullptr, 10);
 }
 
 std::string ownerOf(const Json& child) {
@@ -150,7 +150,7 @@ class Content {
 // The content's part of the epoch that the edges were given last; empty: none was.
 std::string contentBefore(const Observed& observed) {
     for (const auto* child : childrenOf(observed, kEdgeTier)) {
-        auto epoch = noteOn(*child, kEpochAnnotation);
+        auto epoch = annotationOf(*child, kEpochAnnotation);
         if (textAt(*child, "/kind") == "Deployment" && !epoch.empty()) {
             return epoch.substr(0, kPartLength);
         }

@@ -8,12 +8,12 @@
 namespace plan {
 namespace {
 
-constexpr const char* kEpochQuestion = "cdn/epoch";
-constexpr const char* kTallyQuestion = "cdn/tally";
+constexpr const char* kEpochPoll = "cdn/epoch";
+constexpr const char* kTallyPoll = "cdn/tally";
 // More than an edge has: whatever answers in its place does not fill the memory.
 constexpr size_t kMostCounters = 16;
 
-std::string originQuestion(size_t origin) {
+std::string originPoll(size_t origin) {
     return "cdn/origin/" + std::to_string(origin);
 }
 
@@ -28,26 +28,26 @@ bool grew(const Observed& observed, const std::string& pod, const char* counter)
 
 }  // namespace
 
-std::vector<PodRequest> edgeQuestions(const api::ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& observed) {
     auto pods = servingEdges(observed);
     auto starting = startingEdges(observed);
     pods.insert(pods.end(), starting.begin(), starting.end());
     std::vector<PodRequest> out;
-    auto ask = [&](const std::string& question, const std::string& path) {
-        auto more = askEach(pods, {.id = question, .port = kEdgeAdminPort, .path = path});
+    auto ask = [&](const std::string& poll, const std::string& path) {
+        auto more = pollEach(pods, {.id = poll, .port = kEdgeAdminPort, .path = path});
         out.insert(out.end(), more.begin(), more.end());
     };
-    ask(kEpochQuestion, "/epoch");
-    ask(kTallyQuestion, "/tally/");
+    ask(kEpochPoll, "/epoch");
+    ask(kTallyPoll, "/tally/");
     for (size_t i = 0; i < app.cdn->origins.size(); ++i) {
-        ask(originQuestion(i), "/origin/" + std::to_string(i));
+        ask(originPoll(i), "/origin/" + std::to_string(i));
     }
     return out;
 }
 
 std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed) {
     std::vector<Edge> out;
-    for (const auto& [pod, answer] : answersTo(observed, kEpochQuestion)) {
+    for (const auto& [pod, answer] : answersTo(observed, kEpochPoll)) {
         if (answer->status == 200) {
             out.push_back(
                 {.pod = pod,
@@ -56,7 +56,7 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
         }
     }
     for (size_t i = 0; i < app.cdn->origins.size(); ++i) {
-        auto answers = answersTo(observed, originQuestion(i));
+        auto answers = answersTo(observed, originPoll(i));
         for (auto& edge : out) {
             auto answer = answers.find(edge.pod);
             edge.originAnswers.push_back(answer != answers.end() && answer->second->status < 400);
@@ -67,7 +67,7 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
 
 std::map<std::string, Counts> edgeCounts(const Observed& observed) {
     std::map<std::string, Counts> out;
-    for (const auto& [pod, answer] : answersTo(observed, kTallyQuestion)) {
+    for (const auto& [pod, answer] : answersTo(observed, kTallyPoll)) {
         auto files = base::parseJson(answer->body);
         if (!files || !files->is_array()) {
             continue;

@@ -24,7 +24,7 @@ struct Edge {
 };
 
 // To the edges that run: those that may give something out, and those that wait for an origin.
-std::vector<PodRequest> edgeQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& observed);
 
 // Those that answered, ready or not.
 std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed);

@@ -4,12 +4,13 @@
 
 namespace plan {
 
-std::string noteOn(const base::Json& object, const std::string& annotation) {
+std::string annotationOf(const base::Json& object, const std::string& annotation) {
     const auto* notes = base::at(object, "/metadata/annotations");
     return notes == nullptr ? "" : notes->value(annotation, "");
 }
 
-Note noteFor(const base::Json& object, const std::string& annotation, const std::string& value) {
+AnnotationPatch annotationPatch(const base::Json& object, const std::string& annotation,
+                                const std::string& value) {
     return {.apiVersion = base::textAt(object, "/apiVersion"),
             .kind = base::textAt(object, "/kind"),
             .namespace_ = base::textAt(object, "/metadata/namespace"),
@@ -19,13 +20,13 @@ Note noteFor(const base::Json& object, const std::string& annotation, const std:
             .value = value};
 }
 
-void tellPods(const Observed& observed, const std::string& tier, const std::string& annotation,
-              const std::string& value, TierIntents& out) {
+void annotatePods(const Observed& observed, const std::string& tier, const std::string& annotation,
+                  const std::string& value, TierIntents& out) {
     for (const auto* child : childrenOf(observed, tier)) {
         bool going = base::at(*child, "/metadata/deletionTimestamp") != nullptr;
-        if (base::stringAt(*child, "/kind") == "Pod" && noteOn(*child, annotation) != value &&
+        if (base::stringAt(*child, "/kind") == "Pod" && annotationOf(*child, annotation) != value &&
             !going) {
-            out.notes.push_back(noteFor(*child, annotation, value));
+            out.annotations.push_back(annotationPatch(*child, annotation, value));
         }
     }
 }

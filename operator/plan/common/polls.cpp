@@ -7,8 +7,8 @@ namespace {
 
 // Calls `use` with the pod's name and what is known of it.
 template <typename Known, typename Use>
-void forEachPod(const std::map<std::string, Known>& known, const std::string& question, Use use) {
-    const std::string prefix = question + "/";
+void forEachPod(const std::map<std::string, Known>& known, const std::string& poll, Use use) {
+    const std::string prefix = poll + "/";
     for (auto one = known.lower_bound(prefix);
          one != known.end() && one->first.compare(0, prefix.size(), prefix) == 0; ++one) {
         use(one->first.substr(prefix.size()), one->second);
@@ -17,11 +17,11 @@ void forEachPod(const std::map<std::string, Known>& known, const std::string& qu
 
 }  // namespace
 
-std::vector<PodRequest> askEach(const std::vector<const base::Json*>& pods,
-                                const PodRequest& question) {
+std::vector<PodRequest> pollEach(const std::vector<const base::Json*>& pods,
+                                 const PodRequest& poll) {
     std::vector<PodRequest> out;
     for (const auto* pod : pods) {
-        auto request = question;
+        auto request = poll;
         request.id += "/" + base::textAt(*pod, "/metadata/name");
         request.address = base::textAt(*pod, "/status/podIP");
         if (!request.address.empty()) {
@@ -32,16 +32,16 @@ std::vector<PodRequest> askEach(const std::vector<const base::Json*>& pods,
 }
 
 std::map<std::string, const PodAnswer*> answersTo(const Observed& observed,
-                                                  const std::string& question) {
+                                                  const std::string& poll) {
     std::map<std::string, const PodAnswer*> out;
-    forEachPod(observed.answers, question,
+    forEachPod(observed.answers, poll,
                [&](const std::string& pod, const PodAnswer& answer) { out[pod] = &answer; });
     return out;
 }
 
-size_t silentFor(std::chrono::seconds time, const Observed& observed, const std::string& question) {
+size_t silentFor(std::chrono::seconds time, const Observed& observed, const std::string& poll) {
     size_t out = 0;
-    forEachPod(observed.silentSince, question, [&](const std::string&, base::WallTime since) {
+    forEachPod(observed.silentSince, poll, [&](const std::string&, base::WallTime since) {
         out += observed.now - since >= time ? 1U : 0U;
     });
     return out;

@@ -43,7 +43,7 @@ int64_t handoverTotal(const ScalableApp& app, const std::vector<const Json*>& ch
     int64_t counted = 0;
     for (const auto* child : children) {
         if (base::stringAt(*child, "/kind") == "HorizontalPodAutoscaler") {
-            auto text = noteOn(*child, kHandoverAnnotation);
+            auto text = annotationOf(*child, kHandoverAnnotation);
             if (!text.empty()) {
                 total = std::strtoll(text.c_str(), nullptr, 10);
                 break;

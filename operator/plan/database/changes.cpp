@@ -96,7 +96,7 @@ std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluste
         return std::nullopt;
     }
     // A restart is shorter than a switchover, after which this member would restart all the same.
-    return databaseOrder(observed, next->name, "POST", "/restart", {{"restart_pending", true}});
+    return databaseCommand(observed, next->name, "POST", "/restart", {{"restart_pending", true}});
 }
 
 // What people ask for by an annotation of the primary's pod. One that cannot be, or that is on
@@ -104,14 +104,14 @@ std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluste
 void switchOver(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
     const auto* primary = cluster.primary();
     for (const auto* pod : podsOf(observed)) {
-        auto to = noteOn(*pod, api::kSwitchoverAnnotation);
+        auto to = annotationOf(*pod, api::kSwitchoverAnnotation);
         if (to.empty() || primary == nullptr) {
             continue;
         }
         const auto* candidate = cluster.find(to);
         bool possible = to == "any" || (candidate != nullptr && candidate->streams());
         if (nameOf(*pod) != primary->name || !possible) {
-            out.answered.push_back(noteFor(*pod, api::kSwitchoverAnnotation, ""));
+            out.answered.push_back(annotationPatch(*pod, api::kSwitchoverAnnotation, ""));
             continue;
         }
         Json body{{"leader", primary->name}};
@@ -126,7 +126,7 @@ void switchOver(const Observed& observed, const DatabaseCluster& cluster, Databa
             }
         }
         if (candidate == nullptr || candidate->isSynchronous()) {
-            out.order = databaseOrder(observed, primary->name, "POST", "/switchover", body);
+            out.command = databaseCommand(observed, primary->name, "POST", "/switchover", body);
         }
     }
 }
@@ -135,12 +135,12 @@ void switchOver(const Observed& observed, const DatabaseCluster& cluster, Databa
 // soon as there is a leader, so that it cannot act in a later failure.
 void promote(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
     for (const auto* pod : podsOf(observed)) {
-        auto request = noteOn(*pod, kPromoteAnnotation);
+        auto request = annotationOf(*pod, kPromoteAnnotation);
         if (!request.empty() && cluster.hasLeader()) {
-            out.answered.push_back(noteFor(*pod, kPromoteAnnotation, ""));
+            out.answered.push_back(annotationPatch(*pod, kPromoteAnnotation, ""));
         } else if (request == kAcceptDataLoss && cluster.find(nameOf(*pod)) != nullptr) {
-            out.order = databaseOrder(observed, nameOf(*pod), "POST", "/failover",
-                                      {{"candidate", nameOf(*pod)}});
+            out.command = databaseCommand(observed, nameOf(*pod), "POST", "/failover",
+                                          {{"candidate", nameOf(*pod)}});
         }
     }
 }
@@ -148,7 +148,8 @@ void promote(const Observed& observed, const DatabaseCluster& cluster, DatabaseS
 // Patroni writes the annotation `status`, so this pod has passed its init container before. Its
 // replacement has not, and is therefore never replaced for the same reason.
 bool isStranded(const Json& pod) {
-    if (base::at(pod, "/metadata/deletionTimestamp") != nullptr || noteOn(pod, "status").empty()) {
+    if (base::at(pod, "/metadata/deletionTimestamp") != nullptr ||
+        annotationOf(pod, "status").empty()) {
         return false;
     }
     auto runs = [](const Json& status) {
@@ -209,7 +210,7 @@ DatabaseStep nextStep(const ScalableApp& app, const Observed& observed) {
     }
     DatabaseStep out;
     if (well) {
-        out.order = restart(observed, cluster);
+        out.command = restart(observed, cluster);
     }
     switchOver(observed, cluster, out);
     promote(observed, cluster, out);

@@ -19,8 +19,9 @@ namespace plan {
 
 struct DatabaseStep {
     const base::Json* replaced = nullptr;  // a pod
-    std::optional<PodRequest> order = {};
-    std::vector<Note> answered = {};  // requests for a switchover or a promotion that are over
+    std::optional<PodRequest> command = {};
+    std::vector<AnnotationPatch> answered =
+        {};  // requests for a switchover or a promotion that are over
     // Only a synchronous standby may take over, and Patroni cannot be told which one to appoint. So
     // all standbys are synchronous until the one that people named is the primary.
     bool allSynchronous = false;

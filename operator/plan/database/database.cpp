@@ -87,8 +87,8 @@ void changeSettings(const ScalableApp& app, const Observed& observed, const Data
     if (patch.empty()) {
         return;
     }
-    if (auto order = databaseOrder(observed, keeper, "PATCH", "/config", patch)) {
-        out.orders.push_back(std::move(*order));
+    if (auto command = databaseCommand(observed, keeper, "PATCH", "/config", patch)) {
+        out.commands.push_back(std::move(*command));
     }
 }
 
@@ -111,7 +111,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(memberBudget(app, databaseName(app), kDatabaseTier));
     out.objects.push_back(closedTo(app, databaseName(app), kDatabaseTier,
                                    {.application = {kPostgresPort}, .operator_ = {kPatroniPort}},
-                                   observed.around.operatorNamespace));
+                                   observed.environment.operatorNamespace));
     out.objects.push_back(std::move(set).value());
     out.patches = growVolumes(observed, kDatabaseTier, app.database->storage.sizeGiB);
     auto step = nextStep(app, observed);
@@ -120,10 +120,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     if (out.replaced.empty() && step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
     }
-    if (step.order) {
-        out.orders.push_back(std::move(*step.order));
+    if (step.command) {
+        out.commands.push_back(std::move(*step.command));
     }
-    out.notes = std::move(step.answered);
+    out.annotations = std::move(step.answered);
     return out;
 }
 
@@ -160,7 +160,7 @@ Tier databaseTier() {
         .state = databaseState,
         .lingering = lingering,
         .hop = databaseHop,
-        .questions = databaseQuestions,
+        .polls = databasePolls,
         .bindings = bindings,
         .remedies = {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},

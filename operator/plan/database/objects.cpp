@@ -24,7 +24,7 @@ constexpr int64_t kMostMembers = 5;
 
 // What Patroni writes down: who leads (the Endpoints of the Service itself), which settings hold,
 // which standby has every write, and a switchover that was asked for.
-std::vector<std::string> notesOf(const ScalableApp& app) {
+std::vector<std::string> dcsEndpoints(const ScalableApp& app) {
     auto scope = databaseWriteName(app);
     return {scope, scope + "-config", scope + "-sync", scope + "-failover"};
 }
@@ -46,7 +46,7 @@ Json roleOf(const ScalableApp& app) {
     Json out = childOf(app, std::string(kRbac) + "/v1", "Role", databaseName(app), kDatabaseTier);
     // What is made, listed or watched cannot be narrowed by name.
     out["rules"] = Json::array({rule("endpoints", {"create", "list", "watch"}),
-                                rule("endpoints", {"get", "patch"}, notesOf(app)),
+                                rule("endpoints", {"get", "patch"}, dcsEndpoints(app)),
                                 rule("pods", {"list", "watch"}), rule("pods", {"patch"}, pods)});
     return out;
 }

@@ -57,7 +57,7 @@ const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
 
 }  // namespace
 
-std::vector<PodRequest> databaseQuestions(const ScalableApp&, const Observed& observed) {
+std::vector<PodRequest> databasePolls(const ScalableApp&, const Observed& observed) {
     std::vector<PodRequest> out;
     auto all = places(observed);
     bool led = std::any_of(all.begin(), all.end(), [](const Place& one) { return one.primary; });
@@ -108,9 +108,9 @@ size_t silentMembers(const ScalableApp&, const Observed& observed) {
     return out;
 }
 
-std::optional<PodRequest> databaseOrder(const Observed& observed, const std::string& member,
-                                        const std::string& method, const std::string& path,
-                                        const Json& body) {
+std::optional<PodRequest> databaseCommand(const Observed& observed, const std::string& member,
+                                          const std::string& method, const std::string& path,
+                                          const Json& body) {
     for (const auto& place : places(observed)) {
         if (place.member == member) {
             return PodRequest{.id = idOf(member, (method + " " + path).c_str()),

@@ -1,6 +1,6 @@
 // What Patroni said of the database's members, for the plan and for its status.
 //
-//   auto questions = plan::databaseQuestions(app, observed);    // asked before each plan
+//   auto polls = plan::databasePolls(app, observed);    // asked before each plan
 //   plan::DatabaseCluster cluster = plan::databaseCluster(app, observed);
 //
 // Thread safety: pure functions.
@@ -14,7 +14,7 @@
 
 namespace plan {
 
-std::vector<PodRequest> databaseQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> databasePolls(const api::ScalableApp& app, const Observed& observed);
 
 // As the primary sees it; where none answers, as any member does. Without members: nobody answered.
 DatabaseCluster databaseCluster(const api::ScalableApp& app, const Observed& observed);
@@ -26,8 +26,8 @@ std::optional<base::Json> presentSettings(const Observed& observed, const std::s
 size_t silentMembers(const api::ScalableApp& app, const Observed& observed);
 
 // An order to the Patroni of a member; nothing: its address is not known.
-std::optional<PodRequest> databaseOrder(const Observed& observed, const std::string& member,
-                                        const std::string& method, const std::string& path,
-                                        const base::Json& body);
+std::optional<PodRequest> databaseCommand(const Observed& observed, const std::string& member,
+                                          const std::string& method, const std::string& path,
+                                          const base::Json& body);
 
 }  // namespace plan

@@ -132,7 +132,7 @@ Json volumes() {
 // With the server's resources it adds nothing to those of the pod, and `database.resources` is
 // enough for any ResourceQuota or LimitRange.
 Json bringPatroni(const ScalableApp& app, const Observed& observed) {
-    const auto& image = observed.around.patroniImage;
+    const auto& image = observed.environment.patroniImage;
     return {{"name", kInstallContainer},
             {"image", image.empty() ? "scalableapp-patroni:" + base::version() : image},
             {"args", Json::array({"/patroni-volume"})},
@@ -151,7 +151,7 @@ std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
         return out;
     }
     // The first release had no annotation, and no patches either.
-    auto recorded = base::parseJson(noteOn(*present, kZonesAnnotation));
+    auto recorded = base::parseJson(annotationOf(*present, kZonesAnnotation));
     const auto* zones =
         recorded ? &*recorded
                  : base::at(*present,
@@ -171,7 +171,7 @@ std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
 std::string settingsFile(const ScalableApp& app, const Json* running) {
     Json file = patroniFile(app);
     const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    auto before = base::parseJson(pod == nullptr ? "" : noteOn(*pod, kSettingsAnnotation));
+    auto before = base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kSettingsAnnotation));
     if (const auto* first = before ? base::at(*before, "/bootstrap/dcs") : nullptr) {
         file["bootstrap"]["dcs"] = *first;
     }

@@ -79,8 +79,8 @@ Json ingressOf(const ScalableApp& app, const Observed& observed) {
         out["spec"]["tls"] =
             Json::array({{{"hosts", hostsOf(app)}, {"secretName", spec.tlsSecretName}}});
     }
-    if (!observed.around.ingressClass.empty()) {
-        out["spec"]["ingressClassName"] = observed.around.ingressClass;
+    if (!observed.environment.ingressClass.empty()) {
+        out["spec"]["ingressClassName"] = observed.environment.ingressClass;
     }
     if (const auto* had = givenChild(app, observed, "Ingress")) {
         keepForVisitors(*had, out);
@@ -102,7 +102,7 @@ Json listenerOf(const std::string& name, const std::string& host, int64_t port,
             {"allowedRoutes", {{"namespaces", {{"from", "Same"}}}}}};
 }
 
-Json gatewayOf(const ScalableApp& app, const Surroundings& around) {
+Json gatewayOf(const ScalableApp& app, const Environment& environment) {
     const auto& secret = app.loadBalancer.tlsSecretName;
     auto hosts = hostsOf(app);
     auto listeners = Json::array();
@@ -118,8 +118,8 @@ Json gatewayOf(const ScalableApp& app, const Surroundings& around) {
     Json out = childOf(app, gatewayApiVersion(), "Gateway", app.name, kExposureTier);
     annotateWayIn(app, out);
     out["spec"]["listeners"] = std::move(listeners);
-    if (!around.gatewayClass.empty()) {
-        out["spec"]["gatewayClassName"] = around.gatewayClass;
+    if (!environment.gatewayClass.empty()) {
+        out["spec"]["gatewayClassName"] = environment.gatewayClass;
     }
     return out;
 }
@@ -147,14 +147,14 @@ Json ownGateway(const ScalableApp& app, const char* listener) {
     return out;
 }
 
-Json routeOf(const ScalableApp& app, const Surroundings& around) {
+Json routeOf(const ScalableApp& app, const Environment& environment) {
     Json parents = ownGateway(app, app.loadBalancer.tlsSecretName.empty() ? "" : kSafeListener);
-    if (!around.sharedGateway.empty()) {
-        size_t slash = around.sharedGateway.find('/');
+    if (!environment.sharedGateway.empty()) {
+        size_t slash = environment.sharedGateway.find('/');
         parents = Json::array({{{"group", kGatewayGroup},
                                 {"kind", "Gateway"},
-                                {"name", around.sharedGateway.substr(slash + 1)},
-                                {"namespace", around.sharedGateway.substr(0, slash)}}});
+                                {"name", environment.sharedGateway.substr(slash + 1)},
+                                {"namespace", environment.sharedGateway.substr(0, slash)}}});
     }
     Json backend{{"group", ""},
                  {"kind", "Service"},
@@ -163,7 +163,7 @@ Json routeOf(const ScalableApp& app, const Surroundings& around) {
                  {"weight", 1}};
     Json out = routeNamed(app, app.name, std::move(parents),
                           {{"backendRefs", Json::array({std::move(backend)})}});
-    if (!around.sharedGateway.empty()) {
+    if (!environment.sharedGateway.empty()) {
         annotateWayIn(app, out);
     }
     return out;
@@ -179,12 +179,12 @@ Json redirectOf(const ScalableApp& app) {
 
 // What stands between the spec and its objects.
 std::optional<Cause> obstacle(const ScalableApp& app, const Observed& observed) {
-    const auto& around = observed.around;
+    const auto& environment = observed.environment;
     if (app.loadBalancer.exposure != Exposure::Gateway || observed.assumeServing) {
         return std::nullopt;
     }
     Cause cause{.reason = "", .subject = "", .detail = "", .since = "", .needsHelp = true};
-    if (!around.gatewayApi) {
+    if (!environment.gatewayApi) {
         cause.reason = "GatewayAPIMissing";
         cause.subject = gatewayApiVersion();
         cause.detail =
@@ -192,9 +192,9 @@ std::optional<Cause> obstacle(const ScalableApp& app, const Observed& observed) 
             "`loadBalancer.exposure` to Ingress";
         return cause;
     }
-    if (around.sharedGateway.empty() && around.gatewayClass.empty()) {
+    if (environment.sharedGateway.empty() && environment.gatewayClass.empty()) {
         cause.reason = "GatewayClassUnknown";
-        cause.detail = around.gatewayClassProblem;
+        cause.detail = environment.gatewayClassProblem;
         return cause;
     }
     return std::nullopt;
@@ -209,13 +209,13 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     if (app.loadBalancer.exposure == Exposure::Ingress) {
         out.objects.push_back(ingressOf(app, observed));
     } else if (app.loadBalancer.exposure == Exposure::Gateway) {
-        if (observed.around.sharedGateway.empty()) {
-            out.objects.push_back(gatewayOf(app, observed.around));
+        if (observed.environment.sharedGateway.empty()) {
+            out.objects.push_back(gatewayOf(app, observed.environment));
             if (!app.loadBalancer.tlsSecretName.empty()) {
                 out.objects.push_back(redirectOf(app));
             }
         }
-        out.objects.push_back(routeOf(app, observed.around));
+        out.objects.push_back(routeOf(app, observed.environment));
     }
     return out;
 }
@@ -309,9 +309,9 @@ std::optional<Cause> refusal(const ScalableApp& app, const Observed& observed) {
     return std::nullopt;
 }
 
-std::optional<Cause> missingSecret(const ScalableApp& app, const Surroundings& around) {
+std::optional<Cause> missingSecret(const ScalableApp& app, const Environment& environment) {
     const auto& name = app.loadBalancer.tlsSecretName;
-    if (name.empty() || around.tlsSecret != Presence::Missing) {
+    if (name.empty() || environment.tlsSecret != Presence::Missing) {
         return std::nullopt;
     }
     return Cause{.reason = "SecretMissing",
@@ -323,7 +323,7 @@ std::optional<Cause> missingSecret(const ScalableApp& app, const Surroundings& a
 }
 
 // Clauses of the spec that lie with the way in, and that it has no words for.
-std::vector<std::string> unenforced(const ScalableApp& app, const Surroundings& around) {
+std::vector<std::string> unenforced(const ScalableApp& app, const Environment& environment) {
     std::vector<std::string> out;
     std::string target = nameOf(app.loadBalancer.exposure);
     if (app.loadBalancer.algorithm == api::Algorithm::SourceIPHash) {
@@ -336,22 +336,22 @@ std::vector<std::string> unenforced(const ScalableApp& app, const Surroundings& 
             "`resilience.timeoutSeconds`: kept by the load balancer; the controller of the " +
             target + " has a timeout of its own and may give up sooner");
     }
-    if (app.loadBalancer.exposure == Exposure::Gateway && !around.sharedGateway.empty() &&
+    if (app.loadBalancer.exposure == Exposure::Gateway && !environment.sharedGateway.empty() &&
         !app.loadBalancer.tlsSecretName.empty()) {
         out.push_back(
             "`loadBalancer.tlsSecretName`: the certificate is chosen by the listener of "
             "the shared Gateway " +
-            around.sharedGateway + "; set it there");
+            environment.sharedGateway + "; set it there");
     }
     return out;
 }
 
-void tellOfClauses(const ScalableApp& app, const Surroundings& around, TierState& out) {
+void tellOfClauses(const ScalableApp& app, const Environment& environment, TierState& out) {
     if (!byName(app)) {
         return;
     }
     std::string message;
-    for (const auto& clause : unenforced(app, around)) {
+    for (const auto& clause : unenforced(app, environment)) {
         message += (message.empty() ? "" : "; ") + clause;
     }
     if (!message.empty()) {
@@ -369,14 +369,14 @@ std::string urlOf(const ScalableApp& app, const std::string& address) {
     return address.empty() ? "" : "http://" + (ipv6 ? "[" + address + "]" : address);
 }
 
-std::string progressOf(const ScalableApp& app, const Surroundings& around,
+std::string progressOf(const ScalableApp& app, const Environment& environment,
                        const std::string& address) {
     std::string out = std::string(nameOf(app.loadBalancer.exposure)) + " " + app.name;
     if (byName(app)) {
         out += " for " + urlOf(app, address);
     }
     out += address.empty() ? ", no address yet" : " at " + address;
-    if (!app.loadBalancer.tlsSecretName.empty() && around.tlsSecret == Presence::Unknown &&
+    if (!app.loadBalancer.tlsSecretName.empty() && environment.tlsSecret == Presence::Unknown &&
         app.loadBalancer.exposure == Exposure::Ingress) {
         out += "; whether Secret \"" + app.loadBalancer.tlsSecretName +
                "\" is there is not known: the operator may not look "
@@ -387,7 +387,7 @@ std::string progressOf(const ScalableApp& app, const Surroundings& around,
 
 std::optional<std::chrono::milliseconds> requeueAfter(const ScalableApp& app,
                                                       const Observed& observed) {
-    if (obstacle(app, observed) || observed.around.tlsSecret == Presence::Missing) {
+    if (obstacle(app, observed) || observed.environment.tlsSecret == Presence::Missing) {
         return kAskAgain;
     }
     // There it may go; and the right to look for it may be given.
@@ -396,17 +396,18 @@ std::optional<std::chrono::milliseconds> requeueAfter(const ScalableApp& app,
 }
 
 TierState state(const ScalableApp& app, const Observed& observed) {
-    const auto& around = observed.around;
+    const auto& environment = observed.environment;
     auto address = addressOf(app, observed);
     // The address of a shared Gateway is nobody's business here.
-    bool shared = app.loadBalancer.exposure == Exposure::Gateway && !around.sharedGateway.empty();
+    bool shared =
+        app.loadBalancer.exposure == Exposure::Gateway && !environment.sharedGateway.empty();
     TierState out;
-    out.cause = missingSecret(app, around);
+    out.cause = missingSecret(app, environment);
     if (!out.cause) {
         out.cause = refusal(app, observed);
     }
     out.serving = !out.cause && (shared || !address.empty());
-    out.progress = progressOf(app, around, shared ? around.sharedGateway : address);
+    out.progress = progressOf(app, environment, shared ? environment.sharedGateway : address);
     // Some controllers never publish an address: that alone keeps no application from being ready.
     out.doing = out.serving ? "" : "WaitingForAddress";
     out.settled = !out.cause;
@@ -417,10 +418,11 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     if (auto url = urlOf(app, address); !url.empty() && !obstacle(app, observed)) {
         out.endpoints = {{"public", url}};
     }
-    if (app.loadBalancer.exposure == Exposure::Gateway && !shared && !around.gatewayClass.empty()) {
-        out.effective["gatewayClassName"] = around.gatewayClass;
+    if (app.loadBalancer.exposure == Exposure::Gateway && !shared &&
+        !environment.gatewayClass.empty()) {
+        out.effective["gatewayClassName"] = environment.gatewayClass;
     }
-    tellOfClauses(app, around, out);
+    tellOfClauses(app, environment, out);
     out.requeueAfter = requeueAfter(app, observed);
     return out;
 }

@@ -13,28 +13,28 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr const char* kQuestion = "loadBalancer/circuit";
+constexpr const char* kPoll = "loadBalancer/circuit";
 constexpr std::string_view kMetric = "scalableapp_circuit_state ";
 // Longer than a node or a network has a bad moment.
 constexpr auto kSilentAfter = 30s;
 
 }  // namespace
 
-std::vector<PodRequest> circuitQuestions(const api::ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> circuitPolls(const api::ScalableApp& app, const Observed& observed) {
     if (!app.resilience.circuitBreaker) {
         return {};
     }
-    return askEach(readyPodsOf(childrenOf(observed, kBalancerTier)),
-                   {.id = kQuestion,
-                    .port = kBalancerAdminPort,
-                    .path = "/circuit",
-                    .within = 1s,
-                    .expects = std::string(kMetric)});
+    return pollEach(readyPodsOf(childrenOf(observed, kBalancerTier)),
+                    {.id = kPoll,
+                     .port = kBalancerAdminPort,
+                     .path = "/circuit",
+                     .within = 1s,
+                     .expects = std::string(kMetric)});
 }
 
 Circuits circuitsOf(const Observed& observed) {
-    Circuits out{.silent = silentFor(kSilentAfter, observed, kQuestion)};
-    for (const auto& [pod, answer] : answersTo(observed, kQuestion)) {
+    Circuits out{.silent = silentFor(kSilentAfter, observed, kPoll)};
+    for (const auto& [pod, answer] : answersTo(observed, kPoll)) {
         size_t at = answer->body.find(kMetric);
         if (at == std::string::npos) {
             continue;

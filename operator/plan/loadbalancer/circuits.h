@@ -25,7 +25,7 @@ struct Circuits {
 };
 
 // To the ready balancers of an app that has a breaker.
-std::vector<PodRequest> circuitQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> circuitPolls(const api::ScalableApp& app, const Observed& observed);
 
 Circuits circuitsOf(const Observed& observed);
 

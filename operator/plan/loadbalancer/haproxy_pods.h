@@ -1,7 +1,7 @@
 // What a load balancer is told of the web pods beside what names say: the cluster's DNS may answer
 // from caches, for 5 to 30 seconds on many clusters.
 //
-//   plan::tellPods(observed, kBalancerTier, kPodsAnnotation, plan::podsText(observed), out);
+//   plan::annotatePods(observed, kBalancerTier, kPodsAnnotation, plan::podsText(observed), out);
 //
 // One line for a pod: its pool, address, port, and since when it is ready (seconds since 1970), or
 // with a minus when it is to be gone. The kubelet makes a file of the annotation within a second,

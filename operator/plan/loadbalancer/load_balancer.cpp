@@ -266,7 +266,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                           .namespace_ = app.namespace_,
                           .name = balancerName(app),
                           .replicas = app.loadBalancer.replicas});
-    tellPods(observed, kBalancerTier, kPodsAnnotation, podsText(observed), out);
+    annotatePods(observed, kBalancerTier, kPodsAnnotation, podsText(observed), out);
     return out;
 }
 
@@ -334,7 +334,7 @@ Tier loadBalancerTier() {
         .hop = balancerHop,
         .proxy =
             ProxyRole{.behind = kWebTier, .rolledOut = balancerCurrent, .serves = balancersServe},
-        .questions = circuitQuestions,
+        .polls = circuitPolls,
         .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
                               "1 while a circuit breaker of the ScalableApp is open or "
                               "half-open, else 0; absent where there is none or its state is "

@@ -70,7 +70,7 @@ bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& obs
         return false;
     }
     auto wanted = jobOf(app, retriesBefore(job));
-    if (wanted && noteOn(job, kHashAnnotation) != intentHash(*wanted)) {
+    if (wanted && annotationOf(job, kHashAnnotation) != intentHash(*wanted)) {
         return true;
     }
     auto retry = retryTime(app, job, observed);

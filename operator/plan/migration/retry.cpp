@@ -84,7 +84,7 @@ bool boundServersServe(const ScalableApp& app, const Observed& observed) {
 }
 
 std::optional<int64_t> retriesBefore(const Json& job) {
-    auto note = noteOn(job, kRetriesAnnotation);
+    auto note = annotationOf(job, kRetriesAnnotation);
     return note.empty() ? std::nullopt
                         : std::optional<int64_t>(std::strtoll(note.c_str(), nullptr, 10));
 }

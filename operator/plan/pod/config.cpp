@@ -118,18 +118,18 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
     addEnvironment(app.env, app.envFrom, all);
     Versions now;
     for (const auto& object : all) {
-        auto known = observed.around.configVersions.find(object);
-        if (known != observed.around.configVersions.end()) {
+        auto known = observed.environment.configVersions.find(object);
+        if (known != observed.environment.configVersions.end()) {
             now.insert(*known);
         }
     }
     auto text = textOf(now);
-    auto before = noteOn(*deployment, kConfigAnnotation);
+    auto before = annotationOf(*deployment, kConfigAnnotation);
     if (now.empty() || text == before) {
         return;
     }
     if (!hasChanged(versionsIn(before), now)) {
-        out.notes.push_back(noteFor(*deployment, kConfigAnnotation, text));
+        out.annotations.push_back(annotationPatch(*deployment, kConfigAnnotation, text));
     } else if (!observed.refusedPatches.contains(tierOf(*deployment))) {
         out.patches.push_back(rolloutOf(*deployment, text));
     }

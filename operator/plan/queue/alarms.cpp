@@ -6,7 +6,7 @@
 namespace plan {
 namespace {
 
-constexpr const char* kQuestion = "queue/alarms";
+constexpr const char* kPoll = "queue/alarms";
 
 // A broker's node is called rabbit@POD.
 std::string podOf(const std::string& node) {
@@ -15,16 +15,16 @@ std::string podOf(const std::string& node) {
 
 }  // namespace
 
-std::vector<PodRequest> alarmQuestions(const api::ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
     if (broker == nullptr || !roundIsDue(app, observed.now)) {
         return {};
     }
-    return {managementRequest(*broker, kQuestion, "/api/health/checks/alarms")};
+    return {managementRequest(*broker, kPoll, "/api/health/checks/alarms")};
 }
 
 std::optional<Cause> alarmOf(const Observed& observed) {
-    auto answer = observed.answers.find(kQuestion);
+    auto answer = observed.answers.find(kPoll);
     auto check = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
     if (!check) {
         return std::nullopt;

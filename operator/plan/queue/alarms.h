@@ -11,7 +11,7 @@
 
 namespace plan {
 
-std::vector<PodRequest> alarmQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed);
 
 // Empty when no broker has reported an alarm.
 std::optional<Cause> alarmOf(const Observed& observed);

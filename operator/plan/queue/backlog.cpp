@@ -16,7 +16,7 @@ using base::textAt;
 
 constexpr const char* kBacklogPath = "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics";
 
-constexpr const char* kClientQuestion = "queue/clients";
+constexpr const char* kClientPoll = "queue/clients";
 // Those with the most come first, so that what has no room in the answer is idle.
 constexpr const char* kClientPath =
     "/api/channels?page=1&page_size=500&sort=messages_unacknowledged&sort_reverse=true"
@@ -25,7 +25,7 @@ constexpr const char* kClientPath =
 // A queue takes about 350 bytes, and programs may declare any number of them.
 constexpr size_t kMostBacklogBytes = size_t{2} << 20;
 
-std::string backlogQuestionOf(const Json& broker) {
+std::string backlogPollOf(const Json& broker) {
     return "queue/backlog/" + textAt(broker, "/metadata/name");
 }
 
@@ -42,8 +42,8 @@ std::optional<int64_t> countIn(std::string_view line, const std::string& queue) 
     return static_cast<int64_t>(std::strtod(std::string(line.substr(end + 2)).c_str(), nullptr));
 }
 
-const PodAnswer* answerTo(const Observed& observed, const std::string& question) {
-    auto answer = observed.answers.find(question);
+const PodAnswer* answerTo(const Observed& observed, const std::string& poll) {
+    auto answer = observed.answers.find(poll);
     bool good = answer != observed.answers.end() && answer->second.status == 200;
     return good ? &answer->second : nullptr;
 }
@@ -51,7 +51,7 @@ const PodAnswer* answerTo(const Observed& observed, const std::string& question)
 std::map<std::string, int64_t> backlogByLeader(const Observed& observed, const std::string& queue) {
     std::map<std::string, int64_t> out;
     for (const auto* broker : runningBrokers(observed)) {
-        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        const auto* answer = answerTo(observed, backlogPollOf(*broker));
         std::string_view text = answer == nullptr ? "" : std::string_view(answer->body);
         // What does not end with a line feed was cut off, perhaps within a number.
         for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
@@ -119,8 +119,8 @@ PodRequest managementRequest(const Json& broker, const std::string& id, const st
             .login = Login{.user = kOperatorUser, .purpose = kOperatorPurpose}};
 }
 
-PodRequest managementOrder(const Json& broker, const char* method, const std::string& path,
-                           const Json& body) {
+PodRequest managementCommand(const Json& broker, const char* method, const std::string& path,
+                             const Json& body) {
     auto out = managementRequest(broker, "queue" + path, path);
     out.method = method;
     out.body = base::dumpJson(body);
@@ -138,10 +138,10 @@ std::string pathSegment(const std::string& name) {
     return out;
 }
 
-std::vector<PodRequest> backlogQuestions(const Observed& observed) {
+std::vector<PodRequest> backlogPolls(const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto* broker : runningBrokers(observed)) {
-        out.push_back({.id = backlogQuestionOf(*broker),
+        out.push_back({.id = backlogPollOf(*broker),
                        .address = textAt(*broker, "/status/podIP"),
                        .port = kBrokerMetricsPort,
                        .path = kBacklogPath});
@@ -153,7 +153,7 @@ std::vector<PodRequest> backlogQuestions(const Observed& observed) {
 bool backlogIsCutOff(const Observed& observed) {
     auto brokers = runningBrokers(observed);
     return std::any_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
-        const auto* answer = answerTo(observed, backlogQuestionOf(*broker));
+        const auto* answer = answerTo(observed, backlogPollOf(*broker));
         return answer != nullptr && answer->tooLong;
     });
 }
@@ -176,20 +176,19 @@ bool brokersAreSilent(const Observed& observed) {
     constexpr std::chrono::seconds kLong{15};
     auto brokers = readyBrokers(observed);
     return !brokers.empty() && std::all_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
-        auto since = observed.silentSince.find(backlogQuestionOf(*broker));
+        auto since = observed.silentSince.find(backlogPollOf(*broker));
         return since != observed.silentSince.end() && since->second + kLong <= observed.now;
     });
 }
 
-std::vector<PodRequest> clientQuestions(const Observed& observed) {
+std::vector<PodRequest> clientPolls(const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    return broker == nullptr
-               ? std::vector<PodRequest>()
-               : std::vector{managementRequest(*broker, kClientQuestion, kClientPath)};
+    return broker == nullptr ? std::vector<PodRequest>()
+                             : std::vector{managementRequest(*broker, kClientPoll, kClientPath)};
 }
 
-std::optional<std::map<std::string, int64_t>> unconfirmedByClient(const Observed& observed) {
-    const auto* answer = answerTo(observed, kClientQuestion);
+std::optional<std::map<std::string, int64_t>> unacknowledgedByClient(const Observed& observed) {
+    const auto* answer = answerTo(observed, kClientPoll);
     auto channels = base::parseJson(answer == nullptr ? "" : answer->body);
     if (!channels || base::at(*channels, "/items") == nullptr) {
         return std::nullopt;

@@ -1,8 +1,8 @@
 // What the message brokers tell those who ask them: the queue's own tier, and the workers, whose
 // number follows what waits.
 //
-//   std::vector<PodRequest> questions = plan::backlogQuestions(observed);
-//   std::optional<int64_t> backlog = plan::backlogOf(observed, "orders");   // empty: not known
+//   std::vector<PodRequest> polls = plan::backlogPolls(observed);
+//   std::optional<int64_t> backlog = plan::backlogOf(observed, "commands");   // empty: not known
 //
 // The backlog comes from the figures for Prometheus: cheap, without a log-in, and the brokers that
 // live answer at once when one is gone, which the management interface does not. Thread safety: pure
@@ -46,12 +46,12 @@ const base::Json* brokerToAsk(const Observed& observed);
 PodRequest managementRequest(const base::Json& broker, const std::string& id,
                              const std::string& path);
 
-PodRequest managementOrder(const base::Json& broker, const char* method, const std::string& path,
-                           const base::Json& body);
+PodRequest managementCommand(const base::Json& broker, const char* method, const std::string& path,
+                             const base::Json& body);
 // A name as part of such a path.
 std::string pathSegment(const std::string& name);
 
-std::vector<PodRequest> backlogQuestions(const Observed& observed);
+std::vector<PodRequest> backlogPolls(const Observed& observed);
 
 // Some broker has more queues than its answer may hold.
 bool backlogIsCutOff(const Observed& observed);
@@ -66,10 +66,10 @@ std::string leaderOf(const Observed& observed, const std::string& queue);
 // Nobody leads the queue, or the answers do not come through.
 bool brokersAreSilent(const Observed& observed);
 
-std::vector<PodRequest> clientQuestions(const Observed& observed);
+std::vector<PodRequest> clientPolls(const Observed& observed);
 
 // How many messages each client, by its address, has and has not confirmed; those that have none may
 // be missing. Empty: not known.
-std::optional<std::map<std::string, int64_t>> unconfirmedByClient(const Observed& observed);
+std::optional<std::map<std::string, int64_t>> unacknowledgedByClient(const Observed& observed);
 
 }  // namespace plan

@@ -56,7 +56,7 @@ bool isKeptFromItsData(const Json& pod, const Observed& observed) {
     const auto* claim =
         findChild(observed, "PersistentVolumeClaim", "data-" + textAt(pod, "/metadata/name"));
     const auto& conditions = base::arrayAt(pod, "/status/conditions");
-    return claim != nullptr && !noteOn(*claim, kMemberAnnotation).empty() &&
+    return claim != nullptr && !annotationOf(*claim, kMemberAnnotation).empty() &&
            std::any_of(conditions.begin(), conditions.end(), [](const Json& one) {
                return textAt(one, "/type") == "PodScheduled" && textAt(one, "/status") == "False" &&
                       textAt(one, "/message").find("topology spread") != std::string::npos;

@@ -259,7 +259,7 @@ void putSecrets(const ScalableApp& app, const Observed& observed, TierIntents& o
 // --- who may found a cluster
 
 bool hasMember(const Json& claim) {
-    return !noteOn(claim, kMemberAnnotation).empty();
+    return !annotationOf(claim, kMemberAnnotation).empty();
 }
 
 // Disks remember that a cluster is there. As long as one does, whoever comes with an empty disk has
@@ -274,13 +274,13 @@ void keepOneCluster(const ScalableApp& app, const Observed& observed, TierIntent
             return textAt(*one, "/metadata/name") == "data-" + name;
         });
         if (isReadyPod(*broker) && claim != claims.end() && !hasMember(**claim)) {
-            out.notes.push_back(noteFor(**claim, kMemberAnnotation, "true"));
+            out.annotations.push_back(annotationPatch(**claim, kMemberAnnotation, "true"));
         }
     }
     const auto* first = findChild(observed, "Pod", brokerAt(app, 0));
     if (!founded && first != nullptr && !isReadyPod(*first) &&
-        noteOn(*first, kMayFoundAnnotation).empty()) {
-        out.notes.push_back(noteFor(*first, kMayFoundAnnotation, "true"));
+        annotationOf(*first, kMayFoundAnnotation).empty()) {
+        out.annotations.push_back(annotationPatch(*first, kMayFoundAnnotation, "true"));
     }
 }
 
@@ -337,28 +337,28 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(
         closedTo(app, brokerName(app), kQueueTier,
                  {.application = {kPort}, .operator_ = {kBrokerManagementPort, kBrokerMetricsPort}},
-                 observed.around.operatorNamespace));
+                 observed.environment.operatorNamespace));
     out.objects.push_back(brokersOf(app, observed, std::move(pod).value()));
     out.replaced = stuckBrokers(app, observed);
     out.patches = growVolumes(observed, kQueueTier, app.queue->storage.sizeGiB);
     append(out.patches, relaxSpread(observed));
     keepOneCluster(app, observed, out);
-    append(out.notes, versionNotes(observed));
-    out.orders = topology.settings;
+    append(out.annotations, versionAnnotations(observed));
+    out.commands = topology.settings;
     if (std::ssize(readyBrokers(observed)) == app.queue->replicas) {
-        append(out.orders, topology.queues);
-        append(out.orders, topology.copies);
-        append(out.orders, featureFlagOrders(observed));
+        append(out.commands, topology.queues);
+        append(out.commands, topology.copies);
+        append(out.commands, featureFlagCommands(observed));
     }
     return out;
 }
 
 // The backlog goes into the status, and the workers read the same answers.
-std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observed) {
-    auto out = topologyQuestions(app, observed);
-    append(out, alarmQuestions(app, observed));
-    append(out, versionQuestions(app, observed));
-    append(out, backlogQuestions(observed));
+std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
+    auto out = topologyPolls(app, observed);
+    append(out, alarmPolls(app, observed));
+    append(out, versionPolls(app, observed));
+    append(out, backlogPolls(observed));
     return out;
 }
 
@@ -398,7 +398,7 @@ Tier queueTier() {
         .intents = intents,
         .state = queueState,
         .hop = hop,
-        .questions = questions,
+        .polls = polls,
         .bindings = bindings,
         .remedies = {{"QueueNotReplicated",
                       "move its messages, delete it, and let the operator declare it: kubectl -n "

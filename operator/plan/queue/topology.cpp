@@ -18,10 +18,10 @@ using base::Json;
 using base::textAt;
 
 // A broker answers these two from its own memory, so a lost one delays neither.
-constexpr const char* kPolicyQuestion = "queue/policies";
-constexpr const char* kUserQuestion = "queue/user";
+constexpr const char* kPolicyPoll = "queue/policies";
+constexpr const char* kUserPoll = "queue/user";
 // Queues are polled by name: programs may have declared thousands of others.
-constexpr const char* kQueueQuestion = "queue/queues/";
+constexpr const char* kQueuePoll = "queue/queues/";
 constexpr const char* kColumns =
     "?columns=type,arguments,members,policy,operator_policy,effective_policy_definition,"
     "delivery_limit";
@@ -62,8 +62,8 @@ struct Reply {
     Json body;
 };
 
-Reply replyTo(const Observed& observed, const std::string& question) {
-    auto answer = observed.answers.find(question);
+Reply replyTo(const Observed& observed, const std::string& poll) {
+    auto answer = observed.answers.find(poll);
     if (answer == observed.answers.end()) {
         return {};
     }
@@ -161,7 +161,7 @@ class Comparison {
     // True when the queue exists.
     bool declare(const WantedQueue& wanted, bool mayDeclare) {
         bool hasPolicy = putPolicy(wanted);
-        auto [status, report] = replyTo(observed_, kQueueQuestion + wanted.name);
+        auto [status, report] = replyTo(observed_, kQueuePoll + wanted.name);
         if (status == kNotFound && hasPolicy && mayDeclare) {
             out_.queues.push_back(
                 put(pathOf("queues", wanted.name),
@@ -220,7 +220,7 @@ class Comparison {
         for (const auto* broker : brokers_) {
             const Json node = "rabbit@" + textAt(*broker, "/metadata/name");
             if (std::find(members.begin(), members.end(), node) == members.end()) {
-                out_.copies.push_back(managementOrder(
+                out_.copies.push_back(managementCommand(
                     *broker, "POST", pathOf("queues/quorum", queue) + "/replicas/add",
                     {{"node", node}}));
                 return;
@@ -236,7 +236,7 @@ class Comparison {
 
     // Each queue by another broker: who declares it leads it.
     PodRequest put(const std::string& path, const Json& body) {
-        return managementOrder(*brokers_[next_ % brokers_.size()], "PUT", path, body);
+        return managementCommand(*brokers_[next_ % brokers_.size()], "PUT", path, body);
     }
 
     const ScalableApp& app_;
@@ -265,19 +265,19 @@ bool roundIsDue(const ScalableApp& app, base::WallTime now) {
     return !wasDeclared(app) || now.time_since_epoch() % kRound < kAsked;
 }
 
-std::vector<PodRequest> topologyQuestions(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> topologyPolls(const ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
     if (broker == nullptr || !roundIsDue(app, observed.now)) {
         return {};
     }
-    std::vector out{managementRequest(*broker, kPolicyQuestion, "/api/policies/%2F"),
-                    managementRequest(*broker, kUserQuestion,
+    std::vector out{managementRequest(*broker, kPolicyPoll, "/api/policies/%2F"),
+                    managementRequest(*broker, kUserPoll,
                                       std::string("/api/users/") + kClientUser + "/permissions")};
     out.front().mostBytes = kMostPolicyBytes;
     for (const auto& queue : app.queue->queues) {
         for (const auto& name : {nameInBroker(queue), deadLettersOf(queue)}) {
-            out.push_back(managementRequest(*broker, kQueueQuestion + name,
-                                            pathOf("queues", name) + kColumns));
+            out.push_back(
+                managementRequest(*broker, kQueuePoll + name, pathOf("queues", name) + kColumns));
         }
     }
     return out;
@@ -286,9 +286,9 @@ std::vector<PodRequest> topologyQuestions(const ScalableApp& app, const Observed
 Topology topologyOf(const ScalableApp& app, const Observed& observed) {
     Topology out;
     if (const auto* service = findChild(observed, "Service", queueServiceName(app))) {
-        out.verified = noteOn(*service, kVerifiedAnnotation);
+        out.verified = annotationOf(*service, kVerifiedAnnotation);
     }
-    auto answer = observed.answers.find(kPolicyQuestion);
+    auto answer = observed.answers.find(kPolicyPoll);
     if (answer == observed.answers.end() || readyBrokers(observed).empty()) {
         return out;
     }
@@ -305,8 +305,8 @@ Topology topologyOf(const ScalableApp& app, const Observed& observed) {
                                 "that are not needed");
         return out;
     }
-    auto policies = replyTo(observed, kPolicyQuestion);
-    auto user = replyTo(observed, kUserQuestion);
+    auto policies = replyTo(observed, kPolicyPoll);
+    auto user = replyTo(observed, kUserPoll);
     auto series = oldestSeries(app, observed);
     if (!policies.body.is_array() || !series ||
         (!user.body.is_array() && user.status != kNotFound)) {

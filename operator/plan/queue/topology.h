@@ -1,7 +1,7 @@
 // What is declared in the brokers: the application's user, and for each queue of the spec a quorum
 // queue, a queue for its dead letters and the policy that joins them.
 //
-//   Topology topology = plan::topologyOf(app, observed);   // from the answer to topologyQuestions
+//   Topology topology = plan::topologyOf(app, observed);   // from the answer to topologyPolls
 //   if (!topology.complete()) { ... send what declares the rest ... }
 //
 // A message that was rejected, handed out too often or too old goes from `orders` to `orders.dead`,
@@ -53,7 +53,7 @@ std::chrono::milliseconds untilNextRound(base::WallTime now);
 // Brokers that do not serve are asked at every reconcile.
 bool roundIsDue(const api::ScalableApp& app, base::WallTime now);
 
-std::vector<PodRequest> topologyQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> topologyPolls(const api::ScalableApp& app, const Observed& observed);
 
 Topology topologyOf(const api::ScalableApp& app, const Observed& observed);
 

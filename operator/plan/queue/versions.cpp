@@ -19,13 +19,13 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kVersionAnnotation = "scalableapp.dev/queue-version";
-constexpr const char* kFlagQuestion = "queue/feature-flags";
+constexpr const char* kFlagPoll = "queue/feature-flags";
 
-constexpr const char* kVersionQuestion = "queue/version/";
+constexpr const char* kVersionPoll = "queue/version/";
 
 // Empty: the broker has not answered.
 std::string versionOfBroker(const Observed& observed, const std::string& pod) {
-    auto answer = observed.answers.find(kVersionQuestion + pod);
+    auto answer = observed.answers.find(kVersionPoll + pod);
     auto overview = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
     return overview ? textAt(*overview, "/rabbitmq_version") : "";
 }
@@ -87,7 +87,7 @@ std::optional<Series> oldestSeries(const ScalableApp& app, const Observed& obser
         const std::string broker = brokerName(app) + "-" + std::to_string(i);
         auto series = seriesOf(versionOfBroker(observed, broker));
         if (const auto* claim = volumeOf(observed, broker); !series && claim != nullptr) {
-            series = seriesOf(noteOn(*claim, kVersionAnnotation));
+            series = seriesOf(annotationOf(*claim, kVersionAnnotation));
         }
         if (series && (!out || *series < *out)) {
             out = series;
@@ -96,14 +96,15 @@ std::optional<Series> oldestSeries(const ScalableApp& app, const Observed& obser
     return out;
 }
 
-std::vector<Note> versionNotes(const Observed& observed) {
-    std::vector<Note> out;
+std::vector<AnnotationPatch> versionAnnotations(const Observed& observed) {
+    std::vector<AnnotationPatch> out;
     for (const auto* broker : readyBrokers(observed)) {
         auto name = textAt(*broker, "/metadata/name");
         auto series = seriesOf(versionOfBroker(observed, name));
         const auto* claim = volumeOf(observed, name);
-        if (series && claim != nullptr && noteOn(*claim, kVersionAnnotation) != series->text()) {
-            out.push_back(noteFor(*claim, kVersionAnnotation, series->text()));
+        if (series && claim != nullptr &&
+            annotationOf(*claim, kVersionAnnotation) != series->text()) {
+            out.push_back(annotationPatch(*claim, kVersionAnnotation, series->text()));
         }
     }
     return out;
@@ -118,7 +119,7 @@ std::optional<Cause> upgradeProblem(const ScalableApp& app, const Observed& obse
     }
     std::set<Series> data;
     for (const auto* claim : volumesOf(observed, kQueueTier)) {
-        if (auto series = seriesOf(noteOn(*claim, kVersionAnnotation))) {
+        if (auto series = seriesOf(annotationOf(*claim, kVersionAnnotation))) {
             data.insert(*series);
         }
     }
@@ -136,7 +137,7 @@ std::optional<Cause> upgradeProblem(const ScalableApp& app, const Observed& obse
     return std::nullopt;
 }
 
-std::vector<PodRequest> versionQuestions(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& observed) {
     const auto* set = findChild(observed, "StatefulSet", brokerName(app));
     auto brokers = readyBrokers(observed);
     int64_t replicas = app.queue->replicas;
@@ -151,18 +152,18 @@ std::vector<PodRequest> versionQuestions(const ScalableApp& app, const Observed&
     }
     for (const auto* broker : brokers) {
         out.push_back(
-            managementRequest(*broker, kVersionQuestion + textAt(*broker, "/metadata/name"),
+            managementRequest(*broker, kVersionPoll + textAt(*broker, "/metadata/name"),
                               "/api/overview?disable_stats=true&columns=rabbitmq_version"));
     }
     if (rolledOut) {
-        out.push_back(managementRequest(*brokerToAsk(observed), kFlagQuestion,
+        out.push_back(managementRequest(*brokerToAsk(observed), kFlagPoll,
                                         "/api/feature-flags?columns=name,state,stability"));
     }
     return out;
 }
 
-std::vector<PodRequest> featureFlagOrders(const Observed& observed) {
-    auto answer = observed.answers.find(kFlagQuestion);
+std::vector<PodRequest> featureFlagCommands(const Observed& observed) {
+    auto answer = observed.answers.find(kFlagPoll);
     auto flags = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
     std::set<std::string> versions;
     for (const auto* broker : readyBrokers(observed)) {
@@ -176,7 +177,7 @@ std::vector<PodRequest> featureFlagOrders(const Observed& observed) {
     for (const auto& flag : *flags) {
         if (textAt(flag, "/state") == "disabled" && textAt(flag, "/stability") == "stable" &&
             out.size() < kMostAtOnce) {
-            out.push_back(managementOrder(
+            out.push_back(managementCommand(
                 *brokerToAsk(observed), "PUT",
                 "/api/feature-flags/" + pathSegment(textAt(flag, "/name")) + "/enable",
                 Json::object()));

@@ -24,19 +24,19 @@ struct Series {
 };
 
 // For versions and feature flags.
-std::vector<PodRequest> versionQuestions(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> versionPolls(const api::ScalableApp& app, const Observed& observed);
 
 // During an upgrade only what the oldest broker understands may be declared. Empty: not known.
 std::optional<Series> oldestSeries(const api::ScalableApp& app, const Observed& observed);
 
 // Annotations for the PVCs whose broker reports another version than they have.
-std::vector<Note> versionNotes(const Observed& observed);
+std::vector<AnnotationPatch> versionAnnotations(const Observed& observed);
 
 // Set when the tag of `queue.image` names a release that cannot start on the brokers' data.
 std::optional<Cause> upgradeProblem(const api::ScalableApp& app, const Observed& observed);
 
 // A release starts only on data whose stable feature flags are enabled, and RabbitMQ does not enable
 // new ones after an upgrade. The operator does, once all brokers run the same version.
-std::vector<PodRequest> featureFlagOrders(const Observed& observed);
+std::vector<PodRequest> featureFlagCommands(const Observed& observed);
 
 }  // namespace plan

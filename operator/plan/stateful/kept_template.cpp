@@ -83,7 +83,7 @@ Json templateInputs(const std::string& image, const api::Resources& resources,
 
 Json withKeptTemplate(Json set, const Json* running, const Json& inputs) {
     const Json given = withoutEmpty(inputs);
-    const std::string request = running == nullptr ? "" : noteOn(*running, kRestartRequested);
+    const std::string request = running == nullptr ? "" : annotationOf(*running, kRestartRequested);
     if (!request.empty()) {
         set["spec"]["template"]["metadata"]["annotations"][kRestartedAt] = request;
     }
@@ -93,11 +93,11 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs) {
     set["metadata"]["annotations"][kTemplateHash] = templateHash;
 
     const auto* kept = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    if (kept == nullptr || noteOn(*running, kTemplateHash) == templateHash ||
-        (!request.empty() && noteOn(*kept, kRestartedAt) != request)) {
+    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash ||
+        (!request.empty() && annotationOf(*kept, kRestartedAt) != request)) {
         return set;
     }
-    const std::string inputsBefore = noteOn(*running, kInputsHash);
+    const std::string inputsBefore = annotationOf(*running, kInputsHash);
     if (inputsBefore.empty() ? changedSinceFirstRelease(set, *running, given)
                              : inputsBefore != inputsHash) {
         return set;
@@ -106,13 +106,13 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs) {
     auto& annotations = set["metadata"]["annotations"];
     annotations[kPending] = "true";
     // It goes on describing the template in force, so a downgrade finds nothing pending.
-    const std::string hashBefore = noteOn(*running, kTemplateHash);
+    const std::string hashBefore = annotationOf(*running, kTemplateHash);
     annotations[kTemplateHash] = hashBefore.empty() ? "unknown" : hashBefore;
     return set;
 }
 
 bool restartPending(const Json& set) {
-    return !noteOn(set, kPending).empty();
+    return !annotationOf(set, kPending).empty();
 }
 
 }  // namespace plan

@@ -139,7 +139,7 @@ class Resizer {
           children_(children),
           observed_(observed),
           replicaSets_(controlledBy(live, "ReplicaSet", children)),
-          stage_(noteOn(live, kResizeAnnotation)),
+          stage_(annotationOf(live, kResizeAnnotation)),
           begun_(isResizing(live)),
           templateDiffers_(!sameResources(template_, templateOf(live))) {
         for (const auto* one : replicaSets_) {
@@ -175,8 +175,8 @@ class Resizer {
     // Otherwise it rolls as ever, and there is nothing to tell.
     bool mayBegin() const {
         Json others{{"spec", {{"template", withoutResources(template_)}}}};
-        return noteOn(live_, kDigestAnnotation) == noteOn(wanted_, kDigestAnnotation) &&
-               !differs(others, live_) && (begun_ || observed_.around.resizeInPlace) &&
+        return annotationOf(live_, kDigestAnnotation) == annotationOf(wanted_, kDigestAnnotation) &&
+               !differs(others, live_) && (begun_ || observed_.environment.resizeInPlace) &&
                liveSets_ > 0;
     }
 
@@ -206,7 +206,8 @@ class Resizer {
         // What is older and the same is what the Deployment's controller would go back to.
         bool known = std::any_of(replicaSets_.begin(), replicaSets_.end(), [&](const Json* one) {
             return one != set_ &&
-                   noteOn(*one, kDigestAnnotation) == noteOn(wanted_, kDigestAnnotation) &&
+                   annotationOf(*one, kDigestAnnotation) ==
+                       annotationOf(wanted_, kDigestAnnotation) &&
                    sameResources(template_, templateOf(*one));
         });
         return known ? "an earlier ReplicaSet of it has these resources" : "";
@@ -396,7 +397,7 @@ class Resizer {
 Resize resizeOf(const ScalableApp& app, Json wanted, const std::vector<const Json*>& children,
                 const Observed& observed) {
     const auto* live = deploymentNamed(textAt(wanted, "/metadata/name"), children);
-    const bool marked = live != nullptr && !noteOn(*live, kDigestAnnotation).empty();
+    const bool marked = live != nullptr && !annotationOf(*live, kDigestAnnotation).empty();
     if (!observed.assumeServing || marked) {
         wanted["metadata"]["annotations"][kDigestAnnotation] =
             digestWithoutResources(templateOf(wanted));
@@ -404,7 +405,7 @@ Resize resizeOf(const ScalableApp& app, Json wanted, const std::vector<const Jso
     if (observed.assumeServing) {
         return {.deployment = std::move(wanted)};  // for people: no mark that is not there
     }
-    bool none = live == nullptr || (noteOn(*live, kResizeAnnotation).empty() &&
+    bool none = live == nullptr || (annotationOf(*live, kResizeAnnotation).empty() &&
                                     sameResources(templateOf(wanted), templateOf(*live)));
     if (none) {
         return {.deployment = std::move(wanted)};
@@ -413,7 +414,7 @@ Resize resizeOf(const ScalableApp& app, Json wanted, const std::vector<const Jso
 }
 
 bool isResizing(const Json& deployment) {
-    return noteOn(deployment, kResizeAnnotation).starts_with(kInPlace);
+    return annotationOf(deployment, kResizeAnnotation).starts_with(kInPlace);
 }
 
 ResizeProgress resizeProgress(const Json& deployment, const Json& podTemplate,

@@ -49,7 +49,8 @@ bool isOnlyScaled(const Workload& workload) {
         return false;
     }
     auto same = [&](const char* annotation) {
-        return noteOn(*workload.deployment, annotation) == noteOn(*workload.current, annotation);
+        return annotationOf(*workload.deployment, annotation) ==
+               annotationOf(*workload.current, annotation);
     };
     return same(kHashAnnotation) && same(kConfigAnnotation);
 }

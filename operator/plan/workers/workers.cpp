@@ -142,25 +142,25 @@ Count presentCount(const ScalableApp& app, const api::Worker& worker, const Obse
     return deployment == nullptr
                ? Count{}
                : Count{.replicas = base::intAt(*deployment, "/spec/replicas").value_or(0),
-                       .history = noteOn(*deployment, kHistoryAnnotation)};
+                       .history = annotationOf(*deployment, kHistoryAnnotation)};
 }
 
 void note(const Json& object, const char* annotation, const std::string& value, TierIntents& out) {
-    if (noteOn(object, annotation) != value) {
-        out.notes.push_back(noteFor(object, annotation, value));
+    if (annotationOf(object, annotation) != value) {
+        out.annotations.push_back(annotationPatch(object, annotation, value));
     }
 }
 
 // Those of the worker's pods that have messages in hand are dearer by as many.
-void priceBusy(const api::Worker& worker, const std::map<std::string, int64_t>& unconfirmed,
+void priceBusy(const api::Worker& worker, const std::map<std::string, int64_t>& unacknowledged,
                const Observed& observed, TierIntents& out) {
     for (const auto* child : childrenOf(observed, kWorkersTier)) {
         const auto* labels = base::at(*child, "/metadata/labels");
         if (textAt(*child, "/kind") == "Pod" && labels != nullptr &&
             labels->value(api::kRoleLabel, "") == worker.name &&
             base::at(*child, "/metadata/deletionTimestamp") == nullptr) {
-            auto busy = unconfirmed.find(textAt(*child, "/status/podIP"));
-            int64_t cost = busy == unconfirmed.end() ? 0 : busy->second;
+            auto busy = unacknowledged.find(textAt(*child, "/status/podIP"));
+            int64_t cost = busy == unacknowledged.end() ? 0 : busy->second;
             note(*child, kCostAnnotation, std::to_string(cost), out);
         }
     }
@@ -173,11 +173,11 @@ int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const
     auto count = workersFor(worker.scaling, backlog, present, observed.now);
     if (count.replicas < present.replicas && count.replicas > 0) {
         // Whom to take away is not guessed: the next look will know.
-        auto unconfirmed = unconfirmedByClient(observed);
-        if (!unconfirmed) {
+        auto unacknowledged = unacknowledgedByClient(observed);
+        if (!unacknowledged) {
             count = present;
         } else {
-            priceBusy(worker, *unconfirmed, observed, out);
+            priceBusy(worker, *unacknowledged, observed, out);
         }
     }
     if (const auto* deployment = findChild(observed, "Deployment", workerName(app, worker))) {
@@ -195,8 +195,8 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
               TierIntents& out) {
     // A person has asked for fewer, so that does not wait for a broker that cannot tell who is busy.
     if (exceedsFixedCount(worker, presentCount(app, worker, observed))) {
-        if (auto unconfirmed = unconfirmedByClient(observed)) {
-            priceBusy(worker, *unconfirmed, observed, out);
+        if (auto unacknowledged = unacknowledgedByClient(observed)) {
+            priceBusy(worker, *unacknowledged, observed, out);
         }
     }
     auto fixed = worker.fixedReplicas();
@@ -235,7 +235,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 }
 
 // Who has messages in hand is asked only when somebody may have to go.
-std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
     bool fewer = false;
     for (const auto& worker : app.workers) {
         auto present = presentCount(app, worker, observed);
@@ -244,7 +244,7 @@ std::vector<PodRequest> questions(const ScalableApp& app, const Observed& observ
                  (present.replicas > worker.scaling.maxReplicas ||
                   spanIsOver(worker.scaling, present.history, observed.now)));
     }
-    return fewer ? clientQuestions(observed) : std::vector<PodRequest>();
+    return fewer ? clientPolls(observed) : std::vector<PodRequest>();
 }
 
 bool wanted(const ScalableApp& app) {
@@ -264,7 +264,7 @@ Tier workersTier() {
         .wanted = wanted,
         .intents = intents,
         .state = workersState,
-        .questions = questions,
+        .polls = polls,
         .remedies = {{kOldPodRemains,
                       "see whether its node is down: kubectl -n $NS get pods -l $PODS -o wide"}}};
 }

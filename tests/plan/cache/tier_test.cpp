@@ -200,10 +200,10 @@ class Cluster {
     std::map<std::string, plan::PodAnswer> answers() {
         std::map<std::string, plan::PodAnswer> out;
         for (const auto& tier : plan::tiers()) {
-            if (tier.questions == nullptr || !tier.wanted(app)) {
+            if (tier.polls == nullptr || !tier.wanted(app)) {
                 continue;
             }
-            for (const auto& question : tier.questions(app, seen)) {
+            for (const auto& question : tier.polls(app, seen)) {
                 if (question.method == "REDIS") {
                     out[question.id] = {200, "*2\r\n$17\r\nmaxmemory-clients\r\n$" +
                                                  std::to_string(clientLimit.size()) + "\r\n" +
@@ -348,17 +348,17 @@ TEST(CacheTier, OtherFieldsKeepTheTemplate) {
 TEST(CacheTier, MembersOfTheFirstReleaseGetClientLimitsWhileTheyRun) {
     Cluster cluster("{}");
     cluster.settle();
-    EXPECT_THAT(cluster.last.orders, IsEmpty());
+    EXPECT_THAT(cluster.last.commands, IsEmpty());
     const auto closed = (*cluster.find("NetworkPolicy", "shop-cache"))["spec"];
     cluster.becomeFirstRelease();
     cluster.step();
-    ASSERT_EQ(cluster.last.orders.size(), 3U);
-    EXPECT_THAT(cluster.last.orders[0].body, HasSubstr("CONFIG SET maxmemory-clients 38mb"));
-    EXPECT_EQ(cluster.last.orders[0].login->purpose, "cache");
+    ASSERT_EQ(cluster.last.commands.size(), 3U);
+    EXPECT_THAT(cluster.last.commands[0].body, HasSubstr("CONFIG SET maxmemory-clients 38mb"));
+    EXPECT_EQ(cluster.last.commands[0].login->purpose, "cache");
     EXPECT_NE((*cluster.find("NetworkPolicy", "shop-cache"))["spec"], closed);
     cluster.clientLimit = "39845880";
     cluster.step();
-    EXPECT_THAT(cluster.last.orders, IsEmpty());
+    EXPECT_THAT(cluster.last.commands, IsEmpty());
 }
 
 TEST(CacheTier, EveryContainerHasRequestsAndLimits) {

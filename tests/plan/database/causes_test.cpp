@@ -79,7 +79,7 @@ TEST(DatabaseCauses, AMistakenSpecIsRefusedAndNoMemberIsTouched) {
         EXPECT_THAT(plan.refusals, testing::ElementsAre(HasSubstr(message)));
         EXPECT_EQ(find(plan, "StatefulSet", "shop-pg"), nullptr);
         EXPECT_THAT(plan.removals, IsEmpty());
-        EXPECT_THAT(plan.orders, IsEmpty());
+        EXPECT_THAT(plan.commands, IsEmpty());
     }
 }
 
@@ -125,7 +125,7 @@ TEST(DatabaseCauses, AStoredPlaceholderOrControlCharacterReachesNoMember) {
         spec.database->parameters = {parameter};
         auto plan = plan::planApp(spec, seen);
         EXPECT_THAT(plan.refusals, testing::ElementsAre(HasSubstr(parameter.name)));
-        EXPECT_THAT(plan.orders, IsEmpty());
+        EXPECT_THAT(plan.commands, IsEmpty());
     }
 }
 
@@ -145,8 +145,8 @@ TEST(DatabaseCauses, ACorrectedParameterIsStoredWithoutAPrimary) {
     auto seen =
         running(app(kManyConnections), {{"replica", {.ready = false, .state = "start failed"}}});
     auto plan = plan::planApp(app(R"({"replicas":0})"), seen);
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].body, R"({"postgresql":{"parameters":{"max_connections":"100"}}})");
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_EQ(plan.commands[0].body, R"({"postgresql":{"parameters":{"max_connections":"100"}}})");
 }
 
 TEST(DatabaseCauses, ACorrectedParameterReachesADatabaseThatNeverRan) {

@@ -68,7 +68,7 @@ TEST(Database, RunsAndNothingIsLeftToDo) {
     EXPECT_EQ(textAt(plan.status, "/database/synchronousStandby"), "shop-pg-1");
     EXPECT_EQ(base::intAt(plan.status, "/database/timeline"), 3);
     EXPECT_TRUE(plan.removals.empty());
-    EXPECT_TRUE(plan.orders.empty());
+    EXPECT_TRUE(plan.commands.empty());
     EXPECT_TRUE(plan.patches.empty());
     EXPECT_TRUE(plan.secrets.empty());
     for (const auto& intent : plan.intents) {
@@ -154,7 +154,7 @@ TEST(Database, AStandbyThatDoesNotFollowIsTold) {
 TEST(Database, ANewPatroniAloneRestartsNothing) {
     auto spec = app();
     auto seen = running(spec, kThree);
-    seen.around.patroniImage = "scalableapp-patroni:next";
+    seen.environment.patroniImage = "scalableapp-patroni:next";
     auto image = [](const plan::Plan& plan) {
         return textAt(*find(plan, "StatefulSet", "shop-pg"),
                       "/spec/template/spec/initContainers/0/image");
@@ -239,11 +239,11 @@ TEST(Database, SettingsAreSentToThePrimary) {
     auto before = app(R"({"parameters":[{"name":"work_mem","value":"8MB"}]})");
     auto after = app(R"({"parameters":[{"name":"max_connections","value":"300"}]})");
     auto plan = plan::planApp(after, running(before, kThree));
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].address, "10.0.0.1");
-    EXPECT_EQ(plan.orders[0].method + " " + plan.orders[0].path, "PATCH /config");
-    ASSERT_TRUE(plan.orders[0].login);
-    auto sent = *base::parseJson(plan.orders[0].body);
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_EQ(plan.commands[0].address, "10.0.0.1");
+    EXPECT_EQ(plan.commands[0].method + " " + plan.commands[0].path, "PATCH /config");
+    ASSERT_TRUE(plan.commands[0].login);
+    auto sent = *base::parseJson(plan.commands[0].body);
     EXPECT_EQ(sent,
               *base::parseJson(
                   R"({"postgresql":{"parameters":{"max_connections":"300","work_mem":null}}})"));
@@ -257,9 +257,9 @@ TEST(Database, WritesWaitForNoStandbyThatIsStillBeingMade) {
     auto spec = app();
     auto seen = running(alone, {{"leader"}});
     auto plan = plan::planApp(spec, seen);
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_THAT(plan.orders[0].body, HasSubstr(R"("synchronous_commit":null)"));
-    EXPECT_THAT(plan.orders[0].body, Not(HasSubstr("synchronous_mode_strict")));
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_THAT(plan.commands[0].body, HasSubstr(R"("synchronous_commit":null)"));
+    EXPECT_THAT(plan.commands[0].body, Not(HasSubstr("synchronous_mode_strict")));
 }
 
 TEST(Database, WhatNeedsARestartGetsOneStandbysFirst) {
@@ -268,15 +268,15 @@ TEST(Database, WhatNeedsARestartGetsOneStandbysFirst) {
                           R"({"max_connections":{"old_value":"90","new_value":"100"}})"};
     std::vector<Member> members{{"leader", pending}, {"sync_standby", pending}, {"replica"}};
     auto plan = plan::planApp(spec, running(spec, members));
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].path, "/restart");
-    EXPECT_EQ(plan.orders[0].address, "10.0.0.2");
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_EQ(plan.commands[0].path, "/restart");
+    EXPECT_EQ(plan.commands[0].address, "10.0.0.2");
 }
 
 // The first standby restarted for ever, and the primary never.
 TEST(Database, ALowerLimitRestartsThePrimaryFirst) {
     auto restarted = [spec = app()](const std::vector<Member>& members) {
-        return plan::planApp(spec, running(spec, members)).orders.at(0).address;
+        return plan::planApp(spec, running(spec, members)).commands.at(0).address;
     };
     const std::string lower = R"("max_connections":{"old_value":"100","new_value":"50"})";
     Condition alone{.pendingRestart = "{" + lower + "}"};
@@ -298,14 +298,14 @@ TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {
     auto& notes = (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"];
     notes["scalableapp.dev/switchover"] = "any";
     auto plan = plan::planApp(spec, seen);
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].path, "/switchover");
-    EXPECT_EQ(plan.orders[0].body, R"({"leader":"shop-pg-0"})");
-    EXPECT_TRUE(plan.notes.empty());
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_EQ(plan.commands[0].path, "/switchover");
+    EXPECT_EQ(plan.commands[0].body, R"({"leader":"shop-pg-0"})");
+    EXPECT_TRUE(plan.annotations.empty());
     notes["scalableapp.dev/switchover"] = "shop-pg-7";
     plan = plan::planApp(spec, seen);
-    EXPECT_TRUE(plan.orders.empty());
-    EXPECT_EQ(plan.notes.size(), 1U);
+    EXPECT_TRUE(plan.commands.empty());
+    EXPECT_EQ(plan.annotations.size(), 1U);
     notes["scalableapp.dev/switchover"] = "any";
     for (auto& [id, answer] : seen.answers) {
         if (id.ends_with("/cluster")) {
@@ -315,10 +315,10 @@ TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {
         }
     }
     plan = plan::planApp(spec, seen);
-    EXPECT_TRUE(plan.orders.empty());
-    ASSERT_EQ(plan.notes.size(), 1U);
-    EXPECT_EQ(plan.notes[0].name, "shop-pg-0");
-    EXPECT_EQ(plan.notes[0].value, "");
+    EXPECT_TRUE(plan.commands.empty());
+    ASSERT_EQ(plan.annotations.size(), 1U);
+    EXPECT_EQ(plan.annotations[0].name, "shop-pg-0");
+    EXPECT_EQ(plan.annotations[0].value, "");
 }
 
 TEST(Database, AStandbyThatIsNamedBecomesSynchronousBeforeItTakesOver) {
@@ -327,7 +327,7 @@ TEST(Database, AStandbyThatIsNamedBecomesSynchronousBeforeItTakesOver) {
         (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"]["scalableapp.dev/switchover"] =
             to;
         std::vector<std::string> out;
-        for (const auto& order : plan::planApp(spec, seen).orders) {
+        for (const auto& order : plan::planApp(spec, seen).commands) {
             out.push_back(order.body);
         }
         return out;

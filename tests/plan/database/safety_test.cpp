@@ -36,12 +36,12 @@ TEST(DatabaseSafety, ARunningClusterOfTheFirstReleaseGetsTheSafeSettingsLive) {
             {"synchronous_commit":null,"tcp_user_timeout":"5s","tcp_keepalives_idle":"5"}}})"));
     });
     auto plan = plan::planApp(app(kAsynchronous), seen);
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_TRUE(base::sameJson(*base::parseJson(plan.orders[0].body),
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_TRUE(base::sameJson(*base::parseJson(plan.commands[0].body),
                                *base::parseJson(R"({"synchronous_mode":true,
         "maximum_lag_on_failover":1048576,"primary_stop_timeout":0,"postgresql":{"parameters":
         {"synchronous_commit":"local","tcp_user_timeout":null,"tcp_keepalives_idle":"10"}}})")))
-        << plan.orders[0].body;
+        << plan.commands[0].body;
     EXPECT_THAT(plan.removals, IsEmpty());
 }
 
@@ -87,14 +87,15 @@ TEST(DatabaseSafety, AStandbyIsPromotedByForceOnlyWithoutALeader) {
         return plan::planApp(app(), seen);
     };
     auto plan = planWith({"replica"}, "accept-data-loss");
-    ASSERT_EQ(plan.orders.size(), 1U);
-    EXPECT_EQ(plan.orders[0].path + plan.orders[0].body, R"(/failover{"candidate":"shop-pg-1"})");
-    EXPECT_THAT(planWith({"replica"}, "true").orders, IsEmpty());
+    ASSERT_EQ(plan.commands.size(), 1U);
+    EXPECT_EQ(plan.commands[0].path + plan.commands[0].body,
+              R"(/failover{"candidate":"shop-pg-1"})");
+    EXPECT_THAT(planWith({"replica"}, "true").commands, IsEmpty());
 
     plan = planWith({"leader", {.state = "starting"}}, "accept-data-loss");
-    EXPECT_THAT(plan.orders, IsEmpty());
-    ASSERT_EQ(plan.notes.size(), 1U);
-    EXPECT_EQ(plan.notes[0].value, "");
+    EXPECT_THAT(plan.commands, IsEmpty());
+    ASSERT_EQ(plan.annotations.size(), 1U);
+    EXPECT_EQ(plan.annotations[0].value, "");
 }
 
 TEST(DatabaseSafety, SavedWalIsInTheStatusAndInOneEvent) {
@@ -132,9 +133,9 @@ TEST(DatabaseSafety, APodStrandedByARebootIsReplacedAndItsReplacementIsNot) {
 TEST(DatabaseSafety, NoLoginGoesToATerminatingPod) {
     auto seen = running(app(kAsynchronous), kTwo);
     auto changed = app(R"({"replicas":1})");
-    EXPECT_EQ(plan::planApp(changed, seen).orders.size(), 1U);
+    EXPECT_EQ(plan::planApp(changed, seen).commands.size(), 1U);
     (*find(seen, "Pod", "shop-pg-0"))["metadata"]["deletionTimestamp"] = "2027-01-15T07:59:00Z";
-    EXPECT_THAT(plan::planApp(changed, seen).orders, IsEmpty());
+    EXPECT_THAT(plan::planApp(changed, seen).commands, IsEmpty());
 }
 
 }  // namespace

@@ -40,13 +40,13 @@ TEST(BrokerAlarms, ArePolledBetweenRoundsUntilTheyEnd) {
     auto plan = plan::planApp(app, seen);
     EXPECT_LE(plan.requeueAfter.value_or(1h), 2s);
     remember(app, plan);
-    EXPECT_EQ(plan::alarmQuestions(app, seen).size(), 1U);
+    EXPECT_EQ(plan::alarmPolls(app, seen).size(), 1U);
 
     answer(seen, "queue/alarms", R"({"status":"ok"})");
     plan = plan::planApp(app, seen);
     EXPECT_EQ(condition(plan, "QueueReady")->status, "True");
     remember(app, plan);
-    EXPECT_TRUE(plan::alarmQuestions(app, seen).empty());
+    EXPECT_TRUE(plan::alarmPolls(app, seen).empty());
 }
 
 TEST(BrokerAlarms, DoNotHoldBackTheMigrationOfARelease) {

@@ -28,7 +28,7 @@ std::vector<std::string> names(const plan::Plan& plan, const std::string& kind) 
 
 std::vector<std::string> notes(const plan::Plan& plan) {
     std::vector<std::string> out;
-    for (const auto& note : plan.notes) {
+    for (const auto& note : plan.annotations) {
         out.push_back(note.name + " " + note.annotation);
     }
     return out;
@@ -279,8 +279,8 @@ TEST(Queue, AtRestNothingIsWritten) {
     auto seen = seenWith(app, 3);
     declared(seen, app);
     auto plan = plan::planApp(app, seen);
-    EXPECT_THAT(plan.notes, IsEmpty());
-    EXPECT_THAT(plan.orders, IsEmpty());
+    EXPECT_THAT(plan.annotations, IsEmpty());
+    EXPECT_THAT(plan.commands, IsEmpty());
     EXPECT_THAT(plan.secrets, IsEmpty());
 }
 
@@ -312,7 +312,7 @@ TEST(Queue, ATerminatingBrokerIsNotPolled) {
     auto seen = seenWith(queued(), 3);
     (*find(seen, "Pod", "shop-rabbitmq-0"))["metadata"]["deletionTimestamp"] =
         "2026-01-01T00:00:00Z";
-    auto questions = plan::queueTier().questions(queued(), seen);
+    auto questions = plan::queueTier().polls(queued(), seen);
     ASSERT_THAT(questions, Not(IsEmpty()));
     for (const auto& question : questions) {
         EXPECT_NE(question.address, "10.0.0.0") << question.id;

@@ -17,14 +17,14 @@ using testing::IsEmpty;
 
 std::vector<std::string> orders(const plan::Plan& plan) {
     std::vector<std::string> out;
-    for (const auto& order : plan.orders) {
+    for (const auto& order : plan.commands) {
         out.push_back(order.method + " " + order.path);
     }
     return out;
 }
 
 Json bodyOf(const plan::Plan& plan, const std::string& path) {
-    for (const auto& order : plan.orders) {
+    for (const auto& order : plan.commands) {
         if (order.path == path) {
             return *base::parseJson(order.body);
         }
@@ -85,7 +85,7 @@ TEST(Topology, EachStepWaitsForTheOneBefore) {
 
 TEST(Topology, OnlyTheUsersPasswordIsFilledIn) {
     auto app = queued(R"({"queues":[{"name":"a","brokerName":"${password:rabbitmq}"}]})");
-    for (const auto& order : firstPlan(app).orders) {
+    for (const auto& order : firstPlan(app).commands) {
         EXPECT_EQ(order.passwordAt, order.path == "/api/users/app" ? "/password" : "");
     }
 }
@@ -93,7 +93,7 @@ TEST(Topology, OnlyTheUsersPasswordIsFilledIn) {
 TEST(Topology, ALimitIsChangedByItsPolicyAlone) {
     auto other = queued(R"({"queues":[{"name":"orders","maxLength":5,"messageTTLSeconds":60}]})");
     auto plan = plan::planApp(other, seenDeclared(queued()));
-    ASSERT_EQ(plan.orders.size(), 1U);
+    ASSERT_EQ(plan.commands.size(), 1U);
     EXPECT_PRED2(base::sameJson, bodyOf(plan, kPolicy), *base::parseJson(R"({
         "pattern":"^orders$","apply-to":"queues","priority":0,"definition":{
         "dead-letter-exchange":"","dead-letter-routing-key":"orders.dead",
@@ -203,7 +203,7 @@ TEST(Topology, QueuesAreLedByDifferentBrokers) {
         answer(seen, std::string("queue/queues/") + queue, "", 404);
     }
     std::vector<std::string> leaders;
-    for (const auto& order : plan::planApp(app, seen).orders) {
+    for (const auto& order : plan::planApp(app, seen).commands) {
         leaders.push_back(order.address);
     }
     EXPECT_THAT(leaders, ElementsAre("10.0.0.0", "10.0.0.1", "10.0.0.2"));
@@ -223,7 +223,7 @@ TEST(Topology, AnAnswerThatIsNoneOrdersNothing) {
         auto seen = seenWith(queued(), 3);
         undeclared(seen, queued());
         answer(seen, "queue/policies", said);
-        EXPECT_THAT(plan::planApp(queued(), seen).orders, IsEmpty());
+        EXPECT_THAT(plan::planApp(queued(), seen).commands, IsEmpty());
     }
 }
 
@@ -251,7 +251,7 @@ TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
         at.now += later;
         for (const auto& tier : plan::tiers()) {
             if (std::string(tier.name) == "queue") {
-                return tier.questions(app, at).at(0).id == "queue/policies";
+                return tier.polls(app, at).at(0).id == "queue/policies";
             }
         }
         return false;

@@ -33,9 +33,9 @@ std::vector<std::string> refusals(const std::string& data, const std::string& fr
 TEST(BrokerVersions, AreRecordedOnTheVolumes) {
     auto seen = seenWith(queued(), 3);
     runs(seen, "4.3.5");
-    EXPECT_THAT(plan::planApp(queued(), seen).notes, IsEmpty());
+    EXPECT_THAT(plan::planApp(queued(), seen).annotations, IsEmpty());
     runs(seen, "4.4.0");
-    auto notes = plan::planApp(queued(), seen).notes;
+    auto notes = plan::planApp(queued(), seen).annotations;
     ASSERT_EQ(notes.size(), 3U);
     EXPECT_EQ(notes[0].annotation, kVersion);
     EXPECT_EQ(notes[0].value, "4.4");
@@ -65,7 +65,7 @@ TEST(BrokerVersions, TheOldestBrokerDecidesOnPolicies) {
     seen.answers.erase("queue/version/shop-rabbitmq-0");
     auto& claim = *find(seen, "PersistentVolumeClaim", "data-shop-rabbitmq-0");
     claim["metadata"]["annotations"][kVersion] = "3.13";
-    auto orders = plan::planApp(queued(), seen).orders;
+    auto orders = plan::planApp(queued(), seen).commands;
     ASSERT_THAT(orders, Not(IsEmpty()));
     for (const auto& order : orders) {
         EXPECT_THAT(order.body, Not(HasSubstr("\"delivery-limit\":-1")));
@@ -80,11 +80,11 @@ TEST(BrokerVersions, StableFeatureFlagsAreEnabledOnceAllBrokersRunOneVersion) {
            R"([{"name":"old","state":"enabled","stability":"stable"},
                {"name":"new","state":"disabled","stability":"stable"},
                {"name":"risky","state":"disabled","stability":"experimental"}])");
-    auto orders = plan::planApp(queued(), seen).orders;
+    auto orders = plan::planApp(queued(), seen).commands;
     ASSERT_EQ(orders.size(), 1U);
     EXPECT_EQ(orders[0].path, "/api/feature-flags/new/enable");
     answer(seen, "queue/version/shop-rabbitmq-0", R"({"rabbitmq_version":"4.3.4"})");
-    EXPECT_THAT(plan::planApp(queued(), seen).orders, IsEmpty());
+    EXPECT_THAT(plan::planApp(queued(), seen).commands, IsEmpty());
 }
 
 }  // namespace

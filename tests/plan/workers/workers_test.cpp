@@ -155,7 +155,7 @@ TEST(Workers, TheIdleOnesGoFirst) {
     auto plan = plan::planApp(app, seen);
     EXPECT_EQ(countIn(plan), 1);
     std::map<std::string, std::string> costs;
-    for (const auto& note : plan.notes) {
+    for (const auto& note : plan.annotations) {
         if (note.annotation == "controller.kubernetes.io/pod-deletion-cost") {
             costs[note.name] = note.value;
         }
@@ -175,7 +175,7 @@ TEST(Workers, WhoIsBusyIsAskedOnlyWhenSomebodyMayHaveToGo) {
         std::vector<std::string> out;
         for (const auto& tier : plan::tiers()) {
             if (std::string(tier.name) == "workers" || std::string(tier.name) == "queue") {
-                for (const auto& question : tier.questions(app, seen)) {
+                for (const auto& question : tier.polls(app, seen)) {
                     out.push_back(question.id);
                 }
             }
@@ -271,9 +271,9 @@ TEST(Workers, ALowerFixedCountTakesTheIdleOnesWhereTheBrokerTells) {
     waiting(seen, "5000\n");
     EXPECT_EQ(countIn(plan::planApp(app, seen)), 1);
     answer(seen, "queue/clients", kBusy);
-    EXPECT_THAT(plan::planApp(app, seen).notes,
-                Contains(testing::AllOf(testing::Field(&plan::Note::name, "worker-1"),
-                                        testing::Field(&plan::Note::value, "3"))));
+    EXPECT_THAT(plan::planApp(app, seen).annotations,
+                Contains(testing::AllOf(testing::Field(&plan::AnnotationPatch::name, "worker-1"),
+                                        testing::Field(&plan::AnnotationPatch::value, "3"))));
 }
 
 TEST(Workers, ASingletonHasNoSecondPodInAnyZone) {

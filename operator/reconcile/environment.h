@@ -2,8 +2,8 @@
 // the Gateway API, which class its Gateways have, and whether the app's certificate is there; and
 // whether pods may be resized in place.
 //
-//   SurroundingsReader reader(client, settings, clock, [&] { startGatewayInformers(); });
-//   observed.around = reader.look(app, object, stop);
+//   EnvironmentReader reader(client, settings, clock, [&] { startGatewayInformers(); });
+//   observed.environment = reader.look(app, object, stop);
 //
 // Only an app that asks for it costs requests; what concerns the cluster is asked once in ten
 // seconds at most, what only an upgrade of it changes once in ten minutes, however many apps there
@@ -39,19 +39,19 @@ struct ExposureSettings {
 };
 
 // Whether what the cluster has or lacks decides about the app as it is; `object` as in look().
-bool dependsOnSurroundings(const api::ScalableApp& app, const base::Json& object);
+bool dependsOnEnvironment(const api::ScalableApp& app, const base::Json& object);
 
-class SurroundingsReader {
+class EnvironmentReader {
   public:
     // `onGatewayApi` is called once, when the Gateway API is found for the first time.
-    SurroundingsReader(kube::Client& client, ExposureSettings settings, const base::Clock& clock,
-                       std::function<void()> onGatewayApi = {});
+    EnvironmentReader(kube::Client& client, ExposureSettings settings, const base::Clock& clock,
+                      std::function<void()> onGatewayApi = {});
 
     // `object`: the app as the API server has it, whose status tells what it was exposed by before.
     // Error: the cluster could not be asked and never was before; nothing is known then, least of
     // all that something is missing.
-    kube::ApiResult<plan::Surroundings> look(const api::ScalableApp& app, const base::Json& object,
-                                             std::stop_token stop);
+    kube::ApiResult<plan::Environment> look(const api::ScalableApp& app, const base::Json& object,
+                                            std::stop_token stop);
 
   private:
     struct ClusterFacts {

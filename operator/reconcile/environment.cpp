@@ -1,4 +1,4 @@
-#include "reconcile/surroundings.h"
+#include "reconcile/environment.h"
 
 #include <algorithm>
 #include <utility>
@@ -52,22 +52,22 @@ kube::ApiError asking(const std::string& what, kube::ApiError error) {
 
 }  // namespace
 
-bool dependsOnSurroundings(const api::ScalableApp& app, const base::Json& object) {
+bool dependsOnEnvironment(const api::ScalableApp& app, const base::Json& object) {
     return plan::concernsGateway(app, object) || !plan::tlsSecretOf(app).empty() ||
            isChanging(app, object);
 }
 
-SurroundingsReader::SurroundingsReader(kube::Client& client, ExposureSettings settings,
-                                       const base::Clock& clock, std::function<void()> onGatewayApi)
+EnvironmentReader::EnvironmentReader(kube::Client& client, ExposureSettings settings,
+                                     const base::Clock& clock, std::function<void()> onGatewayApi)
     : client_(client),
       settings_(std::move(settings)),
       clock_(clock),
       onGatewayApi_(std::move(onGatewayApi)) {}
 
-kube::ApiResult<plan::Surroundings> SurroundingsReader::look(const api::ScalableApp& app,
-                                                             const base::Json& object,
-                                                             std::stop_token stop) {
-    plan::Surroundings out;
+kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableApp& app,
+                                                           const base::Json& object,
+                                                           std::stop_token stop) {
+    plan::Environment out;
     out.operatorReplicas = settings_.operatorReplicas;
     out.operatorNamespace = settings_.operatorNamespace;
     out.patroniImage = settings_.patroniImage;
@@ -89,7 +89,7 @@ kube::ApiResult<plan::Surroundings> SurroundingsReader::look(const api::Scalable
 }
 
 // Where it cannot be asked it is asked again by the next app.
-bool SurroundingsReader::resizeInPlace(std::stop_token stop) {
+bool EnvironmentReader::resizeInPlace(std::stop_token stop) {
     const std::lock_guard lock(mutex_);
     if (!resizeInPlace_ || clock_.steady() - resizeAskedAt_ >= kLasting) {
         auto discovery = client_.getRaw("/api/v1", stop);
@@ -103,7 +103,7 @@ bool SurroundingsReader::resizeInPlace(std::stop_token stop) {
 }
 
 // Where the server cannot say, what it said before goes on.
-kube::ApiResult<SurroundingsReader::ClusterFacts> SurroundingsReader::clusterFacts(
+kube::ApiResult<EnvironmentReader::ClusterFacts> EnvironmentReader::clusterFacts(
     std::stop_token stop) {
     const std::lock_guard lock(mutex_);
     if (facts_ && clock_.steady() - askedAt_ < kFresh) {
@@ -123,7 +123,7 @@ kube::ApiResult<SurroundingsReader::ClusterFacts> SurroundingsReader::clusterFac
     return *facts_;
 }
 
-kube::ApiResult<SurroundingsReader::ClusterFacts> SurroundingsReader::ask(
+kube::ApiResult<EnvironmentReader::ClusterFacts> EnvironmentReader::ask(
     std::stop_token stop) const {
     ClusterFacts out;
     auto discovery = client_.getRaw(std::string("/apis/") + plan::kGatewayGroup + "/v1", stop);
@@ -141,8 +141,8 @@ kube::ApiResult<SurroundingsReader::ClusterFacts> SurroundingsReader::ask(
     return out;
 }
 
-kube::ApiResult<void> SurroundingsReader::chooseClass(ClusterFacts& facts,
-                                                      std::stop_token stop) const {
+kube::ApiResult<void> EnvironmentReader::chooseClass(ClusterFacts& facts,
+                                                     std::stop_token stop) const {
     if (!settings_.gatewayClass.empty()) {
         facts.gatewayClass = settings_.gatewayClass;
         return {};
@@ -167,8 +167,8 @@ kube::ApiResult<void> SurroundingsReader::chooseClass(ClusterFacts& facts,
     return {};
 }
 
-plan::Presence SurroundingsReader::tlsSecret(const api::ScalableApp& app,
-                                             std::stop_token stop) const {
+plan::Presence EnvironmentReader::tlsSecret(const api::ScalableApp& app,
+                                            std::stop_token stop) const {
     const auto& name = plan::tlsSecretOf(app);
     if (name.empty()) {
         return plan::Presence::Unknown;

@@ -1,5 +1,5 @@
 // What is found out about the way in from outside, how often, and what the operator makes of it.
-#include "reconcile/surroundings.h"
+#include "reconcile/environment.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -78,19 +78,19 @@ Json exposed(const char* exposure, const char* secret = nullptr) {
     return out;
 }
 
-class Surroundings : public testing::Test {
+class Environment : public testing::Test {
   protected:
-    plan::Surroundings look(const Json& object, reconcile::ExposureSettings settings = {}) {
-        reconcile::SurroundingsReader reader(client, std::move(settings), clock);
+    plan::Environment look(const Json& object, reconcile::ExposureSettings settings = {}) {
+        reconcile::EnvironmentReader reader(client, std::move(settings), clock);
         return look(reader, object);
     }
-    plan::Surroundings look(reconcile::SurroundingsReader& reader, const Json& object) {
+    plan::Environment look(reconcile::EnvironmentReader& reader, const Json& object) {
         auto got = tryToLook(reader, object);
         EXPECT_TRUE(got.ok());
         return got.valueOr({});
     }
-    static kube::ApiResult<plan::Surroundings> tryToLook(reconcile::SurroundingsReader& reader,
-                                                         const Json& object) {
+    static kube::ApiResult<plan::Environment> tryToLook(reconcile::EnvironmentReader& reader,
+                                                        const Json& object) {
         return reader.look(*api::parseScalableApp(object, api::UnknownFields::Ignore), object, {});
     }
 
@@ -99,13 +99,13 @@ class Surroundings : public testing::Test {
     kube::Client client{cluster.server, {.fieldManager = "operator"}};
 };
 
-TEST_F(Surroundings, AnAppThatAsksForNothingCostsNoRequest) {
+TEST_F(Environment, AnAppThatAsksForNothingCostsNoRequest) {
     look(test::app());
     look(exposed("Ingress"));
     EXPECT_TRUE(cluster.server->requests().empty());
 }
 
-TEST_F(Surroundings, TheOnlyClassIsTaken) {
+TEST_F(Environment, TheOnlyClassIsTaken) {
     cluster.gateways = true;
     EXPECT_THAT(look(exposed("Gateway")).gatewayClassProblem, HasSubstr("no GatewayClass"));
     cluster.addClass("envoy");
@@ -119,9 +119,9 @@ TEST_F(Surroundings, TheOnlyClassIsTaken) {
     EXPECT_EQ(look(exposed("Gateway"), {.sharedGateway = "a/b"}).gatewayClassProblem, "");
 }
 
-TEST_F(Surroundings, TheClusterIsAskedOnceInAWhileAndSeesWhatAppears) {
+TEST_F(Environment, TheClusterIsAskedOnceInAWhileAndSeesWhatAppears) {
     int found = 0;
-    reconcile::SurroundingsReader reader(client, {.gatewayClass = "x"}, clock, [&] { ++found; });
+    reconcile::EnvironmentReader reader(client, {.gatewayClass = "x"}, clock, [&] { ++found; });
     for (int i = 0; i < 5; ++i) {
         EXPECT_FALSE(look(reader, exposed("Gateway")).gatewayApi);
     }
@@ -135,8 +135,8 @@ TEST_F(Surroundings, TheClusterIsAskedOnceInAWhileAndSeesWhatAppears) {
     EXPECT_EQ(found, 1);
 }
 
-TEST_F(Surroundings, WhatTheServerCannotSayIsNotTakenForMissing) {
-    reconcile::SurroundingsReader reader(client, {.gatewayClass = "x"}, clock);
+TEST_F(Environment, WhatTheServerCannotSayIsNotTakenForMissing) {
+    reconcile::EnvironmentReader reader(client, {.gatewayClass = "x"}, clock);
     cluster.gateways = true;
     cluster.troubled = true;
     auto got = tryToLook(reader, exposed("Gateway"));
@@ -149,14 +149,14 @@ TEST_F(Surroundings, WhatTheServerCannotSayIsNotTakenForMissing) {
     EXPECT_TRUE(look(reader, exposed("Gateway")).gatewayApi) << "what it said before goes on";
 }
 
-TEST_F(Surroundings, WhatAnEarlierSpecAskedForIsLookedForStill) {
+TEST_F(Environment, WhatAnEarlierSpecAskedForIsLookedForStill) {
     cluster.gateways = true;
     Json before = test::app();
     before["status"]["exposure"]["type"] = "Gateway";
     EXPECT_TRUE(look(before, {.gatewayClass = "x"}).gatewayApi);
 }
 
-TEST_F(Surroundings, ACertificateIsThereMissingOrUnknown) {
+TEST_F(Environment, ACertificateIsThereMissingOrUnknown) {
     EXPECT_EQ(look(exposed("Ingress", "shop-tls")).tlsSecret, Presence::Missing);
     cluster.server->put(kSecrets, {{"metadata", {{"name", "shop-tls"}, {"namespace", "ns"}}}});
     EXPECT_EQ(look(exposed("Ingress", "shop-tls")).tlsSecret, Presence::There);
@@ -165,7 +165,7 @@ TEST_F(Surroundings, ACertificateIsThereMissingOrUnknown) {
     EXPECT_EQ(look(exposed("Ingress")).tlsSecret, Presence::Unknown);
 }
 
-TEST_F(Surroundings, PodsCanBeResizedWhereTheServerSaysSo) {
+TEST_F(Environment, PodsCanBeResizedWhereTheServerSaysSo) {
     Json changed = test::app();
     changed["metadata"]["generation"] = 2;
     changed["status"] = {{"observedGeneration", 1}};
@@ -174,7 +174,7 @@ TEST_F(Surroundings, PodsCanBeResizedWhereTheServerSaysSo) {
     EXPECT_FALSE(look(changed).resizeInPlace);
 }
 
-TEST_F(Surroundings, OnlyASpecThatChangesAsksForIt) {
+TEST_F(Environment, OnlyASpecThatChangesAsksForIt) {
     Json changed = test::app();
     changed["metadata"]["generation"] = 2;
     changed["status"] = {{"observedGeneration", 2}};
@@ -183,7 +183,7 @@ TEST_F(Surroundings, OnlyASpecThatChangesAsksForIt) {
     changed["status"]["conditions"] = Json::array(
         {{{"type", "Reconciling"}, {"status", "True"}, {"reason", "Resizing"}, {"message", ""}}});
     EXPECT_TRUE(look(changed).resizeInPlace);
-    reconcile::SurroundingsReader reader(client, {}, clock);
+    reconcile::EnvironmentReader reader(client, {}, clock);
     cluster.coreAnswers = false;
     EXPECT_FALSE(look(reader, changed).resizeInPlace);
     cluster.coreAnswers = true;
@@ -199,7 +199,7 @@ TEST_F(Surroundings, OnlyASpecThatChangesAsksForIt) {
 
 // --- the operator as it runs
 
-TEST_F(Surroundings, ARunningOperatorMakesARouteAndTakesItAway) {
+TEST_F(Environment, ARunningOperatorMakesARouteAndTakesItAway) {
     auto& server = *cluster.server;
     cluster.gateways = true;
     cluster.addClass("envoy");
@@ -217,7 +217,7 @@ TEST_F(Surroundings, ARunningOperatorMakesARouteAndTakesItAway) {
 }
 
 // Its route is there; the new process has only not listed it yet.
-TEST_F(Surroundings, ARestartIsNoReasonToCallAnExposedAppUnready) {
+TEST_F(Environment, ARestartIsNoReasonToCallAnExposedAppUnready) {
     auto& server = *cluster.server;
     cluster.gateways = true;
     cluster.addClass("envoy");

@@ -1,4 +1,4 @@
-#include "reconcile/rest.h"
+#include "reconcile/unchanged.h"
 
 #include <functional>
 #include <string_view>
@@ -23,8 +23,8 @@ size_t statusDigest(const std::string& app) {
 
 }  // namespace
 
-std::string sightOf(const kube::Object& app, const std::vector<kube::ObjectPtr>& children,
-                    const std::vector<kube::ObjectPtr>& runs) {
+std::string fingerprintOf(const kube::Object& app, const std::vector<kube::ObjectPtr>& children,
+                          const std::vector<kube::ObjectPtr>& runs) {
     std::string out = app.meta().uid + " " + std::to_string(app.meta().generation) + " " +
                       std::to_string(statusDigest(app.text()));
     for (const auto* all : {&children, &runs}) {
@@ -35,26 +35,26 @@ std::string sightOf(const kube::Object& app, const std::vector<kube::ObjectPtr>&
     return out;
 }
 
-bool RestBook::has(const kube::ObjectKey& app) const {
+bool UnchangedCache::has(const kube::ObjectKey& app) const {
     const std::lock_guard lock(mutex_);
-    return sights_.contains(app);
+    return fingerprints_.contains(app);
 }
 
-bool RestBook::knows(const kube::ObjectKey& app, const std::string& sight) const {
+bool UnchangedCache::knows(const kube::ObjectKey& app, const std::string& fingerprint) const {
     const std::lock_guard lock(mutex_);
-    auto page = sights_.find(app);
-    return page != sights_.end() && page->second == sight;
+    auto page = fingerprints_.find(app);
+    return page != fingerprints_.end() && page->second == fingerprint;
 }
 
-void RestBook::note(const kube::ObjectKey& app, std::string sight) {
-    sight.shrink_to_fit();
+void UnchangedCache::note(const kube::ObjectKey& app, std::string fingerprint) {
+    fingerprint.shrink_to_fit();
     const std::lock_guard lock(mutex_);
-    sights_[app] = std::move(sight);
+    fingerprints_[app] = std::move(fingerprint);
 }
 
-void RestBook::forget(const kube::ObjectKey& app) {
+void UnchangedCache::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
-    sights_.erase(app);
+    fingerprints_.erase(app);
 }
 
 }  // namespace reconcile

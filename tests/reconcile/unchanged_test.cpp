@@ -1,4 +1,4 @@
-#include "reconcile/rest.h"
+#include "reconcile/unchanged.h"
 
 #include <gtest/gtest.h>
 
@@ -126,9 +126,9 @@ TEST(Rest, IsNotWhereTheSurroundingsDecide) {
         app["spec"]["loadBalancer"][field] =
             std::string(field) == "exposure" ? "Gateway" : "shop-tls";
         World world;
-        world.around.gatewayApi = true;
-        world.around.gatewayClass = "any";
-        world.around.tlsSecret = plan::Presence::There;
+        world.environment.gatewayApi = true;
+        world.environment.gatewayClass = "any";
+        world.environment.tlsSecret = plan::Presence::There;
         world.put(app);
         world.servePods();
         world.settle();
@@ -139,7 +139,7 @@ TEST(Rest, IsNotWhereTheSurroundingsDecide) {
 }
 
 TEST(Rest, OneAppsIsNotThatOfAnother) {
-    reconcile::RestBook book;
+    reconcile::UnchangedCache book;
     book.note({"ns", "a"}, "1");
     EXPECT_TRUE(book.knows({"ns", "a"}, "1"));
     EXPECT_FALSE(book.knows({"ns", "a"}, "2"));
