@@ -6,6 +6,7 @@
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
 #include "plan/common/names.h"
+#include "plan/common/polls.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/stateful/kept_template.h"
@@ -158,6 +159,9 @@ class Planner {
     TierReport planTier(const Tier& tier) {
         TierReport report{.tier = &tier, .state = tier.state(app_, observed_)};
         allowForStart(report.state, observed_.now);
+        if (report.state.pollEvery) {
+            plan_.pollEvery[tier.name] = *report.state.pollEvery;
+        }
         auto wanted = tier.intents(app_, observed_);
         // Pods of other tiers mount the Secrets, so a tier that is refused makes them too.
         plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
@@ -218,7 +222,9 @@ class Planner {
             const auto& removal = plan_.removals.front();
             leaveUndone(removal.kind + " \"" + removal.name + "\" is asked for no longer");
         }
+        auto pollEvery = std::move(plan_.pollEvery);
         plan_ = Plan{};
+        plan_.pollEvery = std::move(pollEvery);
     }
 
     void stay(const std::vector<const Json*>& children) {
@@ -252,6 +258,20 @@ class Planner {
 };
 
 }  // namespace
+
+std::vector<PodRequest> pollsOf(const ScalableApp& app, const Observed& observed) {
+    std::vector<PodRequest> out;
+    for (const auto& tier : tiers()) {
+        if (tier.polls == nullptr || !tier.wanted(app)) {
+            continue;
+        }
+        for (auto& poll : tier.polls(app, observed)) {
+            poll.tier = tier.name;
+            addPoll(out, std::move(poll));
+        }
+    }
+    return out;
+}
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
     return Planner(app, observed).plan();

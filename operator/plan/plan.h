@@ -10,6 +10,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -51,7 +52,17 @@ struct Login {
     std::string purpose;  // "patroni": each has a password of its own
 };
 
-// A question to a pod by HTTP, or an order.
+struct PodAnswer {
+    int status = 0;
+    std::string body;
+    bool tooLong = false;  // the body is incomplete: it had more than `mostBytes`
+};
+
+// The part of an answer that a plan depends on. Runs on the poller's thread, long after the plan,
+// so it must be pure and capture by value.
+using Digest = std::function<std::string(const PodAnswer&)>;
+
+// A request to a pod: a poll, which only reads, or a command.
 struct PodRequest {
     std::string id;  // names its answer, unique within the app: "database/shop-pg-0/cluster"
     std::string address = {};
@@ -67,14 +78,17 @@ struct PodRequest {
     // What every answer of such a pod has in it. Without it something else answered in the pod's
     // place, such as the proxy of a mesh, and the pod counts as silent.
     std::string expects = {};
-    std::string tier = {};     // of an order; the planner fills it in
+    std::string tier = {};     // the planner fills it in
     size_t mostBytes = 65536;  // of the answer's body
-};
 
-struct PodAnswer {
-    int status = 0;
-    std::string body;
-    bool tooLong = false;  // the body is incomplete: it had more than `mostBytes`
+    // The rest applies to polls. The poller repeats them between reconciles, and enqueues the
+    // application when the status code or the digest changes.
+    std::chrono::milliseconds every{5000};
+    Digest digest = {};  // null: the whole body
+    // A reconcile normally sends the poll again. For one that is expensive, and on which no
+    // destructive step depends, it may use the poller's last answer instead.
+    bool reusable = false;
+    bool hasCounts = false;  // every answer goes to Tier::counts
 };
 
 // What a pod has counted since it started, by the name of the counter.
@@ -98,10 +112,9 @@ struct Observed {
     std::optional<ChaosRun> chaos = {};
     // Why the API server refused a patch of an earlier plan, by tier.
     std::map<std::string, std::string> refusedPatches = {};
-    // What pods said to the questions of the tiers, by id; none of those that did not answer in
-    // time.
+    // Answers to the polls, by id. A poll that was not answered in time is missing.
     std::map<std::string, PodAnswer> answers = {};
-    // Since when a question has had no answer, by id.
+    // Since when a poll has had no answer, by id.
     std::map<std::string, base::WallTime> silentSince = {};
     // What came to the counts of the tiers' pods in the last ten to twenty seconds, by pod.
     std::map<std::string, Counts> countedLately = {};
@@ -185,7 +198,12 @@ struct Plan {
     std::vector<std::string> refusals;  // what of the spec cannot be built, and why
     // When time alone may change the answer (a deadline): look again then.
     std::optional<std::chrono::milliseconds> requeueAfter;
+    // By tier: a shorter interval for its polls, while it waits for a change.
+    std::map<std::string, std::chrono::milliseconds> pollEvery;
 };
+
+// The polls whose answers planApp() needs. `observed` has no answers yet.
+std::vector<PodRequest> pollsOf(const api::ScalableApp& app, const Observed& observed);
 
 Plan planApp(const api::ScalableApp& app, const Observed& observed);
 

@@ -79,6 +79,8 @@ struct TierState {
     std::vector<EventIntent> events;
     // When time alone may change the answer.
     std::optional<std::chrono::milliseconds> requeueAfter;
+    // A shorter interval for its polls, except the reusable ones, while it waits for a change.
+    std::optional<std::chrono::milliseconds> pollEvery;
 };
 
 // A station of a request's way through the application, as people are shown it.
@@ -160,7 +162,7 @@ struct Tier {
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
     bool outside = false;  // requests come by it before they come to the application's Service
     std::optional<ProxyRole> proxy = {};
-    // What its pods are asked before each plan; null: nothing.
+    // The polls whose answers it needs; null: none. Tiers may share a poll by using the same id.
     std::vector<PodRequest> (*polls)(const api::ScalableApp& app,
                                      const Observed& observed) = nullptr;
     // What its pods count, by pod, out of their answers; null: nothing.

@@ -1,10 +1,11 @@
 #include "reconcile/ask.h"
 
-#include <algorithm>
+#include <map>
 #include <utility>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/core/detail/base64.hpp>
 #include <boost/beast/http.hpp>
@@ -26,15 +27,51 @@ std::string encoded(const std::string& text) {
     return out;
 }
 
-// One question; keeps itself alive through its handlers.
+}  // namespace
+
+class PodClient::Pool {
+  public:
+    explicit Pool(size_t most) : most_(most) {}
+
+    bool keepsConnections() const { return most_ > 0; }
+
+    std::optional<tcp::socket> take(const tcp::endpoint& server) {
+        for (auto* idle : {&recent_, &older_}) {
+            if (auto found = idle->find(server); found != idle->end()) {
+                return std::move(idle->extract(found).mapped());
+            }
+        }
+        return std::nullopt;
+    }
+
+    void put(const tcp::endpoint& server, tcp::socket socket) {
+        if (recent_.size() + older_.size() < most_) {
+            recent_.emplace(server, std::move(socket));
+        }
+    }
+
+    void closeUnused() { older_ = std::exchange(recent_, {}); }
+
+  private:
+    size_t most_;
+    std::multimap<tcp::endpoint, tcp::socket> recent_;
+    std::multimap<tcp::endpoint, tcp::socket> older_;
+};
+
+namespace {
+
+// One HTTP request. Its handlers keep it alive.
 class Exchange : public std::enable_shared_from_this<Exchange> {
   public:
-    Exchange(asio::io_context& io, const Question& question) : stream_(io), question_(question) {
+    Exchange(asio::io_context& io, PodClient::Pool& pool, tcp::endpoint server,
+             const Question& question, OnReply done)
+        : pool_(pool), server_(std::move(server)), stream_(io), done_(std::move(done)) {
+        stream_.expires_after(question.within);
         request_.method_string(question.method);
         request_.target(question.path);
         request_.version(11);
         request_.set(http::field::host, question.address);
-        request_.set(http::field::connection, "close");
+        request_.keep_alive(pool.keepsConnections());
         if (!question.user.empty()) {
             request_.set(http::field::authorization,
                          "Basic " + encoded(question.user + ":" + question.password));
@@ -47,30 +84,28 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
         parser_.body_limit(question.mostBytes);
     }
 
-    void ask() {
-        beast::error_code error;
-        auto address = asio::ip::make_address(question_.address, error);
-        if (error) {
+    void start() {
+        auto idle = pool_.take(server_);
+        if (!idle) {
+            connect();
             return;
         }
-        stream_.expires_after(question_.within);
-        stream_.async_connect(tcp::endpoint(address, question_.port),
-                              [self = shared_from_this()](beast::error_code failed) {
-                                  if (!failed) {
-                                      self->write();
-                                  }
-                              });
+        reused_ = true;
+        stream_.socket() = std::move(*idle);
+        write();
     }
 
-    const std::optional<Answer>& answer() const { return answer_; }
-
   private:
+    void connect() {
+        stream_.async_connect(server_, [self = shared_from_this()](beast::error_code failed) {
+            failed ? self->finish(failed) : self->write();
+        });
+    }
+
     void write() {
         http::async_write(stream_, request_,
                           [self = shared_from_this()](beast::error_code failed, size_t) {
-                              if (!failed) {
-                                  self->read();
-                              }
+                              failed ? self->finish(failed) : self->read();
                           });
     }
 
@@ -90,48 +125,72 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
                          });
     }
 
-    // Longer than anybody wants to know: an answer all the same.
     void finish(beast::error_code failed) {
-        if (!failed || failed == http::error::body_limit) {
-            const auto& response = parser_.get();
-            answer_ = Answer{.status = static_cast<int>(response.result_int()),
-                             .body = response.body(),
-                             .tooLong = failed == http::error::body_limit};
+        Reply reply{.answer = std::nullopt, .timedOut = failed == beast::error::timeout};
+        // The server has closed the connection while it was idle.
+        if (failed && !reply.timedOut && !parser_.got_some() && std::exchange(reused_, false)) {
+            beast::error_code ignored;
+            stream_.socket().close(ignored);
+            connect();
+            return;
         }
+        if (!failed && parser_.keep_alive() && buffer_.size() == 0) {
+            pool_.put(server_, stream_.release_socket());
+        }
+        if (!failed || failed == http::error::body_limit) {
+            auto& response = parser_.get();
+            reply.answer = Answer{.status = static_cast<int>(response.result_int()),
+                                  .body = std::move(response.body()),
+                                  .tooLong = failed == http::error::body_limit};
+        }
+        done_(std::move(reply));
     }
 
+    PodClient::Pool& pool_;
+    tcp::endpoint server_;
     beast::tcp_stream stream_;
-    Question question_;
+    OnReply done_;
+    bool reused_ = false;
     http::request<http::string_body> request_;
     http::response_parser<http::string_body> parser_;
     beast::flat_buffer buffer_;
-    std::optional<Answer> answer_;
 };
 
 }  // namespace
 
+PodClient::PodClient(asio::io_context& io, size_t mostIdle)
+    : io_(io), pool_(std::make_unique<Pool>(mostIdle)) {}
+
+PodClient::~PodClient() = default;
+
+void PodClient::send(const Question& question, OnReply done) {
+    beast::error_code invalid;
+    auto address = asio::ip::make_address(question.address, invalid);
+    if (invalid) {
+        asio::post(io_, [done = std::move(done)] { done({}); });
+    } else if (question.method == kRedisMethod) {
+        askRedis(io_, question, std::move(done));
+    } else {
+        std::make_shared<Exchange>(io_, *pool_, tcp::endpoint(address, question.port), question,
+                                   std::move(done))
+            ->start();
+    }
+}
+
+void PodClient::closeUnused() {
+    pool_->closeUnused();
+}
+
 std::vector<std::optional<Answer>> askAll(const std::vector<Question>& questions,
                                           const std::stop_token& stop) {
+    std::vector<std::optional<Answer>> out(questions.size());
     asio::io_context io;
+    PodClient client(io, 0);
     const std::stop_callback end(stop, [&io] { io.stop(); });
-    std::vector<std::shared_ptr<const std::optional<Answer>>> answers;
-    std::chrono::milliseconds longest{};
-    for (const auto& question : questions) {
-        longest = std::max(longest, question.within);
-        if (question.method == kRedisMethod) {
-            answers.push_back(askRedis(io, question));
-            continue;
-        }
-        auto exchange = std::make_shared<Exchange>(io, question);
-        exchange->ask();
-        answers.emplace_back(exchange, &exchange->answer());
+    for (size_t i = 0; i < questions.size(); ++i) {
+        client.send(questions[i], [&out, i](Reply reply) { out[i] = std::move(reply.answer); });
     }
-    io.run_for(longest);
-    std::vector<std::optional<Answer>> out;
-    out.reserve(answers.size());
-    for (const auto& answer : answers) {
-        out.push_back(*answer);
-    }
+    io.run();
     return out;
 }
 

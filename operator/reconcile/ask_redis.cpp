@@ -5,8 +5,11 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace reconcile {
 namespace {
@@ -37,58 +40,51 @@ std::optional<Answer> answerOf(const std::string& replies) {
 
 class RedisExchange : public std::enable_shared_from_this<RedisExchange> {
   public:
-    RedisExchange(asio::io_context& io, const Question& question)
-        : stream_(io), request_(requestOf(question)), mostBytes_(question.mostBytes) {
+    RedisExchange(asio::io_context& io, const Question& question, OnReply done)
+        : stream_(io),
+          request_(requestOf(question)),
+          mostBytes_(question.mostBytes),
+          done_(std::move(done)) {
         stream_.expires_after(question.within);
     }
 
     void ask(const asio::ip::tcp::endpoint& server) {
         stream_.async_connect(server, [self = shared_from_this()](Error failed) {
-            if (!failed) {
-                self->write();
-            }
+            failed ? self->finish(failed) : self->write();
         });
     }
-
-    const std::optional<Answer>& answer() const { return answer_; }
 
   private:
     void write() {
         asio::async_write(stream_, asio::buffer(request_),
                           [self = shared_from_this()](Error failed, size_t) {
-                              if (!failed) {
-                                  self->read();
-                              }
+                              failed ? self->finish(failed) : self->read();
                           });
     }
 
     void read() {
-        asio::async_read(stream_, asio::dynamic_buffer(replies_, mostBytes_),
-                         [self = shared_from_this()](Error failed, size_t) {
-                             if (failed == asio::error::eof) {
-                                 self->answer_ = answerOf(self->replies_);
-                             }
-                         });
+        asio::async_read(
+            stream_, asio::dynamic_buffer(replies_, mostBytes_),
+            [self = shared_from_this()](Error failed, size_t) { self->finish(failed); });
+    }
+
+    void finish(Error failed) {
+        done_({.answer = failed == asio::error::eof ? answerOf(replies_) : std::nullopt,
+               .timedOut = failed == boost::beast::error::timeout});
     }
 
     boost::beast::tcp_stream stream_;
     std::string request_;
     size_t mostBytes_;
+    OnReply done_;
     std::string replies_;
-    std::optional<Answer> answer_;
 };
 
 }  // namespace
 
-std::shared_ptr<const std::optional<Answer>> askRedis(asio::io_context& io,
-                                                      const Question& question) {
-    auto exchange = std::make_shared<RedisExchange>(io, question);
-    Error invalid;
-    auto address = asio::ip::make_address(question.address, invalid);
-    if (!invalid) {
-        exchange->ask({address, question.port});
-    }
-    return {exchange, &exchange->answer()};
+void askRedis(asio::io_context& io, const Question& question, OnReply done) {
+    std::make_shared<RedisExchange>(io, question, std::move(done))
+        ->ask({asio::ip::make_address(question.address), question.port});
 }
 
 }  // namespace reconcile

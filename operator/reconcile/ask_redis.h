@@ -8,21 +8,13 @@
 // Thread safety: as for the io_context.
 #pragma once
 
-#include <memory>
-#include <optional>
-
 #include "reconcile/ask.h"
-
-namespace boost::asio {
-class io_context;
-}
 
 namespace reconcile {
 
 inline constexpr const char* kRedisMethod = "REDIS";
 
-// The result is filled in while `io` runs, and must not outlive it.
-std::shared_ptr<const std::optional<Answer>> askRedis(boost::asio::io_context& io,
-                                                      const Question& question);
+// `question.address` must be an IP address.
+void askRedis(boost::asio::io_context& io, const Question& question, OnReply done);
 
 }  // namespace reconcile

@@ -61,6 +61,17 @@ std::map<std::string, Counts> CountBook::record(const kube::ObjectKey& key,
     return out;
 }
 
+void CountBook::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
+                    const plan::PodAnswer& answer, base::WallTime now) {
+    const plan::Observed observed{.children = {}, .now = now, .answers = {{poll.id, answer}}};
+    const std::lock_guard lock(mutex_);
+    for (const auto& tier : plan::tiers()) {
+        if (tier.counts != nullptr && poll.tier == tier.name) {
+            turn(key, tier, tier.counts(observed), now);
+        }
+    }
+}
+
 std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const plan::Tier& tier,
                                               const std::map<std::string, Counts>& counts,
                                               base::WallTime now) {

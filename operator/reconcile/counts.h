@@ -29,6 +29,9 @@ class CountBook {
     std::map<std::string, plan::Counts> record(const kube::ObjectKey& key,
                                                const api::ScalableApp& app,
                                                const plan::Observed& observed);
+    // The same for one answer between reconciles.
+    void add(const kube::ObjectKey& key, const plan::PodRequest& poll,
+             const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
 
   private:

@@ -51,6 +51,16 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
               }),
       passwords_(keyInSecret(manager.client(), manager.homeNamespace()),
                  saltInConfigMap(manager.client())),
+      poller_(
+          passwords_, manager.clock(),
+          {.changed =
+               [this](const kube::ObjectKey& app) {
+                   reconciler_.wake(app);
+                   controller_.enqueue(app);
+               },
+           .counted =
+               [this](const kube::ObjectKey& app, const plan::PodRequest& poll,
+                      const plan::PodAnswer& answer) { reconciler_.count(app, poll, answer); }}),
       reconciler_(
           manager.client(), observer_,
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
@@ -58,7 +68,7 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
           [this](const api::ScalableApp& app, const base::Json& object, std::stop_token stop) {
               return look(app, object, std::move(stop));
           },
-          &passwords_, askPods(passwords_),
+          &passwords_, &poller_,
           {.registry = options.exposure.imageRegistry, .byTier = options.exposure.defaultImages}),
       controller_(makeController(manager, options.workers, reconciler_, observer_)) {
     if (namespaces_.empty()) {
@@ -73,6 +83,11 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
             watchChaos(manager, one);
         }
     }
+}
+
+// The poller's thread calls members that are destroyed before it.
+Operator::~Operator() {
+    poller_.stop();
 }
 
 void Operator::watchApps(runtime::Manager& manager, const std::string& namespace_) {

@@ -15,6 +15,7 @@
 #include "reconcile/config_watch.h"
 #include "reconcile/environment.h"
 #include "reconcile/observe.h"
+#include "reconcile/poller.h"
 #include "reconcile/reconciler.h"
 #include "runtime/informer.h"
 #include "runtime/manager.h"
@@ -32,6 +33,7 @@ struct OperatorOptions {
 class Operator {
   public:
     Operator(runtime::Manager& manager, const OperatorOptions& options);
+    ~Operator();
     Operator(const Operator&) = delete;
     Operator& operator=(const Operator&) = delete;
 
@@ -54,6 +56,7 @@ class Operator {
     EnvironmentReader environment_;
     ConfigWatch config_;
     Passwords passwords_;
+    Poller poller_;
     Reconciler reconciler_;
     runtime::Controller& controller_;
     std::vector<const runtime::Store*> gateways_;

@@ -1,21 +1,12 @@
 #include "reconcile/pods.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/json.h"
 #include "base/log.h"
-#include "reconcile/ask.h"
 
 namespace reconcile {
 namespace {
-
-using namespace std::chrono_literals;
-
-constexpr auto kPatience = 10s;
-constexpr auto kRound = 30s;
-constexpr auto kWholeTime = 5s;  // at the beginning of each round: every pod is asked within it
-constexpr std::chrono::milliseconds kMoment = 200ms;
 
 bool needsPassword(const plan::PodRequest& request) {
     return request.login || !request.passwordAt.empty();
@@ -65,79 +56,51 @@ kube::ApiResult<Question> questionOf(const plan::PodRequest& request, const kube
 
 }  // namespace
 
-AskPods askPods(Passwords& passwords) {
-    return [&passwords](const kube::ObjectKey& app, const std::vector<plan::PodRequest>& requests,
-                        const std::stop_token& stop) {
-        std::vector<Question> questions;
-        std::vector<const plan::PodRequest*> asked;
-        bool knowsKey = true;
-        for (const auto& request : requests) {
-            if (!knowsKey && needsPassword(request)) {
-                continue;
-            }
-            auto question = questionOf(request, app, passwords, stop);
-            if (!question) {
-                base::logWarning("pods cannot be asked", {{"error", question.error().str()}});
-                knowsKey = false;
-                continue;
-            }
-            questions.push_back(std::move(question).value());
-            asked.push_back(&request);
-        }
-        PodAnswers out;
-        auto answers = askAll(questions, stop);
-        for (size_t i = 0; i < asked.size(); ++i) {
-            const auto& answer = answers[i];
-            if (answer &&
-                (answer->tooLong || answer->body.find(asked[i]->expects) != std::string::npos)) {
-                out[asked[i]->id] = {answer->status, answer->body, answer->tooLong};
-            }
-        }
-        return out;
-    };
-}
-
-void Silence::shorten(const kube::ObjectKey& app, std::vector<plan::PodRequest>& questions,
-                      base::WallTime now) {
-    const std::lock_guard lock(mutex_);
-    auto known = since_.find(app);
-    if (known == since_.end()) {
-        return;
-    }
-    for (auto& question : questions) {
-        auto since = known->second.find(question.id);
-        if (since == known->second.end()) {
+std::vector<std::optional<Question>> withPasswords(const kube::ObjectKey& app,
+                                                   const std::vector<plan::PodRequest>& requests,
+                                                   Passwords& passwords,
+                                                   const std::stop_token& stop) {
+    std::vector<std::optional<Question>> out(requests.size());
+    bool knowsKey = true;
+    for (size_t i = 0; i < requests.size(); ++i) {
+        if (!knowsKey && needsPassword(requests[i])) {
             continue;
         }
-        auto silent = now - since->second;
-        if (silent >= kPatience && silent % kRound >= kWholeTime) {
-            question.within = std::min(question.within, kMoment);
+        auto question = questionOf(requests[i], app, passwords, stop);
+        if (question) {
+            out[i] = std::move(question).value();
+        } else {
+            base::logWarning("cannot log in to pods", {{"error", question.error().str()}});
+            knowsKey = false;
         }
     }
+    return out;
 }
 
-std::map<std::string, base::WallTime> Silence::record(
-    const kube::ObjectKey& app, const std::vector<plan::PodRequest>& questions,
-    const PodAnswers& answers, base::WallTime now) {
-    const std::lock_guard lock(mutex_);
-    auto before = std::exchange(since_[app], {});
-    auto& since = since_[app];
-    for (const auto& question : questions) {
-        if (!answers.contains(question.id)) {
-            auto known = before.find(question.id);
-            since[question.id] = known == before.end() ? now : known->second;
+std::optional<plan::PodAnswer> answerTo(const plan::PodRequest& request,
+                                        std::optional<Answer> answer) {
+    if (!answer || (!answer->tooLong && answer->body.find(request.expects) == std::string::npos)) {
+        return std::nullopt;
+    }
+    return plan::PodAnswer{answer->status, std::move(answer->body), answer->tooLong};
+}
+
+PodAnswers askPods(const kube::ObjectKey& app, const std::vector<plan::PodRequest>& requests,
+                   Passwords& passwords, const std::stop_token& stop) {
+    auto prepared = withPasswords(app, requests, passwords, stop);
+    std::vector<Question> questions;
+    questions.reserve(prepared.size());
+    for (auto& question : prepared) {
+        questions.push_back(std::move(question).value_or(Question{}));  // no address: no answer
+    }
+    auto answers = askAll(questions, stop);
+    PodAnswers out;
+    for (size_t i = 0; i < requests.size(); ++i) {
+        if (auto answer = answerTo(requests[i], std::move(answers[i]))) {
+            out[requests[i].id] = std::move(*answer);
         }
     }
-    if (since.empty()) {
-        since_.erase(app);
-        return {};
-    }
-    return since;
-}
-
-void Silence::forget(const kube::ObjectKey& app) {
-    const std::lock_guard lock(mutex_);
-    since_.erase(app);
+    return out;
 }
 
 }  // namespace reconcile

@@ -1,17 +1,17 @@
-// Puts the tiers' questions and orders to their pods.
+// How the reconciler talks to an application's pods. poller.h has the implementation.
 //
-//   silence.shorten(key, questions, clock.wall());
-//   auto answers = askPods(passwords)(key, questions, stop);    // by the id of the question
-//   observed.silentSince = silence.record(key, questions, answers, clock.wall());
+//   auto results = pods.poll(key, plan::pollsOf(app, observed), stop);
+//   plan::Plan plan = ...;
+//   pods.keepPolling(key, plan.pollEvery);
+//   pods.send(key, plan.commands, stop);
 //
-// All are asked at once; a pod that does not answer in time is left out. Where the key of passwords
-// cannot be read, requests that need one are left out too. Thread safety: from any thread. Blocking:
-// for the longest time that a request allows or until `stop`, however many requests there are.
+// Thread safety: from any thread, for different applications at once. Blocking: for the longest
+// timeout of the requests, or until `stop`.
 #pragma once
 
-#include <functional>
+#include <chrono>
 #include <map>
-#include <mutex>
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -19,32 +19,49 @@
 #include "base/clock.h"
 #include "kube/object.h"
 #include "plan/plan.h"
+#include "reconcile/ask.h"
 #include "reconcile/passwords.h"
 
 namespace reconcile {
 
+// By the id of the request. A pod that does not answer in time is left out.
 using PodAnswers = std::map<std::string, plan::PodAnswer>;
-using AskPods = std::function<PodAnswers(
-    const kube::ObjectKey& app, const std::vector<plan::PodRequest>&, const std::stop_token&)>;
 
-// `passwords` must outlive what is returned.
-AskPods askPods(Passwords& passwords);
-
-// Remembers since when a question has had no answer.
-class Silence {
-  public:
-    // A pod that says nothing keeps a worker waiting each time, and applications share a few of
-    // them: after ten seconds it gets a moment only, and all of its time twice a minute.
-    void shorten(const kube::ObjectKey& app, std::vector<plan::PodRequest>& questions,
-                 base::WallTime now);
-    std::map<std::string, base::WallTime> record(const kube::ObjectKey& app,
-                                                 const std::vector<plan::PodRequest>& questions,
-                                                 const PodAnswers& answers, base::WallTime now);
-    void forget(const kube::ObjectKey& app);
-
-  private:
-    std::mutex mutex_;
-    std::map<kube::ObjectKey, std::map<std::string, base::WallTime>> since_;
+struct PollResults {
+    PodAnswers answers;
+    std::map<std::string, base::WallTime> silentSince;
 };
+
+class Pods {
+  public:
+    using Intervals = std::map<std::string, std::chrono::milliseconds>;  // by tier
+
+    virtual ~Pods() = default;
+
+    // Replaces the application's polls, and returns their answers.
+    virtual PollResults poll(const kube::ObjectKey& app, std::vector<plan::PodRequest> polls,
+                             const std::stop_token& stop) = 0;
+    // Repeats these polls until the next poll() or forget().
+    virtual void keepPolling(const kube::ObjectKey& app, Intervals shorter) = 0;
+    virtual PodAnswers send(const kube::ObjectKey& app,
+                            const std::vector<plan::PodRequest>& commands,
+                            const std::stop_token& stop) = 0;
+    virtual void forget(const kube::ObjectKey& app) = 0;
+};
+
+// The requests with their passwords, in the same order. While the password key cannot be read, those
+// that need one are empty.
+std::vector<std::optional<Question>> withPasswords(const kube::ObjectKey& app,
+                                                   const std::vector<plan::PodRequest>& requests,
+                                                   Passwords& passwords,
+                                                   const std::stop_token& stop);
+
+// Empty if there is no answer, or if it lacks what the request expects.
+std::optional<plan::PodAnswer> answerTo(const plan::PodRequest& request,
+                                        std::optional<Answer> answer);
+
+// Sends all requests at once, each on a new connection.
+PodAnswers askPods(const kube::ObjectKey& app, const std::vector<plan::PodRequest>& requests,
+                   Passwords& passwords, const std::stop_token& stop);
 
 }  // namespace reconcile

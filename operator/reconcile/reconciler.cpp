@@ -6,6 +6,7 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "base/log.h"
+#include "plan/common/requeue.h"
 #include "plan/default_images.h"
 #include "plan/tier.h"
 #include "reconcile/chaos_runs.h"
@@ -25,9 +26,8 @@ constexpr std::chrono::milliseconds kRequeue = 10s;
 // What an apply did not change no watch tells of.
 constexpr std::chrono::milliseconds kRequeueSoon = 100ms;
 
-// A look that nothing but the clock asks for yields to changes: hundreds of applications that are
-// just starting would else keep everybody's edits waiting. It must not outrank the first list: in a
-// busy operator the apps that were reconciled once would starve those that never were.
+// Timed requeues rank below watch events, or hundreds of starting applications would delay every
+// edit. They must not outrank the first list: applications that were never reconciled would starve.
 constexpr int kLookPriority = runtime::kStartupPriority;
 
 constexpr std::chrono::milliseconds kAfterCommand = 1s;
@@ -54,12 +54,12 @@ plan::EventIntent loginRefused(const plan::PodRequest& command) {
                     "` that they were made with, and restart the operator"};
 }
 
-// What no cache holds may decide about it: what its pods say when they are asked, and what its
-// surroundings are.
-bool hasUnwatched(const api::ScalableApp& app, const base::Json& object,
-                  const plan::Observed& seen) {
-    bool asked = !seen.answers.empty() || !seen.silentSince.empty();
-    return asked || dependsOnEnvironment(app, object);
+// Within the first minute of a pod's silence, tiers report it or poll another pod instead. No answer
+// changes at those moments, so they need a timer.
+std::optional<std::chrono::milliseconds> whileSilent(const plan::Observed& seen) {
+    bool recent = std::ranges::any_of(
+        seen.silentSince, [&](const auto& poll) { return seen.now - poll.second < 1min; });
+    return recent ? std::optional<std::chrono::milliseconds>(5s) : std::nullopt;
 }
 
 runtime::Outcome outcomeOf(const Applied& applied, const plan::Plan& plan) {
@@ -80,7 +80,7 @@ runtime::Outcome outcomeOf(const Applied& applied, const plan::Plan& plan) {
 
 Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink events,
                        runtime::Metrics& metrics, const base::Clock& clock,
-                       ReadEnvironment readEnvironment, Passwords* passwords, AskPods pods,
+                       ReadEnvironment readEnvironment, Passwords* passwords, Pods* pods,
                        plan::DefaultImages images)
     : client_(client),
       observer_(observer),
@@ -89,7 +89,7 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       metrics_(metrics.ofObjects()),
       clock_(clock),
       readEnvironment_(std::move(readEnvironment)),
-      askPods_(std::move(pods)),
+      pods_(pods),
       images_(std::move(images)),
       passwords_(passwords),
       counts_(metrics),
@@ -127,6 +127,11 @@ void Reconciler::wake(const kube::ObjectKey& app) {
     unchanged_.forget(app);
 }
 
+void Reconciler::count(const kube::ObjectKey& app, const plan::PodRequest& poll,
+                       const plan::PodAnswer& answer) {
+    counts_.add(app, poll, answer, clock_.wall());
+}
+
 runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
                                   const runtime::ReconcileContext& context) {
     const auto wakes = wakes_.load();
@@ -134,6 +139,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     base::Json before = object->json();
     auto app = api::parseScalableApp(before, api::UnknownFields::Ignore);
     if (!app) {
+        stopPolling(key);
         return refuse(object, inOneLine(app.error().message), context);
     }
     forgetProblems(app->conditions);
@@ -145,6 +151,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     EnvironmentOrOutcome environment =
         readEnvironment_ ? readEnvironment_(*app, before, context.stop) : plan::Environment{};
     if (auto* ended = std::get_if<runtime::Outcome>(&environment)) {
+        stopPolling(key);
         return *ended;
     }
     auto family = observer_.family(object->meta());
@@ -155,6 +162,9 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);
+    if (pods_ != nullptr) {
+        pods_->keepPolling(key, plan.pollEvery);
+    }
     Applied applied = applier_.apply(object->meta(), plan, seen.children, context);
     if (!applied.refused.empty() && !applied.retry) {
         seen.refusedPatches = applied.refused;
@@ -177,11 +187,10 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         return applied.blockedTiers.contains(one.tier);
     });
     if (!plan.commands.empty()) {
-        command(object->meta(), plan, context.stop);
+        sendCommands(object->meta(), plan, context.stop);
     }
-    if (lookAgain) {
-        plan.requeueAfter = std::min(plan.requeueAfter.value_or(*lookAgain), *lookAgain);
-    }
+    plan::sooner(plan.requeueAfter, lookAgain);
+    plan::sooner(plan.requeueAfter, whileSilent(seen));
     for (const auto& problem : applied.problems) {
         if (saysSomethingNew(before, problem)) {
             plan.events.push_back(eventFor(problem));
@@ -211,7 +220,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     auto outcome = stopped ? *stopped : outcomeOf(applied, plan);
     bool wrote = applied.confirmed || !sameStatus(before, status);
     if (!wrote && outcome.kind() == runtime::Outcome::Kind::Done &&
-        !hasUnwatched(*app, before, seen)) {
+        !dependsOnEnvironment(*app, before)) {
         unchanged_.note(key, std::move(fingerprint));
         if (wakes != wakes_) {
             unchanged_.forget(key);  // it may not have seen what it was woken for
@@ -228,32 +237,31 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
     out.environment = std::move(environment);
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
-    askTiers(object.meta().key, app, out, stop);
+    poll(object.meta().key, app, out, stop);
     return out;
 }
 
-void Reconciler::askTiers(const kube::ObjectKey& key, const api::ScalableApp& app,
-                          plan::Observed& seen, const std::stop_token& stop) {
-    std::vector<plan::PodRequest> questions;
-    for (const auto& tier : plan::tiers()) {
-        if (tier.questions != nullptr && tier.wanted(app)) {
-            auto more = tier.questions(app, seen);
-            questions.insert(questions.end(), more.begin(), more.end());
-        }
-    }
-    if (questions.empty() || !askPods_) {
-        silence_.forget(key);
-    } else {
-        silence_.shorten(key, questions, seen.now);
-        seen.answers = askPods_(key, questions, stop);
-        seen.silentSince = silence_.record(key, questions, seen.answers, seen.now);
+void Reconciler::poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
+                      const std::stop_token& stop) {
+    if (pods_ != nullptr) {
+        auto results = pods_->poll(key, plan::pollsOf(app, seen), stop);
+        seen.answers = std::move(results.answers);
+        seen.silentSince = std::move(results.silentSince);
     }
     seen.countedLately = counts_.record(key, app, seen);
 }
 
-// What comes of an order is seen by the next reconcile, which asks for it again if it has to.
-void Reconciler::command(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop) {
-    auto answers = askPods_ ? askPods_(app.key, plan.commands, stop) : PodAnswers();
+// Without a plan nothing keeps the polls' addresses current, and they may pass to another team's pods.
+void Reconciler::stopPolling(const kube::ObjectKey& key) {
+    if (pods_ != nullptr) {
+        pods_->forget(key);
+    }
+}
+
+// The next reconcile sees the effect of a command, and sends it again if necessary.
+void Reconciler::sendCommands(const kube::Meta& app, plan::Plan& plan,
+                              const std::stop_token& stop) {
+    auto answers = pods_ != nullptr ? pods_->send(app.key, plan.commands, stop) : PodAnswers();
     for (const auto& command : plan.commands) {
         auto answer = answers.find(command.id);
         base::logInfo("ordered", {{"order", command.id},
@@ -337,7 +345,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     if (passwords_ != nullptr) {
         passwords_->track(key, "");
     }
-    silence_.forget(key);
+    stopPolling(key);
     counts_.forget(key);
     podEvents_.forget(key);
     rewrites_.forget(key);

@@ -7,7 +7,7 @@
 //   });
 //
 // Every step can be broken off anywhere and done again: what is right already is not written again.
-// A look at the very same as the last one that found nothing to do ends at once (rest.h).
+// A look at the very same as the last one that found nothing to do ends at once (unchanged.h).
 // Thread safety: reconcile from any thread, for different keys at once. Blocking: on requests.
 #pragma once
 
@@ -46,13 +46,16 @@ class Reconciler {
     Reconciler(kube::Client& client, const Observer& observer, EventSink events,
                runtime::Metrics& metrics, const base::Clock& clock,
                ReadEnvironment readEnvironment = {}, Passwords* passwords = nullptr,
-               AskPods pods = {}, plan::DefaultImages images = {});
+               Pods* pods = nullptr, plan::DefaultImages images = {});
 
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
 
     // Something has changed that its own children do not tell of.
     void wake(const kube::ObjectKey& app);
+    // Adds the counters in a poll's answer to the metrics, without a reconcile.
+    void count(const kube::ObjectKey& app, const plan::PodRequest& poll,
+               const plan::PodAnswer& answer);
 
   private:
     // A whole look at an app that is there.
@@ -67,10 +70,10 @@ class Reconciler {
     plan::Observed observe(const kube::Object& object, const api::ScalableApp& app,
                            std::vector<kube::ObjectPtr> family, plan::Environment environment,
                            const std::stop_token& stop);
-    // The questions of the tiers and what their pods answer.
-    void askTiers(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
-                  const std::stop_token& stop);
-    void command(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
+    void poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
+              const std::stop_token& stop);
+    void stopPolling(const kube::ObjectKey& key);
+    void sendCommands(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
     void tell(const kube::Meta& app, const plan::EventIntent& event);
     void measure(const kube::ObjectKey& key, const base::Json& status);
     void forget(const kube::ObjectKey& key);
@@ -86,10 +89,9 @@ class Reconciler {
     ChangedBackBook changedBack_;
     UnchangedCache unchanged_;
     ReadEnvironment readEnvironment_;
-    AskPods askPods_;
+    Pods* pods_;  // null: no pod is polled
     plan::DefaultImages images_;
     Passwords* passwords_;
-    Silence silence_;
     CountBook counts_;
     PodEvents podEvents_;
 };

@@ -180,7 +180,7 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "1/2");
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "False");
-    EXPECT_LT(*cluster.last.requeueAfter, 1s);
+    EXPECT_LT(cluster.last.pollEvery.at("cdn"), 1s);
     saysEdge(cluster.seen, "a", epoch);
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "2/2");

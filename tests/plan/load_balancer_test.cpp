@@ -463,14 +463,10 @@ TEST(Circuit, WithSomeSilentIsOpenWhereOneIsAndElseUnknown) {
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "True");
 }
 
-TEST(Circuit, IsAskedForAgainSoonAndOnlyWhereThereIsOne) {
+TEST(Circuit, NeedsNoRequeueAndGoesWithItsBreaker) {
     Simulation with(balanced(kBreaker));
     with.settle();
-    ASSERT_TRUE(with.last.requeueAfter);
-    EXPECT_LE(*with.last.requeueAfter, 5s);
-    Simulation without(balanced());
-    without.settle();
-    EXPECT_FALSE(without.last.requeueAfter);
+    EXPECT_FALSE(with.last.requeueAfter);
     saysCircuit(with.seen, "a", 2);
     with.step();
     with.spec(balanced());

@@ -35,6 +35,12 @@ Json made(Json object, const Json& owner) {
 void say(test::World& world, const char* state) {
     world.answers["loadBalancer/circuit/lb"] = {
         200, std::string("scalableapp_circuit_state ") + state + "\n"};
+    world.reconciler.wake({"ns", "shop"});
+}
+
+void silence(test::World& world) {
+    world.answers.clear();
+    world.reconciler.wake({"ns", "shop"});
 }
 
 // An application with a load balancer that can be asked.
@@ -70,18 +76,29 @@ TEST(Circuits, BecomeAConditionAndLaterLooksWriteNothing) {
     world.server->forgetRequests();
     auto outcome = world.pass();
     EXPECT_EQ(world.server->mutations(), 0U);
-    EXPECT_EQ(outcome.kind(), runtime::Outcome::Kind::After);
+    EXPECT_EQ(outcome.kind(), runtime::Outcome::Kind::Done) << "the poller reports a change";
     // As behind a NetworkPolicy.
-    world.answers.clear();
-    world.settle();
+    silence(world);
+    EXPECT_EQ(world.pass().kind(), runtime::Outcome::Kind::After) << "silence has a deadline";
     EXPECT_EQ(world.condition("CircuitOpen").value("status", ""), "True") << "for now";
     world.clock.advance(std::chrono::seconds(31));
     world.settle();
     EXPECT_EQ(world.condition("CircuitOpen").value("reason", ""), "BalancersSilent");
     world.server->forgetRequests();
     world.clock.advance(std::chrono::seconds(31));
-    world.pass();
+    EXPECT_EQ(world.pass().kind(), runtime::Outcome::Kind::Done);
     EXPECT_EQ(world.server->mutations(), 0U) << "it says so once";
+}
+
+TEST(Circuits, AreNotPolledForAnApplicationThatHasNoPlan) {
+    test::World world;
+    runWithBreaker(world);
+    world.settle();
+    ASSERT_TRUE(world.polling);
+    world.editApp([](Json& app) { app["spec"]["web"]["port"] = 0; });
+    world.pass();
+    EXPECT_EQ(world.condition("Ready").value("reason", ""), "InvalidSpec");
+    EXPECT_FALSE(world.polling);
 }
 
 TEST(Circuits, WithoutABreakerNobodyIsAskedAndTheAppRests) {
@@ -106,7 +123,7 @@ TEST(Circuits, AreAMetricWhereTheirStateIsKnown) {
     say(world, "0");
     world.settle();
     EXPECT_THAT(world.metrics.text(), HasSubstr(metric + "0"));
-    world.answers.clear();
+    silence(world);
     world.settle();
     world.clock.advance(std::chrono::seconds(31));
     world.settle();

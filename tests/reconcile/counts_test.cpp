@@ -54,6 +54,15 @@ TEST_F(CountBook, WhatIsNewGoesIntoTheMetrics) {
     EXPECT_THAT(text, HasSubstr(R"(cdn_fetches_total{name="shop",namespace="ns",result="ok"} 2)"));
 }
 
+TEST_F(CountBook, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
+    const plan::PodRequest poll{.id = "cdn/tally/edge-1", .path = "/tally/", .tier = "cdn"};
+    for (const char* hits : {"3", "10"}) {
+        book.add({"ns", "shop"}, poll,
+                 {200, std::string(R"([{"name":"hit","size":)") + hits + "}]"}, {});
+    }
+    EXPECT_THAT(metrics.text(), testing::ContainsRegex("\"hit\"[^ ]* 10\n"));
+}
+
 TEST_F(CountBook, AnAppThatIsGoneOrHasNoEdgesHasNoSuchMetrics) {
     look(0s, {{"a", {{"hit", 1}}}});
     book.forget(kCounted);

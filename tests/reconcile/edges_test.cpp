@@ -13,6 +13,7 @@ using testing::HasSubstr;
 void say(World& world, const std::string& epoch, int originStatus) {
     world.answers["cdn/epoch/edge-1"] = {200, epoch};
     world.answers["cdn/origin/0/edge-1"] = {originStatus, ""};
+    world.reconciler.wake({"ns", "shop"});
 }
 
 Json edgePod(World& world, const std::string& name) {

@@ -42,8 +42,8 @@ TEST(AskPods, AnswersHaveTheIdOfTheirQuestion) {
         [](const StubRequest&, StubReply& reply) { EXPECT_TRUE(reply.awaitPeerGone()); });
     PodRequest nowhere{.id = "nowhere", .address = "nowhere", .port = 1, .path = "/"};
     reconcile::Passwords passwords(noKey);
-    auto answers = reconcile::askPods(passwords)(
-        kAsked, {to(silent, "silent"), to(fine, "fine"), nowhere, to(ill, "ill")}, {});
+    auto answers = reconcile::askPods(
+        kAsked, {to(silent, "silent"), to(fine, "fine"), nowhere, to(ill, "ill")}, passwords, {});
     ASSERT_EQ(answers.size(), 2U);
     EXPECT_EQ(answers["fine"].body, "well");
     EXPECT_EQ(answers["ill"].status, 503);
@@ -60,7 +60,7 @@ TEST(AskPods, APasswordIsFilledInOnlyWhereTheRequestAsksForIt) {
     }
     orders[1].passwordAt = "/password";
     reconcile::Passwords passwords([](const std::stop_token&) { return std::string("key"); });
-    auto answers = reconcile::askPods(passwords)(kAsked, orders, {});
+    auto answers = reconcile::askPods(kAsked, orders, passwords, {});
     EXPECT_EQ(answers["plain"].body, body);
     EXPECT_EQ(answers["login"].body, R"({"password":")" + *passwords.password(kAsked, "a", {}) +
                                          R"(","timezone":"${password:a}"})");
@@ -74,7 +74,7 @@ TEST(AskPods, WhatAnswersInThePodsPlaceIsNoAnswer) {
         question.expects = "state ";
     }
     reconcile::Passwords passwords(noKey);
-    auto answers = reconcile::askPods(passwords)(kAsked, questions, {});
+    auto answers = reconcile::askPods(kAsked, questions, passwords, {});
     EXPECT_TRUE(answers.contains("pod"));
     EXPECT_FALSE(answers.contains("mesh"));
 }
@@ -94,7 +94,7 @@ TEST(AskPods, EachQuestionHasATimeOfItsOwn) {
     auto patient = to(late, "patient");
     patient.within = 1min;
     reconcile::Passwords passwords(noKey);
-    auto answers = reconcile::askPods(passwords)(kAsked, {brief, patient}, {});
+    auto answers = reconcile::askPods(kAsked, {brief, patient}, passwords, {});
     EXPECT_FALSE(answers.contains("brief"));
     EXPECT_EQ(answers["patient"].body, "at last");
 }
@@ -108,46 +108,11 @@ TEST(AskPods, WithoutTheKeyOfPasswordsTheOthersAreAsked) {
         ++reads;
         return noKey(stop);
     });
-    auto answers = reconcile::askPods(passwords)(
-        kAsked, {login, to(server, "before"), login, to(server, "after")}, {});
+    auto answers = reconcile::askPods(
+        kAsked, {login, to(server, "before"), login, to(server, "after")}, passwords, {});
     EXPECT_EQ(answers.size(), 2U);
     EXPECT_FALSE(answers.contains("login"));
     EXPECT_EQ(reads, 1) << "once is enough to know";
-}
-
-TEST(Silence, IsRememberedForEachPodFromItsFirstQuestionWithoutAnAnswer) {
-    const std::vector<PodRequest> both{{.id = "a", .path = "/"}, {.id = "b", .path = "/"}};
-    const reconcile::PodAnswers one{{"a", {200, ""}}};
-    const base::WallTime now{};
-    reconcile::Silence silence;
-    using Since = std::map<std::string, base::WallTime>;
-    EXPECT_EQ(silence.record(kAsked, both, one, now), (Since{{"b", now}}));
-    EXPECT_EQ(silence.record(kAsked, both, {}, now + 30s), (Since{{"a", now + 30s}, {"b", now}}));
-    EXPECT_EQ(silence.record(kAsked, both, {{"b", {200, ""}}}, now + 31s),
-              (Since{{"a", now + 30s}}))
-        << "one answer ends it";
-    EXPECT_EQ(silence.record(kAsked, both, {}, now + 60s),
-              (Since{{"a", now + 30s}, {"b", now + 60s}}));
-    silence.forget(kAsked);
-    EXPECT_EQ(silence.record(kAsked, both, one, now + 90s), (Since{{"b", now + 90s}}));
-}
-
-TEST(Silence, OfOnePodKeepsNobodyElseWaiting) {
-    const std::vector<PodRequest> both{{.id = "silent", .path = "/"}, {.id = "well", .path = "/"}};
-    const base::WallTime now{};
-    reconcile::Silence silence;
-    silence.record(kAsked, both, {{"well", {200, ""}}}, now);
-    auto given = [&](std::chrono::seconds after) {
-        auto questions = both;
-        silence.shorten(kAsked, questions, now + after);
-        EXPECT_EQ(questions[1].within, 2s);
-        return questions[0].within;
-    };
-    EXPECT_EQ(given(9s), 2s) << "a start takes its time";
-    EXPECT_EQ(given(11s), 200ms);
-    EXPECT_EQ(given(29s), 200ms);
-    EXPECT_EQ(given(31s), 2s) << "who is slow is heard now and then";
-    EXPECT_EQ(given(36s), 200ms);
 }
 
 // An origin that takes no note of `Range` says more than anybody wants to know.

@@ -70,18 +70,31 @@ World::World(std::shared_ptr<ApiServer> onServer)
               ++looks;
               return environment;
           },
-          nullptr,
-          [this](const auto&, const auto& questions, const auto&) { return said(questions); }) {
+          nullptr, this) {
     for (const auto& type : everyType()) {
         stores_.push_back(std::make_unique<runtime::Store>());
         observer.watch(type, "", *stores_.back());
     }
 }
 
-reconcile::PodAnswers World::said(const std::vector<plan::PodRequest>& questions) const {
+reconcile::PollResults World::poll(const kube::ObjectKey& app, std::vector<plan::PodRequest> polls,
+                                   const std::stop_token& token) {
+    reconcile::PollResults out{.answers = send(app, polls, token), .silentSince = {}};
+    for (const auto& one : polls) {
+        if (!out.answers.contains(one.id)) {
+            out.silentSince[one.id] = silentSince_.try_emplace(one.id, clock.wall()).first->second;
+        }
+    }
+    silentSince_ = out.silentSince;
+    return out;
+}
+
+reconcile::PodAnswers World::send(const kube::ObjectKey&,
+                                  const std::vector<plan::PodRequest>& requests,
+                                  const std::stop_token&) {
     reconcile::PodAnswers out;
-    for (const auto& question : questions) {
-        auto answer = answers.find(question.id);
+    for (const auto& request : requests) {
+        auto answer = answers.find(request.id);
         if (answer != answers.end()) {
             out.insert(*answer);
         }

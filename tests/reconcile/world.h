@@ -23,7 +23,7 @@ namespace test {
 base::Json app(const base::Json& web = {{"replicas", 2}}, const std::string& name = "shop");
 base::Json autoscaled();
 
-class World {
+class World : private reconcile::Pods {
   public:
     explicit World(std::shared_ptr<ApiServer> onServer = nullptr);
 
@@ -62,11 +62,20 @@ class World {
     std::stop_source stop;
     reconcile::PodAnswers answers;  // what pods say when they are asked, by the question's id
     plan::Environment environment;
-    int looks = 0;  // that went beyond what was at rest
+    bool polling = false;  // the poller would be repeating the polls
+    int looks = 0;         // that went beyond what was at rest
 
   private:
     void rollOut();
-    reconcile::PodAnswers said(const std::vector<plan::PodRequest>& questions) const;
+    reconcile::PollResults poll(const kube::ObjectKey& app, std::vector<plan::PodRequest> polls,
+                                const std::stop_token& stop) override;
+    void keepPolling(const kube::ObjectKey&, Intervals) override { polling = true; }
+    reconcile::PodAnswers send(const kube::ObjectKey& app,
+                               const std::vector<plan::PodRequest>& requests,
+                               const std::stop_token& stop) override;
+    void forget(const kube::ObjectKey&) override { polling = false; }
+
+    std::map<std::string, base::WallTime> silentSince_;
 
     bool podsServe_ = false;
     std::vector<std::unique_ptr<runtime::Store>> stores_;

@@ -14,7 +14,8 @@ using namespace std::chrono_literals;
 // The same shares as in redis.sh.
 constexpr int64_t kClientsPercent = 15;
 constexpr int64_t kValuePercent = 10;
-constexpr auto kAskAgain = 30s;
+// A restarted container has lost the limits.
+constexpr auto kLimitsEvery = 30s;
 
 std::vector<const Json*> unlimitedPods(const CacheSet& set, const Observed& observed) {
     auto out = podsOf(set, observed);
@@ -67,6 +68,7 @@ std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed
     for (const auto* pod : unlimitedPods(set, observed)) {
         if (isReadyPod(*pod)) {
             out.push_back(request(set, *pod, "limits", "CONFIG GET maxmemory-clients"));
+            out.back().every = kLimitsEvery;
         }
     }
     return out;
@@ -74,8 +76,6 @@ std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed
 
 void addLimitCommands(const CacheSet& set, const Observed& observed, TierIntents& out) {
     for (const auto* pod : unlimitedPods(set, observed)) {
-        // A restarted container has lost the limits, and no watch has to report that.
-        out.requeueAfter = kAskAgain;
         auto answer = observed.answers.find(idOf(*pod, "limits"));
         if (answer != observed.answers.end() && answer->second.body.ends_with("\r\n0\r\n")) {
             out.commands.push_back(

@@ -17,9 +17,7 @@ using api::ScalableApp;
 using base::Json;
 using namespace std::chrono_literals;
 
-// Sentinels elect by themselves and no watch tells of it.
-constexpr auto kAskAgain = 5s;
-constexpr auto kAskSoon = 1s;
+constexpr auto kPollSoon = 1s;
 // An election takes less.
 constexpr auto kLongWithout = 30s;
 
@@ -31,12 +29,21 @@ struct SetState {
     std::optional<Cause> cause;
 };
 
-// Pods are fine, and still nobody takes writes.
-std::optional<Cause> withoutPrimary(const ScalableApp& app, base::WallTime now) {
+// When an election has taken too long. Empty while the cache was ready at the last reconcile.
+std::optional<base::WallTime> electionDeadline(const ScalableApp& app) {
     const auto* before = api::findCondition(app.conditions, kCacheCondition);
     base::WallTime since;
     if (before == nullptr || before->status == api::kTrue ||
-        !base::parseTime(before->lastTransitionTime, since) || now < since + kLongWithout) {
+        !base::parseTime(before->lastTransitionTime, since)) {
+        return std::nullopt;
+    }
+    return since + kLongWithout;
+}
+
+// The pods are fine, but no member accepts writes.
+std::optional<Cause> withoutPrimary(const ScalableApp& app, base::WallTime now) {
+    auto deadline = electionDeadline(app);
+    if (!deadline || now < *deadline) {
         return std::nullopt;
     }
     return Cause{.reason = "NoPrimary",
@@ -44,7 +51,7 @@ std::optional<Cause> withoutPrimary(const ScalableApp& app, base::WallTime now) 
                  .detail =
                      "the sentinels have not agreed on a member that takes writes; "
                      "see what they log",
-                 .since = before->lastTransitionTime};
+                 .since = base::formatTime(*deadline - kLongWithout)};
 }
 
 SetState stateOf(const ScalableApp& app, const CacheSet& set, const Observed& observed) {
@@ -104,7 +111,6 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
             primaries += (primaries.empty() ? "" : ", ") + now.primary;
         }
         if (set.members > 1) {
-            out.requeueAfter = kAskAgain;
             auto points = sharedPlaces(kCacheTier, readyPodsOf(childrenOf(set, observed)));
             out.singlePoints.insert(out.singlePoints.end(), points.begin(), points.end());
         }
@@ -114,8 +120,11 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
         }
     }
     out.settled = out.doing.empty();
-    if (!out.settled && out.requeueAfter) {
-        out.requeueAfter = kAskSoon;
+    if (!out.settled) {
+        out.pollEvery = kPollSoon;
+    }
+    if (auto deadline = electionDeadline(app); !out.serving && deadline > observed.now) {
+        out.requeueAfter = untilAfter(*deadline, observed.now);
     }
     out.progress = countOf(ready, members);
     out.summary = {{"members", members},

@@ -1,5 +1,7 @@
 #include "plan/cdn/reports.h"
 
+#include <optional>
+
 #include "base/json.h"
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
@@ -15,6 +17,27 @@ constexpr size_t kMostCounters = 16;
 
 std::string originPoll(size_t origin) {
     return "cdn/origin/" + std::to_string(origin);
+}
+
+std::optional<Counts> countsIn(const PodAnswer& tally) {
+    auto files = base::parseJson(tally.body);
+    if (!files || !files->is_array()) {
+        return std::nullopt;
+    }
+    Counts out;
+    for (const auto& file : *files) {
+        auto name = base::stringAt(file, "/name");
+        auto size = base::intAt(file, "/size");
+        if (name && size && out.size() < kMostCounters) {
+            out[*name] = *size;
+        }
+    }
+    return out;
+}
+
+// The other counters grow with ordinary traffic, and go to the metrics without a plan.
+std::string failuresIn(const PodAnswer& tally) {
+    return std::to_string(countsIn(tally).value_or(Counts())["failed"]);
 }
 
 bool grew(const Observed& observed, const std::string& pod, const char* counter) {
@@ -33,14 +56,15 @@ std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& o
     auto starting = startingEdges(observed);
     pods.insert(pods.end(), starting.begin(), starting.end());
     std::vector<PodRequest> out;
-    auto ask = [&](const std::string& poll, const std::string& path) {
-        auto more = pollEach(pods, {.id = poll, .port = kEdgeAdminPort, .path = path});
+    auto add = [&](PodRequest poll) {
+        poll.port = kEdgeAdminPort;
+        auto more = pollEach(pods, poll);
         out.insert(out.end(), more.begin(), more.end());
     };
-    ask(kEpochPoll, "/epoch");
-    ask(kTallyPoll, "/tally/");
+    add({.id = kEpochPoll, .path = "/epoch"});
+    add({.id = kTallyPoll, .path = "/tally/", .digest = failuresIn, .hasCounts = true});
     for (size_t i = 0; i < app.cdn->origins.size(); ++i) {
-        ask(originPoll(i), "/origin/" + std::to_string(i));
+        add({.id = originPoll(i), .path = "/origin/" + std::to_string(i), .digest = ignoreBody});
     }
     return out;
 }
@@ -52,7 +76,8 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
             out.push_back(
                 {.pod = pod,
                  .epoch = answer->body,
-                 .staleForErrors = grew(observed, pod, "stale") && grew(observed, pod, "failed")});
+                 .staleForErrors = grew(observed, pod, "stale") && grew(observed, pod, "failed"),
+                 .failedLately = grew(observed, pod, "failed")});
         }
     }
     for (size_t i = 0; i < app.cdn->origins.size(); ++i) {
@@ -68,17 +93,8 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
 std::map<std::string, Counts> edgeCounts(const Observed& observed) {
     std::map<std::string, Counts> out;
     for (const auto& [pod, answer] : answersTo(observed, kTallyPoll)) {
-        auto files = base::parseJson(answer->body);
-        if (!files || !files->is_array()) {
-            continue;
-        }
-        auto& counts = out[pod];
-        for (const auto& file : *files) {
-            auto name = base::stringAt(file, "/name");
-            auto size = base::intAt(file, "/size");
-            if (name && size && counts.size() < kMostCounters) {
-                counts[*name] = *size;
-            }
+        if (auto counts = countsIn(*answer)) {
+            out[pod] = std::move(*counts);
         }
     }
     return out;

@@ -21,6 +21,7 @@ struct Edge {
     std::vector<bool> originAnswers = {};  // in the order of the spec
     // Lately it gave out something beyond its time because an origin answered with errors.
     bool staleForErrors = false;
+    bool failedLately = false;
 };
 
 // To the edges that run: those that may give something out, and those that wait for an origin.

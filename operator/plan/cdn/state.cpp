@@ -20,9 +20,8 @@ using api::ScalableApp;
 using base::Json;
 using namespace std::chrono_literals;
 
-// No watch tells what an edge is on and what it reaches.
-constexpr std::chrono::milliseconds kAskAgain = 5s;
-constexpr std::chrono::milliseconds kAskSoon = 500ms;
+constexpr std::chrono::milliseconds kPollSoon = 500ms;
+constexpr std::chrono::milliseconds kWhileFailing = 5s;
 
 std::string nameOf(const Json& object) {
     return base::stringAt(object, "/metadata/name").value_or("");
@@ -295,7 +294,13 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     }
     // A web pod that goes is told of; an edge that is silent may be so for long.
     bool soon = purge.epoch.settled && purge.onEpoch < purge.all && purge.silent.empty();
-    out.requeueAfter = soon ? kAskSoon : kAskAgain;
+    if (soon) {
+        out.pollEvery = kPollSoon;
+    }
+    // No answer changes when recent failures leave the window in which they count.
+    if (std::ranges::any_of(said, &Edge::failedLately)) {
+        out.requeueAfter = kWhileFailing;
+    }
     return out;
 }
 

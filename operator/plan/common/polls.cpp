@@ -1,5 +1,6 @@
 #include "plan/common/polls.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace plan {
@@ -29,6 +30,27 @@ std::vector<PodRequest> pollEach(const std::vector<const base::Json*>& pods,
         }
     }
     return out;
+}
+
+void addPoll(std::vector<PodRequest>& polls, PodRequest poll) {
+    auto same = std::ranges::find(polls, poll.id, &PodRequest::id);
+    if (same == polls.end()) {
+        polls.push_back(std::move(poll));
+        return;
+    }
+    same->every = std::min(same->every, poll.every);
+    same->reusable = same->reusable && poll.reusable;
+    if (!same->digest || !poll.digest) {
+        same->digest = nullptr;
+        return;
+    }
+    same->digest = [first = same->digest, second = poll.digest](const PodAnswer& answer) {
+        return first(answer) + "\n" + second(answer);
+    };
+}
+
+std::string ignoreBody(const PodAnswer& /*answer*/) {
+    return "";
 }
 
 std::map<std::string, const PodAnswer*> answersTo(const Observed& observed,

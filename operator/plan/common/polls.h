@@ -1,4 +1,4 @@
-// One question to several pods, and what each of them said.
+// Helpers for sending one poll to several pods, and for reading their answers.
 //
 //   PodRequest epoch{.id = "cdn/epoch", .port = 8405, .path = "/epoch"};
 //   std::vector<PodRequest> polls = plan::pollEach(pods, epoch);      // "cdn/epoch/POD"
@@ -18,15 +18,21 @@
 
 namespace plan {
 
-// To those of the pods that have an address.
+// Skips pods without an address.
 std::vector<PodRequest> pollEach(const std::vector<const base::Json*>& pods,
                                  const PodRequest& poll);
 
-// By pod; none of those that did not answer in time.
+// If `polls` has the id already, that poll gets the shorter interval and both digests.
+void addPoll(std::vector<PodRequest>& polls, PodRequest poll);
+
+// The digest of a poll whose body does not matter.
+std::string ignoreBody(const PodAnswer& answer);
+
+// By pod. Pods that did not answer in time are missing.
 std::map<std::string, const PodAnswer*> answersTo(const Observed& observed,
                                                   const std::string& poll);
 
-// How many pods have not answered it for at least so long.
+// The number of pods that have not answered for at least `time`.
 size_t silentFor(std::chrono::seconds time, const Observed& observed, const std::string& poll);
 
 }  // namespace plan

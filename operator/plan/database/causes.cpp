@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "api/condition.h"
+#include "plan/common/requeue.h"
 #include "plan/database/names.h"
 #include "plan/database/parameters.h"
 #include "plan/pod_cause.h"
@@ -22,6 +23,29 @@ bool hadTimeToConnect(const std::string& since, base::WallTime now) {
 }
 
 }  // namespace
+
+std::optional<std::chrono::milliseconds> untilCausesChange(
+    const api::ScalableApp& app, const std::vector<const base::Json*>& readyPods,
+    base::WallTime now) {
+    std::optional<std::chrono::milliseconds> out;
+    auto waitFrom = [&](const std::string& since) {
+        base::WallTime begin;
+        if (base::parseTime(since, begin) && now < begin + kTimeToConnect) {
+            sooner(out, untilAfter(begin + kTimeToConnect, now));
+        }
+    };
+    for (const char* type : {kDatabaseCondition, kReplicationCondition}) {
+        const auto* condition = api::findCondition(app.conditions, type);
+        if (condition == nullptr || condition->status != api::kFalse) {
+            continue;
+        }
+        waitFrom(condition->lastTransitionTime);
+        for (const auto* pod : readyPods) {
+            waitFrom(base::textAt(*conditionOf(*pod, "Ready"), "/lastTransitionTime"));
+        }
+    }
+    return out;
+}
 
 std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {

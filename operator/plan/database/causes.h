@@ -5,6 +5,7 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <chrono>
 #include <optional>
 #include <vector>
 
@@ -29,5 +30,10 @@ std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCl
 std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                   const std::vector<const base::Json*>& readyPods,
                                   base::WallTime now);
+
+// When noSafeStandby() or stuckStandby() may report a cause although nothing else has changed.
+std::optional<std::chrono::milliseconds> untilCausesChange(
+    const api::ScalableApp& app, const std::vector<const base::Json*>& readyPods,
+    base::WallTime now);
 
 }  // namespace plan

@@ -13,6 +13,8 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr std::chrono::seconds kMoment{10};
+// The operator sees its own changes at once; this interval is for those made with patronictl.
+constexpr std::chrono::seconds kSettingsEvery{30};
 
 // A member that runs.
 struct Place {
@@ -49,6 +51,19 @@ PodRequest requestTo(const Place& place, const char* what) {
             .path = std::string("/") + what};
 }
 
+// The raw answer has WAL positions, which change with every write.
+std::string clusterDigest(const PodAnswer& answer) {
+    auto out = Json::array();
+    for (const auto& member : clusterFrom(answer.body).members) {
+        const auto wal = member.divergedWal.value_or(DivergedWal{});
+        out.push_back({member.name, member.role, member.state, member.timeline,
+                       member.lagBytes < 0 ? -1 : coarseLagMiB(member.lagBytes),
+                       member.restartPending, member.onlyLowersLimits, member.diskFull,
+                       member.unknownTimeZone, wal.path, wal.bytes, wal.keptBytes, wal.commits});
+    }
+    return base::dumpJson(out);
+}
+
 const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
     auto found = observed.answers.find(id);
     return found == observed.answers.end() || found->second.status != 200 ? nullptr
@@ -62,9 +77,9 @@ std::vector<PodRequest> databasePolls(const ScalableApp&, const Observed& observ
     auto all = places(observed);
     bool led = std::any_of(all.begin(), all.end(), [](const Place& one) { return one.primary; });
     for (const auto& place : all) {
-        out.push_back(requestTo(place, "cluster"));
+        out.emplace_back(requestTo(place, "cluster")).digest = clusterDigest;
         if (place.primary || !led) {
-            out.push_back(requestTo(place, "config"));
+            out.emplace_back(requestTo(place, "config")).every = kSettingsEvery;
         }
     }
     return out;

@@ -230,6 +230,18 @@ const DatabaseMember* DatabaseCluster::synchronous() const {
     return found == members.end() ? nullptr : &*found;
 }
 
+int64_t coarseLagMiB(int64_t bytes) {
+    constexpr int64_t kMiB = int64_t{1} << 20;
+    int64_t step = 64;
+    if (bytes < step * kMiB) {
+        return 0;
+    }
+    while (step * 4 <= bytes / kMiB) {
+        step *= 4;
+    }
+    return step;
+}
+
 DatabaseCluster clusterFrom(const std::string& body) {
     DatabaseCluster out;
     auto answer = base::parseJson(body);

@@ -72,6 +72,9 @@ struct DatabaseCluster {
     const DatabaseMember* synchronous() const;
 };
 
+// 0 below 64 MiB, then in steps of four, so that the status does not change with every write.
+int64_t coarseLagMiB(int64_t bytes);
+
 // Of what GET /cluster says; no members where it is something else.
 DatabaseCluster clusterFrom(const std::string& body);
 

@@ -20,11 +20,7 @@ using api::ScalableApp;
 using base::Json;
 using namespace std::chrono_literals;
 
-// Patroni tells no watch of what it finds.
-constexpr auto kAskAgain = 5s;
-constexpr auto kAskSoon = 1s;
-constexpr int64_t kMiB = 1024 * 1024;
-constexpr int64_t kMuchLagMiB = 64;
+constexpr auto kPollSoon = 1s;
 constexpr size_t kLongestState = 64;  // that the definition takes
 
 struct Database {
@@ -38,18 +34,6 @@ struct Database {
     bool commitsWait = false;  // by the settings in force
 };
 
-// In steps, so that a status does not change with every write of the application.
-int64_t coarse(int64_t bytes) {
-    int64_t step = kMuchLagMiB;
-    if (bytes < step * kMiB) {
-        return 0;
-    }
-    while (step * 4 * kMiB <= bytes) {
-        step *= 4;
-    }
-    return step;
-}
-
 Database look(const ScalableApp& app, const Observed& observed) {
     auto children = childrenOf(observed, kDatabaseTier);
     Database out{.workload = workloadOf(databaseName(app), children),
@@ -58,7 +42,7 @@ Database look(const ScalableApp& app, const Observed& observed) {
     out.ready = countAt(out.workload.deployment, "/status/readyReplicas");
     for (const auto& member : out.cluster.members) {
         out.streaming += member.streams() ? 1 : 0;
-        out.lagMiB = std::max(out.lagMiB, coarse(member.streams() ? member.lagBytes : 0));
+        out.lagMiB = std::max(out.lagMiB, coarseLagMiB(member.streams() ? member.lagBytes : 0));
     }
     out.silent = silentMembers(app, observed);
     const auto* primary = out.cluster.primary();
@@ -191,7 +175,7 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
         out["timeline"] = member.timeline;
     }
     if (member.lagBytes >= 0) {
-        out["lagMiB"] = coarse(member.lagBytes);
+        out["lagMiB"] = coarseLagMiB(member.lagBytes);
     }
     if (const auto& wal = member.divergedWal) {
         out["divergedWal"] = {
@@ -312,8 +296,10 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.endpoints = {{kDatabaseTier, "postgresql://" + databaseWriteName(app) + "." +
                                          app.namespace_ + ".svc:" + std::to_string(kPostgresPort) +
                                          "/app"}};
-    out.requeueAfter =
-        out.settled || database.workload.deployment == nullptr ? kAskAgain : kAskSoon;
+    if (!out.settled) {
+        out.pollEvery = kPollSoon;
+    }
+    out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
     return out;
 }
 

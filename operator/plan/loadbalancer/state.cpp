@@ -13,10 +13,6 @@ namespace {
 
 using api::ScalableApp;
 using base::Json;
-using namespace std::chrono_literals;
-
-// A breaker changes by itself and no watch tells of it.
-constexpr auto kAskAgain = 5s;
 
 std::string balancers(size_t count, size_t all) {
     return std::to_string(count) + " of " + std::to_string(all) +
@@ -114,9 +110,6 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     if (auto state = circuit(app, observed)) {
         tellOfCircuit(app, *state, out);
         out.conditions.push_back(std::move(*state));
-    }
-    if (app.resilience.circuitBreaker) {
-        out.requeueAfter = kAskAgain;
     }
     return out;
 }

@@ -17,10 +17,12 @@ std::string podOf(const std::string& node) {
 
 std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    if (broker == nullptr || !roundIsDue(app, observed.now)) {
+    if (broker == nullptr) {
         return {};
     }
-    return {managementRequest(*broker, kPoll, "/api/health/checks/alarms")};
+    auto poll = managementRequest(*broker, kPoll, "/api/health/checks/alarms");
+    poll.reusable = wasDeclared(app);
+    return {std::move(poll)};
 }
 
 std::optional<Cause> alarmOf(const Observed& observed) {

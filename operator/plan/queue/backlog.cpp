@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "plan/common/children.h"
+#include "plan/common/polls.h"
 #include "plan/root_cause.h"
 
 namespace plan {
@@ -52,13 +53,8 @@ std::map<std::string, int64_t> backlogByLeader(const Observed& observed, const s
     std::map<std::string, int64_t> out;
     for (const auto* broker : runningBrokers(observed)) {
         const auto* answer = answerTo(observed, backlogPollOf(*broker));
-        std::string_view text = answer == nullptr ? "" : std::string_view(answer->body);
-        // What does not end with a line feed was cut off, perhaps within a number.
-        for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
-            if (auto count = countIn(text.substr(0, end), queue)) {
-                out[textAt(*broker, "/metadata/name")] = *count;
-            }
-            text.remove_prefix(end + 1);
+        if (auto count = answer == nullptr ? std::nullopt : backlogIn(*answer, queue)) {
+            out[textAt(*broker, "/metadata/name")] = *count;
         }
     }
     return out;
@@ -138,14 +134,38 @@ std::string pathSegment(const std::string& name) {
     return out;
 }
 
-std::vector<PodRequest> backlogPolls(const Observed& observed) {
+std::vector<PodRequest> managementPolls(std::vector<PodRequest> polls, bool settled) {
+    constexpr std::chrono::seconds kEvery{30};
+    for (auto& poll : polls) {
+        poll.every = kEvery;
+        poll.reusable = settled;
+    }
+    return polls;
+}
+
+std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue) {
+    std::string_view text = answer.body;
+    // A line without a line feed was cut off, perhaps within the number.
+    for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        if (auto count = countIn(text.substr(0, end), queue)) {
+            return count;
+        }
+        text.remove_prefix(end + 1);
+    }
+    return std::nullopt;
+}
+
+std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::milliseconds every,
+                                     const Digest& digest) {
     std::vector<PodRequest> out;
     for (const auto* broker : runningBrokers(observed)) {
         out.push_back({.id = backlogPollOf(*broker),
                        .address = textAt(*broker, "/status/podIP"),
                        .port = kBrokerMetricsPort,
-                       .path = kBacklogPath});
-        out.back().mostBytes = kMostBacklogBytes;
+                       .path = kBacklogPath,
+                       .mostBytes = kMostBacklogBytes,
+                       .every = every,
+                       .digest = digest});
     }
     return out;
 }
@@ -183,8 +203,13 @@ bool brokersAreSilent(const Observed& observed) {
 
 std::vector<PodRequest> clientPolls(const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    return broker == nullptr ? std::vector<PodRequest>()
-                             : std::vector{managementRequest(*broker, kClientPoll, kClientPath)};
+    if (broker == nullptr) {
+        return {};
+    }
+    auto poll = managementRequest(*broker, kClientPoll, kClientPath);
+    // Only a scale-down reads the body, and its reconcile has just sent the poll again.
+    poll.digest = ignoreBody;
+    return {std::move(poll)};
 }
 
 std::optional<std::map<std::string, int64_t>> unacknowledgedByClient(const Observed& observed) {

@@ -1,7 +1,7 @@
 // What the message brokers tell those who ask them: the queue's own tier, and the workers, whose
 // number follows what waits.
 //
-//   std::vector<PodRequest> polls = plan::backlogPolls(observed);
+//   std::vector<PodRequest> polls = plan::backlogPolls(observed, 2s, digest);
 //   std::optional<int64_t> backlog = plan::backlogOf(observed, "commands");   // empty: not known
 //
 // The backlog comes from the figures for Prometheus: cheap, without a log-in, and the brokers that
@@ -9,6 +9,7 @@
 // functions.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -51,7 +52,15 @@ PodRequest managementCommand(const base::Json& broker, const char* method, const
 // A name as part of such a path.
 std::string pathSegment(const std::string& name);
 
-std::vector<PodRequest> backlogPolls(const Observed& observed);
+// The brokers' definitions rarely change and cost them CPU to report, so these are polled every 30 s.
+// Once the queues are `settled`, a reconcile uses the poller's last answers.
+std::vector<PodRequest> managementPolls(std::vector<PodRequest> polls, bool settled);
+
+std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::milliseconds every,
+                                     const Digest& digest);
+
+// The backlog in one broker's answer. Empty: that broker does not lead the queue.
+std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue);
 
 // Some broker has more queues than its answer may hold.
 bool backlogIsCutOff(const Observed& observed);

@@ -353,12 +353,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// The backlog goes into the status, and the workers read the same answers.
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
+    constexpr std::chrono::seconds kBacklogEvery{10};  // workers that scale by it poll more often
     auto out = topologyPolls(app, observed);
     append(out, alarmPolls(app, observed));
     append(out, versionPolls(app, observed));
-    append(out, backlogPolls(observed));
+    append(out, backlogPolls(observed, kBacklogEvery, backlogDigest(app)));
     return out;
 }
 

@@ -16,8 +16,7 @@ namespace {
 using api::ScalableApp;
 using namespace std::chrono_literals;
 
-// Declarations, alarms and elections cause no watch event, so requeue.
-constexpr auto kSoon = 2s;
+constexpr auto kPollSoon = 2s;
 
 // Without an answer what was known of the same spec stands.
 bool isDeclared(const ScalableApp& app, const Topology& topology) {
@@ -34,25 +33,34 @@ std::vector<SinglePoint> singlePoints(const ScalableApp& app,
     return sharedPlaces(kQueueTier, readyPodsOf(children));
 }
 
-// A count is rounded down to a power of ten, so that the status does not change with each message.
-std::string messagesIn(const std::string& queue, int64_t least, const Observed& observed) {
-    int64_t count = backlogOf(observed, queue).value_or(0);
-    if (count < least) {
-        return "";
+// The queues whose backlog the status reports, each with the smallest count that it mentions.
+using ReportedQueues = std::vector<std::pair<std::string, int64_t>>;
+
+ReportedQueues reportedQueues(const ScalableApp& app) {
+    constexpr int64_t kNotableBacklog = 100;
+    ReportedQueues out;
+    for (const auto& queue : app.queue->queues) {
+        out.emplace_back(nameInBroker(queue), kNotableBacklog);
+        out.emplace_back(deadLettersOf(queue), 1);
     }
+    return out;
+}
+
+// Down to a power of ten, so that the status does not change with each message. 0 below `least`.
+int64_t rounded(int64_t count, int64_t least) {
     int64_t step = least;
     while (step <= count / 10) {
         step *= 10;
     }
-    return "; " + std::to_string(step) + " or more messages in " + queue;
+    return count < least ? 0 : step;
 }
 
 std::string backlogs(const ScalableApp& app, const Observed& observed) {
-    constexpr int64_t kNotableBacklog = 100;
     std::string out;
-    for (const auto& queue : app.queue->queues) {
-        out += messagesIn(nameInBroker(queue), kNotableBacklog, observed) +
-               messagesIn(deadLettersOf(queue), 1, observed);
+    for (const auto& [queue, least] : reportedQueues(app)) {
+        if (int64_t step = rounded(backlogOf(observed, queue).value_or(0), least); step > 0) {
+            out += "; " + std::to_string(step) + " or more messages in " + queue;
+        }
     }
     return out;
 }
@@ -77,6 +85,17 @@ std::string warnings(const ScalableApp& app, const Observed& observed) {
 }
 
 }  // namespace
+
+Digest backlogDigest(const ScalableApp& app) {
+    return [queues = reportedQueues(app)](const PodAnswer& answer) {
+        std::string out;
+        for (const auto& [queue, least] : queues) {
+            auto count = backlogIn(answer, queue);
+            out += (count ? std::to_string(rounded(*count, least)) : "-") + " ";
+        }
+        return out;
+    };
+}
 
 TierState queueState(const ScalableApp& app, const Observed& observed) {
     auto children = childrenOf(observed, kQueueTier);
@@ -113,7 +132,9 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     }
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};
-    out.requeueAfter = out.settled && !primary.empty() ? untilNextRound(observed.now) : kSoon;
+    if (!out.settled || primary.empty()) {
+        out.pollEvery = kPollSoon;
+    }
     return out;
 }
 

@@ -11,4 +11,7 @@ namespace plan {
 
 TierState queueState(const api::ScalableApp& app, const Observed& observed);
 
+// Of a broker's backlog report: the queues that it leads, and their counts as the status rounds them.
+Digest backlogDigest(const api::ScalableApp& app);
+
 }  // namespace plan

@@ -32,9 +32,6 @@ constexpr int kUnauthorized = 401;
 constexpr int kNotFound = 404;
 constexpr Series kAddsMembersByHttp{3, 12};
 
-constexpr std::chrono::seconds kRound{30};
-constexpr std::chrono::seconds kAsked{3};
-
 std::string pathOf(const char* kind, const std::string& name) {
     return std::string("/api/") + kind + "/%2F/" + pathSegment(name);
 }
@@ -257,17 +254,9 @@ bool wasDeclared(const ScalableApp& app) {
            before->observedGeneration == app.generation;
 }
 
-std::chrono::milliseconds untilNextRound(base::WallTime now) {
-    return std::chrono::ceil<std::chrono::milliseconds>(kRound - now.time_since_epoch() % kRound);
-}
-
-bool roundIsDue(const ScalableApp& app, base::WallTime now) {
-    return !wasDeclared(app) || now.time_since_epoch() % kRound < kAsked;
-}
-
 std::vector<PodRequest> topologyPolls(const ScalableApp& app, const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    if (broker == nullptr || !roundIsDue(app, observed.now)) {
+    if (broker == nullptr) {
         return {};
     }
     std::vector out{managementRequest(*broker, kPolicyPoll, "/api/policies/%2F"),
@@ -280,7 +269,7 @@ std::vector<PodRequest> topologyPolls(const ScalableApp& app, const Observed& ob
                 managementRequest(*broker, kQueuePoll + name, pathOf("queues", name) + kColumns));
         }
     }
-    return out;
+    return managementPolls(std::move(out), wasDeclared(app));
 }
 
 Topology topologyOf(const ScalableApp& app, const Observed& observed) {

@@ -13,7 +13,6 @@
 // only when it reports its limits itself. Thread safety: pure functions.
 #pragma once
 
-#include <chrono>
 #include <optional>
 #include <vector>
 
@@ -46,12 +45,6 @@ struct Topology {
 
 // All was declared when the status of this spec was written.
 bool wasDeclared(const api::ScalableApp& app);
-
-// Once all is declared it is looked after in the first seconds of each half minute only.
-std::chrono::milliseconds untilNextRound(base::WallTime now);
-
-// Brokers that do not serve are asked at every reconcile.
-bool roundIsDue(const api::ScalableApp& app, base::WallTime now);
 
 std::vector<PodRequest> topologyPolls(const api::ScalableApp& app, const Observed& observed);
 

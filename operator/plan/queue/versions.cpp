@@ -143,13 +143,10 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
     int64_t replicas = app.queue->replicas;
     bool rolledOut = set != nullptr && std::ssize(brokers) == replicas &&
                      base::intAt(*set, "/status/updatedReplicas") == replicas;
-    // Also right after a rollout: the next upgrade may follow before the next round.
+    // The next upgrade may follow a rollout at once, so no older answer is used then.
     bool justRolledOut =
         rolledOut && base::intAt(*set, "/status/availableReplicas").value_or(replicas) < replicas;
     std::vector<PodRequest> out;
-    if (!justRolledOut && !roundIsDue(app, observed.now)) {
-        return out;
-    }
     for (const auto* broker : brokers) {
         out.push_back(
             managementRequest(*broker, kVersionPoll + textAt(*broker, "/metadata/name"),
@@ -159,7 +156,7 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
         out.push_back(managementRequest(*brokerToAsk(observed), kFlagPoll,
                                         "/api/feature-flags?columns=name,state,stability"));
     }
-    return out;
+    return managementPolls(std::move(out), wasDeclared(app) && !justRolledOut);
 }
 
 std::vector<PodRequest> featureFlagCommands(const Observed& observed) {

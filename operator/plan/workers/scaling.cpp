@@ -30,15 +30,6 @@ bool isOver(const api::WorkerScaling& scaling, const Span& span, base::WallTime 
     return now >= span.since + std::chrono::seconds(scaling.cooldownSeconds);
 }
 
-int64_t wishFor(const api::WorkerScaling& scaling, int64_t backlog) {
-    constexpr int64_t kSecondsAMinute = 60;
-    constexpr int64_t kMost = int64_t{1} << 50;  // whoever has more wants every worker there is
-    int64_t work = std::min(backlog, kMost) * kSecondsAMinute;
-    int64_t each = scaling.messagesPerWorker * scaling.drainTargetSeconds;
-    return std::clamp(work / each + (work % each > 0 ? 1 : 0), scaling.minReplicas,
-                      scaling.maxReplicas);
-}
-
 Count fewer(const api::WorkerScaling& scaling, int64_t wish, int64_t present,
             std::optional<Span> span, base::WallTime now) {
     const Span fresh{.most = wish, .since = now};
@@ -59,13 +50,22 @@ Count fewer(const api::WorkerScaling& scaling, int64_t wish, int64_t present,
 
 }  // namespace
 
+int64_t workersNeeded(const api::WorkerScaling& scaling, int64_t backlog) {
+    constexpr int64_t kSecondsAMinute = 60;
+    constexpr int64_t kMost = int64_t{1} << 50;  // whoever has more wants every worker there is
+    int64_t work = std::min(backlog, kMost) * kSecondsAMinute;
+    int64_t each = scaling.messagesPerWorker * scaling.drainTargetSeconds;
+    return std::clamp(work / each + (work % each > 0 ? 1 : 0), scaling.minReplicas,
+                      scaling.maxReplicas);
+}
+
 Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backlog,
                  const Count& present, base::WallTime now) {
     int64_t allowed = std::clamp(present.replicas, scaling.minReplicas, scaling.maxReplicas);
     if (!backlog) {
         return {.replicas = allowed, .history = present.history};
     }
-    int64_t wish = wishFor(scaling, *backlog);
+    int64_t wish = workersNeeded(scaling, *backlog);
     auto span = spanIn(present.history);
     if (wish < allowed) {
         return fewer(scaling, wish, allowed, span, now);
@@ -75,6 +75,13 @@ Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backl
     }
     span->most = std::max(span->most, wish);
     return {.replicas = wish, .history = span->text()};
+}
+
+std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
+                                          const std::string& history) {
+    auto span = spanIn(history);
+    return span ? std::optional(span->since + std::chrono::seconds(scaling.cooldownSeconds))
+                : std::nullopt;
 }
 
 bool spanIsOver(const api::WorkerScaling& scaling, const std::string& history, base::WallTime now) {

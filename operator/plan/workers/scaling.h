@@ -27,8 +27,15 @@ struct Count {
     bool operator==(const Count&) const = default;
 };
 
+// For this backlog alone, without the cooldown.
+int64_t workersNeeded(const api::WorkerScaling& scaling, int64_t backlog);
+
 Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backlog,
                  const Count& present, base::WallTime now);
+
+// Empty: no scale-down is pending.
+std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
+                                          const std::string& history);
 
 // There may be fewer from now on.
 bool spanIsOver(const api::WorkerScaling& scaling, const std::string& history, base::WallTime now);

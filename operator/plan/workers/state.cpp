@@ -22,9 +22,6 @@ using base::Json;
 using base::textAt;
 using namespace std::chrono_literals;
 
-// No watch tells of messages.
-constexpr auto kLookAgain = 2s;
-
 // One Deployment of the tier, as it is.
 struct Part {
     int64_t wanted = 0;
@@ -214,9 +211,6 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
         out.progress += "; new pods must stay ready for `workers[].health.minReadySeconds`";
     }
     out.requeueAfter = all.requeueAfter;
-    if (follows(app)) {
-        sooner(out.requeueAfter, kLookAgain);
-    }
     return out;
 }
 

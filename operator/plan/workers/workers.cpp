@@ -7,7 +7,9 @@
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
 #include "plan/common/names.h"
+#include "plan/common/polls.h"
 #include "plan/common/release.h"
+#include "plan/common/requeue.h"
 #include "plan/pod/config.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/pod_parts.h"
@@ -25,6 +27,7 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kContainer = "worker";
+constexpr std::chrono::seconds kBacklogEvery{2};
 // On a Deployment: what `scaling.h` has to remember.
 constexpr const char* kHistoryAnnotation = "scalableapp.dev/workers-needed";
 // On a pod: where there are to be fewer, those with the lowest go first.
@@ -151,7 +154,7 @@ void note(const Json& object, const char* annotation, const std::string& value, 
     }
 }
 
-// Those of the worker's pods that have messages in hand are dearer by as many.
+// Sets each pod's pod-deletion-cost to its number of unacknowledged messages.
 void priceBusy(const api::Worker& worker, const std::map<std::string, int64_t>& unacknowledged,
                const Observed& observed, TierIntents& out) {
     for (const auto* child : childrenOf(observed, kWorkersTier)) {
@@ -172,7 +175,7 @@ int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const
     auto present = presentCount(app, worker, observed);
     auto count = workersFor(worker.scaling, backlog, present, observed.now);
     if (count.replicas < present.replicas && count.replicas > 0) {
-        // Whom to take away is not guessed: the next look will know.
+        // Without knowing which pods are busy, the scale-down waits for the next answer.
         auto unacknowledged = unacknowledgedByClient(observed);
         if (!unacknowledged) {
             count = present;
@@ -182,6 +185,9 @@ int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const
     }
     if (const auto* deployment = findChild(observed, "Deployment", workerName(app, worker))) {
         note(*deployment, kHistoryAnnotation, count.history, out);
+    }
+    if (auto end = cooldownEnd(worker.scaling, count.history); end > observed.now) {
+        sooner(out.requeueAfter, untilAfter(*end, observed.now));
     }
     return count.replicas;
 }
@@ -234,17 +240,35 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Who has messages in hand is asked only when somebody may have to go.
+// Only then does it matter which pods are busy.
+bool mayScaleDown(const api::Worker& worker, const Count& present, base::WallTime now) {
+    return exceedsFixedCount(worker, present) ||
+           (worker.followsBacklog() && (present.replicas > worker.scaling.maxReplicas ||
+                                        spanIsOver(worker.scaling, present.history, now)));
+}
+
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
-    bool fewer = false;
+    std::vector<PodRequest> out;
+    auto add = [&](std::vector<PodRequest> more) {
+        for (auto& poll : more) {
+            addPoll(out, std::move(poll));
+        }
+    };
     for (const auto& worker : app.workers) {
-        auto present = presentCount(app, worker, observed);
-        fewer = fewer || exceedsFixedCount(worker, present) ||
-                (worker.followsBacklog() &&
-                 (present.replicas > worker.scaling.maxReplicas ||
-                  spanIsOver(worker.scaling, present.history, observed.now)));
+        if (worker.followsBacklog()) {
+            // A backlog that needs the same number of workers needs no plan.
+            auto needed = [scaling = worker.scaling,
+                           queue = nameInBroker(app, worker.queue)](const PodAnswer& answer) {
+                auto backlog = backlogIn(answer, queue);
+                return backlog ? std::to_string(workersNeeded(scaling, *backlog)) : "";
+            };
+            add(backlogPolls(observed, kBacklogEvery, needed));
+        }
+        if (mayScaleDown(worker, presentCount(app, worker, observed), observed.now)) {
+            add(clientPolls(observed));
+        }
     }
-    return fewer ? clientPolls(observed) : std::vector<PodRequest>();
+    return out;
 }
 
 bool wanted(const ScalableApp& app) {

@@ -2,6 +2,8 @@
 // open for those who need it, and is closed to everybody else.
 #include <future>
 #include <set>
+#include <sstream>
+#include <thread>
 
 #include "e2e/support/browser.h"
 #include "e2e/support/faults.h"
@@ -78,6 +80,21 @@ class NetworkPolicies : public FaultTest {
         return cluster({"-n", from.namespace_, "exec", from.name, "--", "timeout", "2", "bash",
                         "-c", "exec 3<>/dev/tcp/" + address + "/" + std::to_string(port)})
             .ok();
+    }
+    // The reconcile counters of all operator pods, as text.
+    static std::string reconciles(const Guest& scraper) {
+        std::istringstream addresses(
+            cluster({"-n", kSystemNamespace, "get", "pods", "-l",
+                     "app.kubernetes.io/component=operator", "-o", "jsonpath={..podIP}"})
+                .out);
+        std::string out;
+        for (std::string address; addresses >> address;) {
+            std::istringstream metrics(get(scraper, "http://" + address + ":8080/metrics"));
+            for (std::string line; std::getline(metrics, line);) {
+                out += line.starts_with("controller_runtime_reconcile_total") ? line : "";
+            }
+        }
+        return out;
     }
     // The ports of one pod of the tier that are open to them.
     std::vector<int> open(const Guest& from, const std::string& tier,
@@ -156,6 +173,13 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
         EXPECT_NE(get(prometheus, metrics).find("scalableapp_"), std::string::npos) << process;
         EXPECT_EQ(get(stranger, metrics), "") << process;
     }
+
+    // This is the only test with every tier that has the operator to itself.
+    EXPECT_TRUE(eventually(120s, "the idle application needs no reconcile for 12 s", [&] {
+        const auto before = reconciles(prometheus);
+        std::this_thread::sleep_for(12s);  // longer than the interval of the frequent polls
+        return !before.empty() && reconciles(prometheus) == before;
+    }));
 
     // The policies let a run's ledger in. Nine idle servers of the other tiers take so much of two
     // slow CPUs that the chaos controller cannot observe a steady state, so they go first.

@@ -57,6 +57,31 @@ TEST(Database, EachPromotionIsAnEventAlsoAfterATimeWithoutAPrimary) {
     EXPECT_EQ(promotions(kThree), "");
 }
 
+TEST(Database, WritesChangeNoDigestButRolesAndMuchLagDo) {
+    auto digest = [spec = app()](const std::vector<Member>& members) {
+        auto seen = running(spec, members);
+        auto poll = plan::pollsOf(spec, seen).at(0);
+        return poll.digest(seen.answers.at(poll.id));
+    };
+    EXPECT_EQ(digest(kThree), digest(with(kThree, 2, {.lagBytes = 1 << 20})));
+    EXPECT_NE(digest(kThree), digest(with(kThree, 2, {.lagBytes = 1 << 26})));
+    EXPECT_NE(digest(kThree), digest(with(kThree, 2, {.state = "running"})));
+    EXPECT_NE(digest(kThree), digest(with(kThree, 0, {.diskFull = true})));
+    EXPECT_NE(digest(kThree), digest({{"leader"}, {"replica"}, {"sync_standby"}}));
+}
+
+TEST(Database, WithoutAPrimaryItIsPolledOftenAndRequeuedForItsDeadline) {
+    auto spec = app();
+    auto seen = running(spec, {{"replica"}, {"replica"}, {"replica"}});
+    spec.conditions =
+        api::parseConditions(base::arrayAt(plan::planApp(spec, seen).status, "/conditions"));
+    auto plan = plan::planApp(spec, seen);
+    EXPECT_EQ(plan.pollEvery.at("database"), std::chrono::seconds(1));
+    ASSERT_TRUE(plan.requeueAfter);
+    EXPECT_GT(*plan.requeueAfter, std::chrono::seconds(15));
+    EXPECT_LT(*plan.requeueAfter, std::chrono::seconds(21));
+}
+
 TEST(Database, RunsAndNothingIsLeftToDo) {
     auto spec = app();
     auto seen = running(spec, kThree);

@@ -33,20 +33,19 @@ TEST(BrokerAlarms, NameTheBrokerAndTheFieldToRaise) {
     }
 }
 
-TEST(BrokerAlarms, ArePolledBetweenRoundsUntilTheyEnd) {
+TEST(BrokerAlarms, ArePolledEveryFewSecondsWhateverTheTime) {
     auto app = queued();
     auto seen = shortOf(app, "disk space");
-    seen.now = std::chrono::floor<std::chrono::minutes>(seen.now) + 10s;
-    auto plan = plan::planApp(app, seen);
-    EXPECT_LE(plan.requeueAfter.value_or(1h), 2s);
-    remember(app, plan);
-    EXPECT_EQ(plan::alarmPolls(app, seen).size(), 1U);
-
     answer(seen, "queue/alarms", R"({"status":"ok"})");
-    plan = plan::planApp(app, seen);
+    auto plan = plan::planApp(app, seen);
     EXPECT_EQ(condition(plan, "QueueReady")->status, "True");
     remember(app, plan);
-    EXPECT_TRUE(plan::alarmPolls(app, seen).empty());
+    for (int second = 0; second < 30; ++second) {
+        seen.now += 1s;
+        auto polls = plan::alarmPolls(app, seen);
+        ASSERT_EQ(polls.size(), 1U);
+        EXPECT_LE(polls[0].every, 5s);
+    }
 }
 
 TEST(BrokerAlarms, DoNotHoldBackTheMigrationOfARelease) {

@@ -267,7 +267,7 @@ TEST(Queue, ItsPrimaryIsTheOnlyBrokerThatReportsTheFirstQueue) {
     };
     leads(seen, 0, "mails");
     EXPECT_EQ(primary(), "none");
-    EXPECT_EQ(plan::planApp(app, seen).requeueAfter, std::chrono::seconds(2));
+    EXPECT_EQ(plan::planApp(app, seen).pollEvery.at("queue"), std::chrono::seconds(2));
     leads(seen, 2, "orders");
     EXPECT_EQ(primary(), "shop-rabbitmq-2");
     leads(seen, 1, "orders");

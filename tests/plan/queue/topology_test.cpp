@@ -243,28 +243,19 @@ TEST(Topology, AnotherPolicyIsNamedWhenItDropsTheDeadLetters) {
     EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("the policy `mine`"));
 }
 
-TEST(Topology, OnceDeclaredItIsLookedAfterNowAndThen) {
+TEST(Topology, OnceDeclaredAReconcileReusesThePollersAnswers) {
     auto app = queued();
     auto seen = seenWith(app, 3);
-    auto asks = [&](std::chrono::seconds later) {
-        auto at = seen;
-        at.now += later;
-        for (const auto& tier : plan::tiers()) {
-            if (std::string(tier.name) == "queue") {
-                return tier.polls(app, at).at(0).id == "queue/policies";
-            }
-        }
-        return false;
-    };
-    EXPECT_TRUE(asks(0s));
-    EXPECT_TRUE(asks(10s)) << "not declared yet";
+    auto policies = [&] { return plan::pollsOf(app, seen).at(0); };
+    ASSERT_EQ(policies().id, "queue/policies");
+    EXPECT_FALSE(policies().reusable) << "not declared yet";
     declared(seen, app);
     leads(seen, 0, "orders");
-    auto plan = plan::planApp(app, seen);
-    remember(app, plan);
-    EXPECT_FALSE(asks(10s));
-    ASSERT_TRUE(plan.requeueAfter);
-    EXPECT_TRUE(asks(std::chrono::ceil<std::chrono::seconds>(*plan.requeueAfter)));
+    remember(app, plan::planApp(app, seen));
+    EXPECT_TRUE(policies().reusable);
+    EXPECT_EQ(policies().every, 30s);
+    ++app.generation;
+    EXPECT_FALSE(policies().reusable);
 }
 
 TEST(Topology, AQueueThatOneBrokerKeepsAloneIsToldWithTheRemedy) {

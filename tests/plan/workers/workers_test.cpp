@@ -186,6 +186,35 @@ TEST(Workers, WhoIsBusyIsAskedOnlyWhenSomebodyMayHaveToGo) {
     EXPECT_THAT(asked(seenWorking(app, 3)), testing::Not(Contains("queue/clients")));
 }
 
+TEST(Workers, TheEndOfTheCooldownIsTheirOnlyRequeue) {
+    auto app = working();
+    auto seen = seenWorking(app, 3);
+    waiting(seen, "150\n");
+    EXPECT_FALSE(plan::planApp(app, seen).requeueAfter < 5min);
+    waiting(seen, "3\n");
+    auto requeue = plan::planApp(app, seen).requeueAfter.value_or(1h);
+    EXPECT_GE(requeue, 59s);
+    EXPECT_LE(requeue, 61s);
+}
+
+TEST(Workers, ABacklogWakesTheApplicationOnlyForAnotherCountOrStatus) {
+    auto app = working();
+    auto seen = seenWorking(app, 1);
+    const std::string id = "queue/backlog/shop-rabbitmq-0";
+    auto polls = plan::pollsOf(app, seen);
+    ASSERT_EQ(std::ranges::count(polls, id, &plan::PodRequest::id), 1);
+    const auto& poll = *std::ranges::find(polls, id, &plan::PodRequest::id);
+    EXPECT_EQ(poll.every, 2s);
+    auto digest = [&](const std::string& count) {
+        waiting(seen, count + "\n");
+        return poll.digest(seen.answers.at(id));
+    };
+    EXPECT_EQ(digest("1"), digest("50"));
+    EXPECT_NE(digest("50"), digest("51")) << "a second worker";
+    EXPECT_EQ(digest("500"), digest("999")) << "maxReplicas";
+    EXPECT_NE(digest("999"), digest("1000")) << "the status reports it";
+}
+
 // --- how they do
 
 TEST(Workers, TheirQueueTellsOfItsBacklogAndDeadLettersInSteps) {
