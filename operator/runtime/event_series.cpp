@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <functional>
 
 namespace runtime {
 namespace {
@@ -45,8 +46,8 @@ std::string EventSeries::newName(const std::string& object, base::WallTime wall)
 std::optional<EventSeries::Request> EventSeries::add(const Event& event, base::SteadyTime now,
                                                      base::WallTime wall) {
     const auto& regarding = event.regarding;
-    Kind kind{event.type,     event.reason,  event.action, regarding.apiVersion,
-              regarding.kind, regarding.key, regarding.uid};
+    Kind kind{event.type,     event.reason,  event.action,  regarding.apiVersion,
+              regarding.kind, regarding.key, regarding.uid, std::hash<std::string>()(event.note)};
     auto known = series_.find(kind);
     if (known != series_.end()) {
         Series& series = known->second;
@@ -70,7 +71,7 @@ std::optional<EventSeries::Request> EventSeries::add(const Event& event, base::S
 }
 
 EventSeries::Request EventSeries::whole(const Kind& kind, const Series& series) const {
-    const auto& [type, reason, action, apiVersion, regarded, regardedKey, uid] = kind;
+    const auto& [type, reason, action, apiVersion, regarded, regardedKey, uid, noteHash] = kind;
     base::Json reference = {
         {"apiVersion", apiVersion}, {"kind", regarded}, {"name", regardedKey.name}};
     if (!regardedKey.namespace_.empty()) {

@@ -47,9 +47,10 @@ class EventSeries {
     size_t open() const { return series_.size(); }
 
   private:
-    // Everything but the note: texts that vary must not make a series fall apart.
+    // Unlike in client-go, the note counts (by its hash): a series shows only its first note, which
+    // would hide which member a second promotion was about.
     using Kind = std::tuple<EventType, std::string, std::string, std::string, std::string,
-                            kube::ObjectKey, std::string>;
+                            kube::ObjectKey, std::string, size_t>;
     // Thousands are open while an operator starts: what is rarely sent again is built anew.
     struct Series {
         kube::ObjectKey key;

@@ -51,7 +51,7 @@ TEST_F(EventSeriesTest, TheFirstIsCreatedWhole) {
 TEST_F(EventSeriesTest, TheSecondMakesASeriesAndLaterOnesAreOnlyCounted) {
     auto first = add(event());
     clock.advance(1s);
-    auto second = add(event("another note, the same kind"));
+    auto second = add(event());
     ASSERT_TRUE(second);
     EXPECT_FALSE(second->create);
     EXPECT_EQ(second->key, first->key);
@@ -61,8 +61,9 @@ TEST_F(EventSeriesTest, TheSecondMakesASeriesAndLaterOnesAreOnlyCounted) {
     EXPECT_FALSE(add(event()));
 }
 
-TEST_F(EventSeriesTest, WhatDiffersInAnythingButTheNoteIsAnotherKind) {
+TEST_F(EventSeriesTest, EventsThatDifferInAnyFieldAreNotFolded) {
     add(event());
+    EXPECT_EQ(stringAt(add(event("another note"))->body, "/note"), "another note");
     auto other = event();
     other.reason = "CrashLoopBackOff";
     EXPECT_TRUE(add(other)->create);
