@@ -69,8 +69,7 @@ std::string waitingText(const base::Json& pod) {
     return base::stringAt(pod, "/status/message").value_or("");
 }
 
-// Whoever elects a primary by itself may not write it on the pods: then the operator has asked it,
-// and the application's status has the names ("shop-redis-0, shop-sessions-2").
+// Sentinel and RabbitMQ do not label their primaries, so the roles come from `status.sets`.
 ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
                           std::vector<topology::Pod>& pods, const std::stop_token& stop) {
     const auto* tier = topology::tierNamed(run.spec.target.tier);
@@ -85,10 +84,13 @@ ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
         return app.error().is(ErrorKind::NotFound) ? ApiResult<void>()
                                                    : base::failWith(app.error());
     }
-    auto named = base::textAt((*app)->json(), "/status/" + std::string(tier->label) + "/primary");
+    auto sets = topology::parseApp((*app)->json()).sets;
+    std::erase_if(sets,
+                  [&](const auto& set) { return set.tier != tier->label || set.primary.empty(); });
     for (auto& pod : pods) {
-        if (pod.tier == tier->label && !named.empty()) {
-            bool primary = (", " + named + ",").find(" " + pod.name + ",") != std::string::npos;
+        if (pod.tier == tier->label && !sets.empty()) {
+            bool primary =
+                std::ranges::find(sets, pod.name, &topology::MemberSet::primary) != sets.end();
             pod.role = primary ? topology::kPrimary : "Replica";
         }
     }

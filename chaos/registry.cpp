@@ -7,13 +7,10 @@
 namespace chaos {
 
 const std::vector<topology::Tier>& topology::tiers() {
-    static const std::vector<Tier> all{{"Web", "web", webFloor},
-                                       {"LoadBalancer", "loadBalancer", balancerFloor},
-                                       {"CDN", "cdn", edgeFloor},
-                                       {"Database", "database", databaseFloor, true},
-                                       {"Cache", "cache", cacheFloor, true},
-                                       {"Queue", "queue", queueFloor, true},
-                                       {"Workers", "workers", workerFloor}};
+    static const std::vector<Tier> all{{"Web", "web"},           {"LoadBalancer", "loadBalancer"},
+                                       {"CDN", "cdn"},           {"Database", "database", true},
+                                       {"Cache", "cache", true}, {"Queue", "queue", true},
+                                       {"Workers", "workers"}};
     return all;
 }
 

@@ -163,13 +163,13 @@ Plan planOf(const Scene& scene, std::vector<run::Target> targets) {
             continue;
         }
         auto budget = scene.seen.budgets.find(tier.label);
-        out.tiers.push_back(
-            {.name = tier.name,
-             .before = topology::readyCount(pods),
-             .after = topology::readyCount(without(pods, plan.targets)),
-             .minimum = tier.floor(*scene.seen.app, budget == scene.seen.budgets.end()
-                                                        ? std::nullopt
-                                                        : std::optional(budget->second))});
+        out.tiers.push_back({.name = tier.name,
+                             .before = topology::readyCount(pods),
+                             .after = topology::readyCount(without(pods, plan.targets)),
+                             .minimum = topology::minimumOf(*scene.seen.app, tier.label,
+                                                            budget == scene.seen.budgets.end()
+                                                                ? std::nullopt
+                                                                : std::optional(budget->second))});
     }
     out.zones = remainsByZone(tierPods(scene), plan.targets);
     for (const auto& tier : out.tiers) {

@@ -5,18 +5,13 @@
 #include <cstdlib>
 
 #include "api/condition.h"
-#include "api/database.h"
 #include "api/labels.h"
-#include "api/queue.h"
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "base/lower_case.h"
 
 namespace chaos::topology {
 namespace {
-
-// One that takes the writes, and two that can stand in for it.
-constexpr int64_t kHighlyAvailableCaches = 3;
 
 bool readyPod(const base::Json& pod) {
     for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
@@ -63,10 +58,6 @@ void readContainer(const base::Json& pod, Pod& out) {
     }
 }
 
-int64_t floorOf(int64_t wanted, std::optional<int64_t> budgetDesiredHealthy) {
-    return std::max<int64_t>(1, budgetDesiredHealthy.value_or(wanted - 1));
-}
-
 std::string healthHostOf(const base::Json& app) {
     for (const auto& header : base::arrayAt(app, "/spec/web/health/headers")) {
         if (base::lowerCase(base::textAt(header, "/name")) == "host") {
@@ -94,11 +85,12 @@ void readTiers(const base::Json& app, App& out) {
     out.edges = number("/spec/cdn/replicasPerZone", api::Cdn().replicasPerZone) *
                 std::max<int64_t>(1, std::ssize(out.zones));
     out.hasDatabase = base::at(app, "/spec/database") != nullptr;
-    out.databases = 1 + number("/spec/database/replicas", api::Database().replicas);
-    bool single = base::boolAt(app, "/spec/cache/highlyAvailable") == false;
-    out.caches = single ? 1 : kHighlyAvailableCaches;
     out.hasQueue = base::at(app, "/spec/queue") != nullptr;
-    out.brokers = number("/spec/queue/replicas", api::Queue().replicas);
+    for (const auto& set : base::arrayAt(app, "/status/sets")) {
+        out.sets.push_back({.tier = base::textAt(set, "/tier"),
+                            .size = base::intAt(set, "/size").value_or(0),
+                            .primary = base::textAt(set, "/primary")});
+    }
 }
 
 // Of the whole pod or of one container in it.
@@ -259,32 +251,19 @@ const Tier* tierLabelled(const std::string& label) {
     return nullptr;
 }
 
-int64_t webFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.wantedReplicas, budgetDesiredHealthy);
-}
-
-int64_t balancerFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.balancers, budgetDesiredHealthy);
-}
-
-int64_t edgeFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.edges, budgetDesiredHealthy);
-}
-
-int64_t databaseFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.databases, budgetDesiredHealthy);
-}
-
-int64_t cacheFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.caches, budgetDesiredHealthy);
-}
-
-int64_t queueFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy) {
-    return floorOf(app.brokers, budgetDesiredHealthy);
-}
-
-int64_t workerFloor(const App&, std::optional<int64_t> budgetDesiredHealthy) {
-    return budgetDesiredHealthy.value_or(0);
+int64_t minimumOf(const App& app, const std::string& tier,
+                  std::optional<int64_t> budgetDesiredHealthy) {
+    if (tier == "workers") {
+        return budgetDesiredHealthy.value_or(0);
+    }
+    int64_t allButOne = tier == "web"            ? app.wantedReplicas - 1
+                        : tier == "loadBalancer" ? app.balancers - 1
+                        : tier == "cdn"          ? app.edges - 1
+                                                 : 0;
+    for (const auto& set : app.sets) {
+        allButOne += set.tier == tier ? set.size - 1 : 0;
+    }
+    return std::max<int64_t>(1, budgetDesiredHealthy.value_or(allButOne));
 }
 
 }  // namespace chaos::topology

@@ -85,6 +85,13 @@ struct Scaler {
     int64_t scaleDownAfterSeconds = 0;
 };
 
+// An item of the application's status.sets.
+struct MemberSet {
+    std::string tier;  // value of the tier label
+    int64_t size = 0;
+    std::string primary = {};  // a pod; empty: none
+};
+
 struct App {
     std::string name;
     std::string namespace_;
@@ -103,11 +110,10 @@ struct App {
     std::vector<std::string> zones;  // by name, without drained ones; empty: it names none
     int64_t balancers = 0;           // pods of the load balancer that are asked for
     int64_t edges = 0;               // pods of the CDN, over all zones
-    bool hasDatabase = false;        // or is bound to one
-    int64_t databases = 0;           // members of it: the primary and its standbys
-    int64_t caches = 0;
+    // By the spec: a run may be created before the application has a status.
+    bool hasDatabase = false;
     bool hasQueue = false;
-    int64_t brokers = 0;
+    std::vector<MemberSet> sets;
     std::optional<base::WallTime> readySince;
 };
 
@@ -116,10 +122,8 @@ inline constexpr const char* kPrimary = "Primary";
 
 // What of an application is capacity of one kind.
 struct Tier {
-    const char* name;   // in spec.target.tier
-    const char* label;  // value of scalableapp.dev/tier
-    // How many pods must serve after a fault; `budget`: desiredHealthy of its disruption budgets.
-    int64_t (*floor)(const App& app, std::optional<int64_t> budget);
+    const char* name;         // in spec.target.tier
+    const char* label;        // value of scalableapp.dev/tier
     bool hasPrimary = false;  // one of its pods, which another one can stand in for
 };
 const std::vector<Tier>& tiers();           // chaos/registry.cpp
@@ -144,13 +148,8 @@ std::vector<Pod> ofTier(const std::vector<Pod>& pods, const std::string& label);
 // How many pods of a tier must serve after the fault. The application's own disruption budget says
 // so (`desiredHealthy`); where none exists, all but one of what was asked for, and never none at
 // all.
-int64_t webFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-int64_t balancerFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-int64_t edgeFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-int64_t databaseFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-int64_t cacheFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-int64_t queueFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
-// None: what is to be done waits in the queue meanwhile.
-int64_t workerFloor(const App& app, std::optional<int64_t> budgetDesiredHealthy);
+// Workers have no minimum: their work waits in the queue.
+int64_t minimumOf(const App& app, const std::string& tier,
+                  std::optional<int64_t> budgetDesiredHealthy);
 
 }  // namespace chaos::topology

@@ -215,6 +215,23 @@ spec:
                     ready: {<<: *pods, description: "Number of ready brokers."}
                     summary: {description: "Ready and desired brokers, for display.", type: string, maxLength: 32}
                     primary: {description: "The broker that leads the first of `queues`; absent while none does.", type: string, maxLength: 253}
+                sets:
+                  description: "The replicated sets of the database, the cache and the queue."
+                  type: array
+                  maxItems: 128
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [name]
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: {description: "Name of the StatefulSet. Its pods are NAME-0, NAME-1 and so on.", type: string, maxLength: 63}
+                      tier: {description: "`database`, `cache` or `queue`.", type: string, maxLength: 63}
+                      id: {description: "Name of the set within its tier: `main`, `cache` or `sessions`.", type: string, maxLength: 63}
+                      size: {<<: *pods, description: "Desired number of members."}
+                      ready: {<<: *pods, description: "Number of ready members."}
+                      primary: {description: "The pod that accepts writes; absent while none does.", type: string, maxLength: 253}
+                      binding: {description: "The Secret with the application's address and login.", type: string, maxLength: 253}
                 workers:
                   description: The pods of all workers.
                   type: object

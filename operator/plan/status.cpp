@@ -295,6 +295,9 @@ void sortConditions(api::Conditions& conditions) {
 void putTier(Json& status, const TierReport& report) {
     const auto& state = report.state;
     status[report.tier->name] = state.summary;
+    for (const auto& set : state.sets) {
+        status["sets"].push_back(set);
+    }
     for (const auto& point : state.singlePoints) {
         status["singlePointsOfFailure"].push_back(
             {{"tier", point.tier}, {"what", point.what}, {"why", point.why}});

@@ -71,8 +71,9 @@ struct TierState {
     std::string progress;  // where it stands, in words: "2 of 3 pods ready"
     std::string doing;     // CamelCase, while not settled: "RollingOut"
     std::optional<Cause> cause;
-    base::Json summary;    // status.<tier>
-    base::Json effective;  // status.effective.<tier>; null: nothing was resolved
+    base::Json summary;            // status.<tier>
+    base::Json effective;          // status.effective.<tier>; null: nothing was resolved
+    std::vector<base::Json> sets;  // items of status.sets (stateful/member_set.h)
     std::vector<SinglePoint> singlePoints;
     std::vector<Endpoint> endpoints;
     std::vector<ExtraCondition> conditions;

@@ -22,7 +22,7 @@ class DatabaseWorld : public World {
         run.spec.expectations.maxWriteOutageSeconds = 15;
         run.spec.expectations.lostWrites = 0;
         app->hasDatabase = true;
-        app->databases = 3;
+        app->sets = {{.tier = "database", .size = 3}};
         for (int i = 0; i < 3; ++i) {
             auto one = fake::pod(10 + i, "z" + std::to_string(i + 1));
             one.tier = "database";
@@ -240,7 +240,7 @@ TEST(QueueRun, TheLedgersQueueIsLedByTheBrokerThatIsHit) {
     spec.expectations.queue.lostMessages = std::exchange(spec.expectations.lostWrites, {});
     spec.expectations.maxWriteOutageSeconds.reset();
     world.app->hasQueue = true;
-    world.app->brokers = 3;
+    world.app->sets = {{.tier = "queue", .size = 3}};
     for (auto& pod : world.pods) {
         pod.tier = pod.tier == "database" ? "queue" : pod.tier;
         pod.address = pod.role == "Primary" ? "10.0.0.7" : "10.0.0.8";

@@ -73,14 +73,23 @@ TEST(Topology, TheTiersInFrontAsARunSeesThem) {
         "loadBalancer": {"replicas": 5}, "cdn": {"replicasPerZone": 2}}})"));
     EXPECT_EQ(app.webPort, 9000);
     EXPECT_EQ(app.zones, (std::vector<std::string>{"z1", "z2"}));
-    EXPECT_EQ(topology::tierNamed("LoadBalancer")->floor(app, std::nullopt), 4);
-    EXPECT_EQ(topology::tierNamed("CDN")->floor(app, std::nullopt), 3);
-    EXPECT_EQ(topology::tierNamed("CDN")->floor(app, 1), 1)
-        << "the disruption budget's word counts";
+    EXPECT_EQ(topology::minimumOf(app, "loadBalancer", std::nullopt), 4);
+    EXPECT_EQ(topology::minimumOf(app, "cdn", std::nullopt), 3);
+    EXPECT_EQ(topology::minimumOf(app, "cdn", 1), 1) << "the disruption budget's word counts";
     auto plain = topology::parseApp(parse(R"({"metadata": {}, "spec": {"web": {}, "cdn": {}}})"));
     EXPECT_EQ(plain.webPort, 8080);
-    EXPECT_EQ(topology::tierNamed("LoadBalancer")->floor(plain, std::nullopt), 1);
-    EXPECT_EQ(topology::tierNamed("CDN")->floor(plain, std::nullopt), 1) << "the only one";
+    EXPECT_EQ(topology::minimumOf(plain, "loadBalancer", std::nullopt), 1);
+    EXPECT_EQ(topology::minimumOf(plain, "cdn", std::nullopt), 1) << "the only one";
+}
+
+TEST(Topology, EachReplicatedSetOfTheStatusMayLoseOneMember) {
+    auto app =
+        topology::parseApp(parse(R"({"metadata": {}, "spec": {"web": {}}, "status": {"sets": [
+        {"tier": "database", "size": 5}, {"tier": "cache", "size": 3, "primary": "shop-redis-1"},
+        {"tier": "cache", "size": 3}]}})"));
+    EXPECT_EQ(topology::minimumOf(app, "database", std::nullopt), 4);
+    EXPECT_EQ(topology::minimumOf(app, "cache", std::nullopt), 4);
+    EXPECT_EQ(app.sets.at(1).primary, "shop-redis-1");
 }
 
 TEST(Topology, TheAutoscalersOfAllZonesAreOne) {

@@ -2,17 +2,16 @@
 
 #include <algorithm>
 
+#include "plan/cache/changes.h"
 #include "plan/cache/limits.h"
-#include "plan/cache/pod.h"
-#include "plan/cache/rollout.h"
+#include "plan/cache/objects.h"
+#include "plan/cache/pods.h"
 #include "plan/cache/sets.h"
 #include "plan/cache/state.h"
 #include "plan/common/children.h"
-#include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
-#include "plan/stateful/secrets.h"
 #include "plan/stateful/stateful_set.h"
 #include "plan/stateful/volumes.h"
 
@@ -22,133 +21,20 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-Json port(const char* name, int64_t number, int64_t target) {
-    return {{"name", name}, {"port", number}, {"targetPort", target}, {"protocol", "TCP"}};
+// A template of the first release recorded no inputs, so a change of the spec is found by comparing.
+bool keepsTemplate(const SetView& view, const Json& pod) {
+    const auto* running =
+        view.statefulSet == nullptr ? nullptr : base::at(*view.statefulSet, "/spec/template");
+    return running == nullptr || !isOfFirstRelease(*running) || !specChangedSince(*running, pod);
 }
 
-Json service(const ScalableApp& app, const CacheSet& set, const std::string& name, Json ports) {
-    Json out = childOf(app, "v1", "Service", name, kCacheTier);
-    Json selector = selectorFor(app, kCacheTier);
-    selector[kSetLabel] = set.type;
-    out["spec"] = {{"selector", std::move(selector)}, {"ports", std::move(ports)}};
-    return out;
-}
-
-// Members look for one another before they are ready. One that was deleted gets the address again
-// that all others know.
-Json memberService(const ScalableApp& app, const CacheSet& set, int64_t place,
-                   const Observed& observed) {
-    auto name = memberName(set, place);
-    Json out = service(app, set, name,
-                       Json::array({port("redis", kRedisPort, kRedisPort),
-                                    port("joining", kJoiningPort, kJoiningPort),
-                                    port("sentinel", kSentinelPort, kSentinelPort)}));
-    out["spec"]["selector"]["statefulset.kubernetes.io/pod-name"] = name;
-    out["spec"]["publishNotReadyAddresses"] = true;
-    auto addresses = addressesOf(set, observed);
-    bool lost =
-        statefulSetOf(set, observed) != nullptr && findChild(observed, "Service", name) == nullptr;
-    if (lost && !addresses.empty()) {
-        out["spec"]["clusterIP"] = addresses[static_cast<size_t>(place)];
-    }
-    return out;
-}
-
-void addServices(const ScalableApp& app, const CacheSet& set, const Observed& observed,
-                 TierIntents& out) {
-    bool several = set.members > 1;
-    Json headless =
-        service(app, set, set.name, Json::array({port("redis", kRedisPort, kRedisPort)}));
-    headless["spec"]["clusterIP"] = "None";
-    out.objects.push_back(std::move(headless));
-    out.objects.push_back(
-        service(app, set, set.name + "-rw",
-                Json::array({port("redis", kRedisPort, several ? kPrimaryPort : kRedisPort)})));
-    out.objects.push_back(
-        service(app, set, set.name + "-ro",
-                Json::array({port("redis", kRedisPort, several ? kReplicaPort : kRedisPort)})));
-    if (!several) {
-        return;
-    }
-    out.objects.push_back(service(app, set, set.name + "-sentinel",
-                                  Json::array({port("sentinel", kSentinelPort, kSentinelPort)})));
-    for (int64_t i = 0; i < set.members; ++i) {
-        out.objects.push_back(memberService(app, set, i, observed));
-    }
-}
-
-// Each set has a quorum of its own, so a missing member of one holds up no drain of the other.
-Json budget(const ScalableApp& app, const CacheSet& set) {
-    Json out = memberBudget(app, app.name + "-" + set.type, kCacheTier);
-    out["spec"]["selector"]["matchLabels"][kSetLabel] = set.type;
-    return out;
-}
-
-std::string hostOf(const ScalableApp& app, const CacheSet& set, const char* suffix) {
-    return set.name + suffix + "." + app.namespace_ + ".svc";
-}
-
-SecretIntent secretFor(const ScalableApp& app, const CacheSet& set) {
-    std::string password = "${password:" + set.type + "}";
-    std::string port = std::to_string(kRedisPort);
-    std::string host = hostOf(app, set, "-rw");
-    return secretOf(
-        app, set.secret, kCacheTier,
-        {{"type", "redis"},
-         {"provider", "scalableapp"},
-         {"host", host},
-         {"port", port},
-         {"password", password},
-         {"uri", "redis://:" + password + "@" + host + ":" + port + "/0"},
-         {"sentinels", hostOf(app, set, "-sentinel") + ":" + std::to_string(kSentinelPort)},
-         {"masterName", setName(app, set)}});
-}
-
-SecretIntent loginsFor(const ScalableApp& app, const CacheSet& set) {
-    std::map<std::string, std::string> passwords;
-    for (const char* user : {"admin", "replication", "sentinel"}) {
-        passwords[user] = "${password:" + set.type + "-" + user + "}";
-    }
-    return secretOf(app, loginsSecret(set), kCacheTier, passwords);
-}
-
-void addSecrets(const ScalableApp& app, const CacheSet& set, const Observed& observed,
-                TierIntents& out) {
-    if (secretMayBeMissing(observed, "StatefulSet", set.name, set.secret)) {
-        out.secrets.push_back(secretFor(app, set));
-    }
-    if (hasSeparateLogins(set, observed) &&
-        secretMayBeMissing(observed, "StatefulSet", set.name, loginsSecret(set))) {
-        out.secrets.push_back(loginsFor(app, set));
-    }
-}
-
-// The StatefulSet whose template stays in force; null if `pod` replaces it in any case.
-const Json* runningSet(const CacheSet& set, const Json& pod, const Observed& observed) {
-    const auto* there = statefulSetOf(set, observed);
-    const auto* running = there == nullptr ? nullptr : base::at(*there, "/spec/template");
-    bool changed =
-        running != nullptr && isOfFirstRelease(*running) && specChangedSince(*running, pod);
-    return changed ? nullptr : there;
-}
-
-Json redisSet(const ScalableApp& app, const CacheSet& set,
-              const std::vector<std::string>& addresses, const Json& pod,
-              const Observed& observed) {
-    std::vector<Json> claims;
-    if (set.persistent) {
-        claims = claimsOf(statefulSetOf(set, observed),
-                          claim("data", volumeGiB(set), app.cache->storage.storageClassName));
-    }
-    Json out = statefulSet(app, {.name = set.name,
-                                 .tier = kCacheTier,
-                                 .members = set.replicas,
-                                 .pod = pod,
-                                 .claims = std::move(claims),
-                                 .running = runningSet(set, pod, observed),
-                                 .inputs = cachePodInputs(app, set, addresses)});
-    out["metadata"]["labels"][kSetLabel] = set.type;
-    out["spec"]["selector"]["matchLabels"][kSetLabel] = set.type;
+Json redisSet(const ScalableApp& app, const CacheSet& set, const SetView& view,
+              const std::vector<std::string>& addresses, const Json& pod) {
+    Json out = statefulSet(app, memberSetOf(set), view,
+                           {.replicas = set.replicas,
+                            .pod = pod,
+                            .keepsTemplate = keepsTemplate(view, pod),
+                            .inputs = cachePodInputs(app, set, addresses)});
     if (set.persistent) {
         // Every member has all data. What one that was taken away had would only grow old.
         out["spec"]["persistentVolumeClaimRetentionPolicy"]["whenScaled"] = "Delete";
@@ -177,10 +63,10 @@ std::optional<Cause> classProblem(const ScalableApp& app, const CacheSet& set,
     if (!set.persistent || asked.empty()) {
         return std::nullopt;
     }
-    for (const auto* volume : volumesOf(observed, kCacheTier)) {
+    for (const auto* volume : observeSet(memberSetOf(set), observed).claims) {
         auto name = base::textAt(*volume, "/metadata/name");
         auto actual = base::textAt(*volume, "/spec/storageClassName");
-        if (name.starts_with("data-" + set.name + "-") && actual != asked) {
+        if (actual != asked) {
             return Cause{.reason = "StorageClassFixed",
                          .subject = "",
                          .detail = "`cache.storage.storageClassName` is \"" + asked +
@@ -204,16 +90,19 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         if (out.problem) {
             return out;
         }
-        auto set = nextStep(asked, observed);
+        auto set = scaleStep(asked, observed);
         auto addresses = addressesOf(set, observed);
         auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed));
         if (!pod) {
             out.problem = invalidPatch(pod.error().message);
             return out;
         }
-        addSecrets(app, set, observed, out);
-        addServices(app, set, observed, out);
-        out.objects.push_back(budget(app, set));
+        addCacheSecrets(app, set, observed, out);
+        addCacheServices(app, set, observed, out);
+        const auto members = memberSetOf(set);
+        const auto view = observeSet(members, observed);
+        // Each set has its own quorum, so a missing member of one blocks no drain of the other.
+        out.objects.push_back(memberBudget(app, members, app.name + "-" + set.type));
         if (startsUnlimited(set, observed)) {
             open.operator_ = {kRedisPort, kMembersPort};
             addLimitCommands(set, observed, out);
@@ -226,10 +115,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             }
             continue;
         }
-        out.objects.push_back(redisSet(app, set, addresses, *pod, observed));
-        if (set.persistent) {
-            out.patches = growVolumes(observed, kCacheTier, volumeGiB(set));
-        }
+        out.objects.push_back(redisSet(app, set, view, addresses, *pod));
+        growVolumes(members, view, observed, out);
         if (const auto* next = nextReplaced(set, out.objects.back(), observed)) {
             out.replaced.push_back(next);
         }

@@ -49,7 +49,8 @@ std::vector<CacheSet> cacheSets(const ScalableApp& app) {
                     .replicas = cache.highlyAvailable ? 3 : 1,
                     .memoryMiB = cache.memoryMiB,
                     .eviction = "",
-                    .storageGiB = cache.storage.sizeGiB};
+                    .storageGiB = cache.storage.sizeGiB,
+                    .storageClass = cache.storage.storageClassName};
     std::vector<CacheSet> out;
     if (cache.purpose != CachePurpose::Session) {
         auto& set = out.emplace_back(common);
@@ -69,6 +70,17 @@ std::vector<CacheSet> cacheSets(const ScalableApp& app) {
         set.secret = app.name + "-" + set.type;
     }
     return out;
+}
+
+MemberSet memberSetOf(const CacheSet& set) {
+    return {.tier = kCacheTier,
+            .id = set.type,
+            .name = set.name,
+            .binding = set.secret,
+            .size = set.members,
+            .storageGiB = set.persistent ? volumeGiB(set) : 0,
+            .storageClass = set.storageClass,
+            .labels = {{kSetLabel, set.type}}};
 }
 
 std::string memberName(const CacheSet& set, int64_t place) {
@@ -93,9 +105,7 @@ std::vector<const Json*> childrenOf(const CacheSet& set, const Observed& observe
 }
 
 std::vector<const Json*> podsOf(const CacheSet& set, const Observed& observed) {
-    auto out = childrenOf(set, observed);
-    std::erase_if(out, [](const Json* child) { return base::textAt(*child, "/kind") != "Pod"; });
-    return out;
+    return observeSet(memberSetOf(set), observed).pods;
 }
 
 std::optional<std::string> variableOf(const Json& pod, const std::string& name) {

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "plan/stateful/member_set.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -41,6 +42,7 @@ struct CacheSet {
     std::string eviction;  // as in the spec: "AllKeysLRU"
     bool persistent = false;
     int64_t storageGiB = 0;  // as in the spec; 0: not given
+    std::string storageClass = {};
 };
 
 // What its pods say of it.
@@ -56,6 +58,8 @@ std::vector<CacheSet> cacheSets(const api::ScalableApp& app);
 inline int64_t volumeGiB(const CacheSet& set) {
     return std::max(set.storageGiB, set.memoryMiB * 3 / 1024 + 1);
 }
+
+MemberSet memberSetOf(const CacheSet& set);
 
 // "shop-redis-0", of a pod and of the Service that gives it a fixed address.
 std::string memberName(const CacheSet& set, int64_t place);

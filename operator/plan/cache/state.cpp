@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "api/condition.h"
-#include "plan/cache/rollout.h"
+#include "plan/cache/changes.h"
 #include "plan/cache/sets.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
@@ -103,7 +103,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     int64_t ready = 0;
     std::string primaries;
     for (const auto& asked : cacheSets(app)) {
-        auto set = nextStep(asked, observed);
+        auto set = scaleStep(asked, observed);
         auto now = stateOf(app, set, observed);
         members += set.replicas;
         ready += now.ready;
@@ -114,9 +114,12 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
             auto points = sharedPlaces(kCacheTier, readyPodsOf(childrenOf(set, observed)));
             out.singlePoints.insert(out.singlePoints.end(), points.begin(), points.end());
         }
+        const auto memberSet = memberSetOf(asked);
+        const auto view = observeSet(memberSet, observed);
+        out.sets.push_back(setStatus(memberSet, view, now.primary));
         merge(set, std::move(now), out);
-        if (set.persistent && !out.cause) {
-            out.cause = growthProblem(observed, kCacheTier, volumeGiB(set));
+        if (!out.cause) {
+            out.cause = growthProblem(memberSet, view, observed);
         }
     }
     out.settled = out.doing.empty();

@@ -5,11 +5,9 @@
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
-#include "plan/common/children.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/root_cause.h"
-#include "plan/stateful/stateful_set.h"
 
 namespace plan {
 namespace {
@@ -38,16 +36,6 @@ bool awaitsSuccessor(const DatabaseCluster& cluster, const std::string& name) {
            cluster.members.size() > 1 && cluster.synchronous() == nullptr;
 }
 
-std::vector<const Json*> podsOf(const Observed& observed) {
-    std::vector<const Json*> out;
-    for (const auto* child : childrenOf(observed, kDatabaseTier)) {
-        if (base::textAt(*child, "/kind") == "Pod") {
-            out.push_back(child);
-        }
-    }
-    return out;
-}
-
 // A standby that has every write is replaced after the others, the primary at last.
 int turnOf(const DatabaseCluster& cluster, const std::string& name) {
     if (cluster.primary() != nullptr && cluster.primary()->name == name) {
@@ -56,24 +44,13 @@ int turnOf(const DatabaseCluster& cluster, const std::string& name) {
     return cluster.synchronous() != nullptr && cluster.synchronous()->name == name ? 1 : 0;
 }
 
-// Null: none is there, or none may go now.
-const Json* replaceable(const Observed& observed, const DatabaseCluster& cluster,
-                        const Json& statefulSet, bool well) {
-    auto outdated = outdatedMembers(statefulSet, childrenOf(observed, kDatabaseTier));
-    const Json* out = nullptr;
-    for (const auto* pod : outdated) {
-        if (base::at(*pod, "/metadata/deletionTimestamp") != nullptr) {
-            return nullptr;
-        }
-        // One that does not work loses nothing by a new template, and may need it.
-        if (!isReadyPod(*pod) && turnOf(cluster, nameOf(*pod)) == 0) {
-            return pod;
-        }
-        if (out == nullptr || turnOf(cluster, nameOf(*pod)) < turnOf(cluster, nameOf(*out))) {
-            out = pod;
-        }
-    }
-    return well ? out : nullptr;
+ReplaceOrder replaceOrder(const DatabaseCluster& cluster, bool well) {
+    return {.healthy = well,
+            .rank = [&cluster](const Json& pod) { return turnOf(cluster, nameOf(pod)); },
+            .losesNothing =
+                [&cluster](const Json& pod) {
+                    return !isReadyPod(pod) && turnOf(cluster, nameOf(pod)) == 0;
+                }};
 }
 
 // A standby keeps a higher limit until the primary has the lower one, however often it restarts.
@@ -84,7 +61,8 @@ int restartTurnOf(const DatabaseCluster& cluster, const DatabaseMember& member) 
     return turnOf(cluster, member.name) + (waits ? kAfterPrimary : 0);
 }
 
-std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluster& cluster) {
+std::optional<PodRequest> restart(const ScalableApp& app, const Observed& observed,
+                                  const DatabaseCluster& cluster) {
     const DatabaseMember* next = nullptr;
     for (const auto& member : cluster.members) {
         if (member.restartPending &&
@@ -96,14 +74,16 @@ std::optional<PodRequest> restart(const Observed& observed, const DatabaseCluste
         return std::nullopt;
     }
     // A restart is shorter than a switchover, after which this member would restart all the same.
-    return databaseCommand(observed, next->name, "POST", "/restart", {{"restart_pending", true}});
+    return databaseCommand(app, observed, next->name, "POST", "/restart",
+                           {{"restart_pending", true}});
 }
 
 // What people ask for by an annotation of the primary's pod. One that cannot be, or that is on
 // another pod by now, is taken away.
-void switchOver(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
+void switchOver(const ScalableApp& app, const SetView& view, const Observed& observed,
+                const DatabaseCluster& cluster, DatabaseStep& out) {
     const auto* primary = cluster.primary();
-    for (const auto* pod : podsOf(observed)) {
+    for (const auto* pod : view.pods) {
         auto to = annotationOf(*pod, api::kSwitchoverAnnotation);
         if (to.empty() || primary == nullptr) {
             continue;
@@ -126,20 +106,22 @@ void switchOver(const Observed& observed, const DatabaseCluster& cluster, Databa
             }
         }
         if (candidate == nullptr || candidate->isSynchronous()) {
-            out.command = databaseCommand(observed, primary->name, "POST", "/switchover", body);
+            out.command =
+                databaseCommand(app, observed, primary->name, "POST", "/switchover", body);
         }
     }
 }
 
 // The way out when the primary is gone for good and no standby qualifies. The request is removed as
 // soon as there is a leader, so that it cannot act in a later failure.
-void promote(const Observed& observed, const DatabaseCluster& cluster, DatabaseStep& out) {
-    for (const auto* pod : podsOf(observed)) {
+void promote(const ScalableApp& app, const SetView& view, const Observed& observed,
+             const DatabaseCluster& cluster, DatabaseStep& out) {
+    for (const auto* pod : view.pods) {
         auto request = annotationOf(*pod, kPromoteAnnotation);
         if (!request.empty() && cluster.hasLeader()) {
             out.answered.push_back(annotationPatch(*pod, kPromoteAnnotation, ""));
         } else if (request == kAcceptDataLoss && cluster.find(nameOf(*pod)) != nullptr) {
-            out.command = databaseCommand(observed, nameOf(*pod), "POST", "/failover",
+            out.command = databaseCommand(app, observed, nameOf(*pod), "POST", "/failover",
                                           {{"candidate", nameOf(*pod)}});
         }
     }
@@ -167,53 +149,48 @@ bool isStranded(const Json& pod) {
 
 }  // namespace
 
-std::vector<const Json*> strandedMembers(const Observed& observed) {
-    auto out = podsOf(observed);
+std::vector<const Json*> strandedMembers(const SetView& view) {
+    auto out = view.pods;
     std::erase_if(out, [](const Json* pod) { return !isStranded(*pod); });
     return out;
 }
 
-int64_t membersNow(const ScalableApp& app, const Observed& observed) {
-    int64_t wanted = app.database->replicas + 1;
-    const auto* present = findChild(observed, "StatefulSet", databaseName(app));
-    if (present == nullptr) {
-        return wanted;
+int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster) {
+    if (view.statefulSet == nullptr) {
+        return set.size;
     }
-    int64_t count = base::intAt(*present, "/spec/replicas").value_or(wanted);
-    if (count <= wanted) {
-        return wanted;
+    int64_t count = base::intAt(*view.statefulSet, "/spec/replicas").value_or(set.size);
+    if (count <= set.size) {
+        return set.size;
     }
     // The last one may be the one that is broken.
-    auto cluster = databaseCluster(app, observed);
-    auto staying = podsOf(observed);
-    std::string last = databaseName(app) + "-" + std::to_string(count - 1);
+    auto staying = view.pods;
+    std::string last = set.name + "-" + std::to_string(count - 1);
     if (awaitsSuccessor(cluster, last)) {
         return count;
     }
     std::erase_if(staying, [&](const Json* pod) { return nameOf(*pod) == last; });
-    return allWell(cluster, podsOf(observed), count) || allWell(cluster, staying, count - 1)
-               ? count - 1
-               : count;
+    return allWell(cluster, view.pods, count) || allWell(cluster, staying, count - 1) ? count - 1
+                                                                                      : count;
 }
 
-DatabaseStep nextStep(const ScalableApp& app, const Observed& observed) {
-    const auto* present = findChild(observed, "StatefulSet", databaseName(app));
-    if (present == nullptr) {
+DatabaseStep nextStep(const ScalableApp& app, const SetView& view, const Observed& observed) {
+    if (view.statefulSet == nullptr) {
         return {};
     }
     auto cluster = databaseCluster(app, observed);
-    auto pods = podsOf(observed);
-    bool well = allWell(cluster, pods, base::intAt(*present, "/spec/replicas").value_or(0));
-    const auto* pod = replaceable(observed, cluster, *present, well);
+    bool well =
+        allWell(cluster, view.pods, base::intAt(*view.statefulSet, "/spec/replicas").value_or(0));
+    const auto* pod = nextOutdated(view, replaceOrder(cluster, well));
     if (pod != nullptr && !awaitsSuccessor(cluster, nameOf(*pod))) {
         return {.replaced = pod};
     }
     DatabaseStep out;
     if (well) {
-        out.command = restart(observed, cluster);
+        out.command = restart(app, observed, cluster);
     }
-    switchOver(observed, cluster, out);
-    promote(observed, cluster, out);
+    switchOver(app, view, observed, cluster, out);
+    promote(app, view, observed, cluster, out);
     return out;
 }
 

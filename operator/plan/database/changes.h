@@ -1,6 +1,6 @@
 // One change at a time: which member may be made anew, restart or go now.
 //
-//   auto step = plan::nextStep(app, observed);
+//   auto step = plan::nextStep(app, view, observed);
 //   if (step.replaced != nullptr) { ... delete that pod ... }
 //
 // Standbys first, each until it follows again; the primary last, which hands over as it leaves
@@ -13,7 +13,9 @@
 #include <vector>
 
 #include "base/json.h"
+#include "plan/database/patroni.h"
 #include "plan/plan.h"
+#include "plan/stateful/member_set.h"
 
 namespace plan {
 
@@ -29,12 +31,12 @@ struct DatabaseStep {
 
 // The members that the StatefulSet is to have now: fewer are asked for one by one, so that the place
 // of the primary never has to go to a member that leaves as well.
-int64_t membersNow(const api::ScalableApp& app, const Observed& observed);
+int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster);
 
 // Pods whose init container cannot run again after a node reboot, as that of the first release. No
 // server runs in them, so all of them can be replaced at once.
-std::vector<const base::Json*> strandedMembers(const Observed& observed);
+std::vector<const base::Json*> strandedMembers(const SetView& view);
 
-DatabaseStep nextStep(const api::ScalableApp& app, const Observed& observed);
+DatabaseStep nextStep(const api::ScalableApp& app, const SetView& view, const Observed& observed);
 
 }  // namespace plan

@@ -9,6 +9,7 @@
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
+#include "plan/database/sets.h"
 #include "plan/database/state.h"
 #include "plan/database/validation.h"
 #include "plan/pod/pod_template.h"
@@ -22,31 +23,27 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kVolume = "data";
-
 // Until then Patroni's image or the first settings may be what needs correcting.
 bool hasRun(const ScalableApp& app, const Json& statefulSet) {
     return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
            base::intAt(statefulSet, "/status/readyReplicas") > 0;
 }
 
-base::Result<Json> members(const ScalableApp& app, const Observed& observed) {
+base::Result<Json> members(const ScalableApp& app, const MemberSet& set, const SetView& view,
+                           const Observed& observed) {
     const auto& database = *app.database;
-    const auto* present = findChild(observed, "StatefulSet", databaseName(app));
+    const auto* present = view.statefulSet;
     bool ran = present != nullptr && hasRun(app, *present);
     auto pod = databasePod(app, observed, present, ran);
     if (!pod) {
         return pod;
     }
-    Json volume = claim(kVolume, database.storage.sizeGiB, database.storage.storageClassName);
     Json out = statefulSet(
-        app, {.name = databaseName(app),
-              .tier = kDatabaseTier,
-              .members = membersNow(app, observed),
-              .pod = std::move(pod).value(),
-              .claims = claimsOf(present, volume),
-              .running = ran ? present : nullptr,
-              .inputs = templateInputs(database.image, database.resources, database.overrides)});
+        app, set, view,
+        {.replicas = membersNow(set, view, databaseCluster(app, observed)),
+         .pod = std::move(pod).value(),
+         .keepsTemplate = ran,
+         .inputs = templateInputs(database.image, database.resources, database.overrides)});
     recordZones(app, present, out);
     return out;
 }
@@ -87,7 +84,7 @@ void changeSettings(const ScalableApp& app, const Observed& observed, const Data
     if (patch.empty()) {
         return;
     }
-    if (auto command = databaseCommand(observed, keeper, "PATCH", "/config", patch)) {
+    if (auto command = databaseCommand(app, observed, keeper, "PATCH", "/config", patch)) {
         out.commands.push_back(std::move(*command));
     }
 }
@@ -99,8 +96,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.secrets = databaseSecrets(app);
         }
     }
-    auto set = members(app, observed);
-    out.problem = set ? specProblem(*app.database) : invalidPatch(set.error().message);
+    const auto set = databaseSet(app);
+    const auto view = observeSet(set, observed);
+    auto object = members(app, set, view, observed);
+    out.problem = object ? specProblem(*app.database) : invalidPatch(object.error().message);
     if (out.problem) {
         return out;
     }
@@ -108,15 +107,15 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     for (auto& service : databaseServices(app, observed)) {
         out.objects.push_back(std::move(service));
     }
-    out.objects.push_back(memberBudget(app, databaseName(app), kDatabaseTier));
+    out.objects.push_back(memberBudget(app, set, set.name));
     out.objects.push_back(closedTo(app, databaseName(app), kDatabaseTier,
                                    {.application = {kPostgresPort}, .operator_ = {kPatroniPort}},
                                    observed.environment.operatorNamespace));
-    out.objects.push_back(std::move(set).value());
-    out.patches = growVolumes(observed, kDatabaseTier, app.database->storage.sizeGiB);
-    auto step = nextStep(app, observed);
+    out.objects.push_back(std::move(object).value());
+    growVolumes(set, view, observed, out);
+    auto step = nextStep(app, view, observed);
     changeSettings(app, observed, step, out);
-    out.replaced = strandedMembers(observed);
+    out.replaced = strandedMembers(view);
     if (out.replaced.empty() && step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
     }

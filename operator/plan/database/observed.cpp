@@ -3,8 +3,7 @@
 #include <algorithm>
 
 #include "api/labels.h"
-#include "plan/common/children.h"
-#include "plan/database/names.h"
+#include "plan/database/sets.h"
 
 namespace plan {
 namespace {
@@ -23,13 +22,12 @@ struct Place {
     bool primary = false;  // by its label, which may be a moment old
 };
 
-std::vector<Place> places(const Observed& observed) {
+std::vector<Place> places(const ScalableApp& app, const Observed& observed) {
     std::vector<Place> out;
-    for (const auto* child : childrenOf(observed, kDatabaseTier)) {
+    for (const auto* child : observeSet(databaseSet(app), observed).pods) {
         auto address = base::textAt(*child, "/status/podIP");
         // The address of a terminating pod may already belong to another team's pod.
-        if (base::textAt(*child, "/kind") == "Pod" && !address.empty() &&
-            base::at(*child, "/metadata/deletionTimestamp") == nullptr &&
+        if (!address.empty() && base::at(*child, "/metadata/deletionTimestamp") == nullptr &&
             base::textAt(*child, "/status/phase") == "Running") {
             const auto& labels = child->at("metadata").at("labels");
             out.push_back({.member = base::textAt(*child, "/metadata/name"),
@@ -72,9 +70,9 @@ const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
 
 }  // namespace
 
-std::vector<PodRequest> databasePolls(const ScalableApp&, const Observed& observed) {
+std::vector<PodRequest> databasePolls(const ScalableApp& app, const Observed& observed) {
     std::vector<PodRequest> out;
-    auto all = places(observed);
+    auto all = places(app, observed);
     bool led = std::any_of(all.begin(), all.end(), [](const Place& one) { return one.primary; });
     for (const auto& place : all) {
         out.emplace_back(requestTo(place, "cluster")).digest = clusterDigest;
@@ -85,9 +83,9 @@ std::vector<PodRequest> databasePolls(const ScalableApp&, const Observed& observ
     return out;
 }
 
-DatabaseCluster databaseCluster(const ScalableApp&, const Observed& observed) {
+DatabaseCluster databaseCluster(const ScalableApp& app, const Observed& observed) {
     DatabaseCluster out;
-    for (const auto& place : places(observed)) {
+    for (const auto& place : places(app, observed)) {
         const auto* answer = answerOf(observed, idOf(place.member, "cluster"));
         if (answer == nullptr) {
             continue;
@@ -114,19 +112,19 @@ std::optional<Json> presentSettings(const Observed& observed, const std::string&
                                              : std::nullopt;
 }
 
-size_t silentMembers(const ScalableApp&, const Observed& observed) {
+size_t silentMembers(const ScalableApp& app, const Observed& observed) {
     size_t out = 0;
-    for (const auto& place : places(observed)) {
+    for (const auto& place : places(app, observed)) {
         auto since = observed.silentSince.find(idOf(place.member, "cluster"));
         out += since != observed.silentSince.end() && observed.now - since->second >= kMoment;
     }
     return out;
 }
 
-std::optional<PodRequest> databaseCommand(const Observed& observed, const std::string& member,
-                                          const std::string& method, const std::string& path,
-                                          const Json& body) {
-    for (const auto& place : places(observed)) {
+std::optional<PodRequest> databaseCommand(const ScalableApp& app, const Observed& observed,
+                                          const std::string& member, const std::string& method,
+                                          const std::string& path, const Json& body) {
+    for (const auto& place : places(app, observed)) {
         if (place.member == member) {
             return PodRequest{.id = idOf(member, (method + " " + path).c_str()),
                               .address = place.address,

@@ -26,8 +26,8 @@ std::optional<base::Json> presentSettings(const Observed& observed, const std::s
 size_t silentMembers(const api::ScalableApp& app, const Observed& observed);
 
 // An order to the Patroni of a member; nothing: its address is not known.
-std::optional<PodRequest> databaseCommand(const Observed& observed, const std::string& member,
-                                          const std::string& method, const std::string& path,
-                                          const base::Json& body);
+std::optional<PodRequest> databaseCommand(const api::ScalableApp& app, const Observed& observed,
+                                          const std::string& member, const std::string& method,
+                                          const std::string& path, const base::Json& body);
 
 }  // namespace plan

@@ -9,6 +9,7 @@
 #include "plan/database/causes.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/sets.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/volumes.h"
 
@@ -269,7 +270,9 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.doing = doingOf(app, database);
     out.progress = progressOf(app, database);
     out.cause = causeOf(app, database, observed.now);
-    if (auto problem = growthProblem(observed, kDatabaseTier, app.database->storage.sizeGiB)) {
+    const auto set = databaseSet(app);
+    const auto view = observeSet(set, observed);
+    if (auto problem = growthProblem(set, view, observed)) {
         out.cause = out.cause ? out.cause : problem;
         out.doing = out.doing.empty() ? "GrowingVolumes" : out.doing;
     }
@@ -279,6 +282,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     }
     out.settled = out.doing.empty();
     out.summary = summaryOf(database);
+    out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
     followTimeline(app, database, out);
     reportDivergedWal(app, database, out);
     if (!app.database->durability) {

@@ -11,24 +11,13 @@
 // read that at each start and put back what has been changed since. Thread safety: pure functions.
 #pragma once
 
+#include "plan/queue/sets.h"
 #include "plan/tier.h"
 
 namespace plan {
 
 inline constexpr const char* kQueueCondition = "QueueReady";
 
-// On a claim: a member of a cluster has its data there.
-inline constexpr const char* kMemberAnnotation = "scalableapp.dev/queue-member";
-
 Tier queueTier();
-
-// Of the StatefulSet; its pods have a number behind it.
-std::string brokerName(const api::ScalableApp& app);
-
-// Of the Service for clients, and of the Secret with their binding.
-std::string queueServiceName(const api::ScalableApp& app);
-
-// Where clients find a broker that is ready.
-std::string queueHost(const api::ScalableApp& app);
 
 }  // namespace plan

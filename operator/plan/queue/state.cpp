@@ -100,6 +100,8 @@ Digest backlogDigest(const ScalableApp& app) {
 TierState queueState(const ScalableApp& app, const Observed& observed) {
     auto children = childrenOf(observed, kQueueTier);
     auto workload = workloadOf(brokerName(app), children);
+    const auto set = brokerSet(app);
+    const auto view = observeSet(set, observed);
     auto topology = topologyOf(app, observed);
     bool declared = isDeclared(app, topology);
     int64_t wanted = app.queue->replicas;
@@ -118,7 +120,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     out.settled = out.doing.empty() && !alarm;
     out.cause = topology.problem ? topology.problem : rootCause(workload);
     if (!out.cause) {
-        out.cause = growthProblem(observed, kQueueTier, app.queue->storage.sizeGiB);
+        out.cause = growthProblem(set, view, observed);
     }
     if (alarm && (!out.cause || out.cause->starting)) {
         out.cause = alarm;
@@ -130,6 +132,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     if (!primary.empty()) {
         out.summary["primary"] = primary;
     }
+    out.sets.push_back(setStatus(set, view, primary));
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};
     if (!out.settled || primary.empty()) {

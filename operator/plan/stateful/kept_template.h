@@ -4,7 +4,7 @@
 //
 //   Json inputs = plan::templateInputs(queue.image, queue.resources, queue.overrides);
 //   inputs["replicas"] = queue.replicas;   // the brokers' list of peers depends on it
-//   Json set = plan::statefulSet(app, {..., .running = present, .inputs = inputs});
+//   Json set = plan::statefulSet(app, members, view, {..., .inputs = inputs});
 //
 // Thread safety: pure functions.
 #pragma once

@@ -1,48 +1,38 @@
-// What the tiers that hold data have in common: a StatefulSet whose members start together and are
-// replaced by the operator alone, one after the other.
+// The StatefulSet and the PodDisruptionBudget of a MemberSet.
 //
-//   Json set = plan::statefulSet(app, {.name = "shop-pg", .tier = "database", .members = 3,
-//                                      .pod = pod, .claims = {plan::claim("data", {10, ""})}});
+//   Json object = plan::statefulSet(app, set, view, {.replicas = 3, .pod = pod, .inputs = inputs});
 //
-// In order, a member that cannot start would keep the next ones from coming back after a loss of
-// all; and only the tier knows which member may go when. Thread safety: pure functions.
+// Members start in parallel: in order, one that cannot start would keep the others down after a loss
+// of all. The operator replaces them itself, because only the tier knows which member may go when.
+// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "plan/stateful/kept_template.h"
+#include "plan/stateful/member_set.h"
 
 namespace plan {
 
 struct StatefulSetSpec {
-    std::string name;  // also of its headless Service, which the tier makes
-    std::string tier;
-    int64_t members = 0;
-    base::Json pod;  // the template; its labels hold those of selectorFor(app, tier)
-    std::vector<base::Json> claims = {};
-    // The StatefulSet in the cluster, whose pod template is kept (kept_template.h). Null: there is
-    // none, or its template may be replaced because its pods have never worked.
-    const base::Json* running = nullptr;
+    int64_t replicas = 0;  // more than the set's size during a scale-down
+    base::Json pod;        // the template; its labels include the set's selector
+    // Whether running members keep their template (kept_template.h). False if they never worked.
+    bool keepsTemplate = true;
     // Every value that shapes `pod` and does not come from the operator's code: templateInputs(),
     // and what the tier adds to it.
     base::Json inputs = base::Json::object();
 };
 
-// Claims stay or go with the StatefulSet as `deletionPolicy` says.
-base::Json statefulSet(const api::ScalableApp& app, StatefulSetSpec spec);
+// Its PVCs are deleted with it or retained, as `deletionPolicy` says. The tier creates the headless
+// Service of the same name.
+base::Json statefulSet(const api::ScalableApp& app, const MemberSet& set, const SetView& view,
+                       StatefulSetSpec spec);
 
-base::Json claim(const std::string& name, int64_t sizeGiB, const std::string& storageClass);
-
-// Its members that do not have its present template; none while its controller has not seen that yet.
-std::vector<const base::Json*> outdatedMembers(const base::Json& set,
-                                               const std::vector<const base::Json*>& children);
-
-// Of all pods of the tier: one may be away.
-base::Json memberBudget(const api::ScalableApp& app, const std::string& name,
-                        const std::string& tier);
+// A PodDisruptionBudget with maxUnavailable 1.
+base::Json memberBudget(const api::ScalableApp& app, const MemberSet& set, const std::string& name);
 
 }  // namespace plan

@@ -24,9 +24,24 @@ bool hasToGrow(const Json& claim, int64_t sizeGiB) {
     return textAt(claim, "/status/phase") == "Bound" && size && asked && *size < *asked;
 }
 
+Json newClaim(const MemberSet& set) {
+    Json out{{"apiVersion", "v1"},
+             {"kind", "PersistentVolumeClaim"},
+             {"metadata", {{"name", "data"}}},
+             {"spec",
+              {{"accessModes", {"ReadWriteOnce"}},
+               {"volumeMode", "Filesystem"},
+               {"resources", {{"requests", {{"storage", sizeOf(set.storageGiB)}}}}}}}};
+    if (!set.storageClass.empty()) {
+        out["spec"]["storageClassName"] = set.storageClass;
+    }
+    return out;
+}
+
 }  // namespace
 
-std::vector<Json> claimsOf(const Json* present, Json fresh) {
+std::vector<Json> claimTemplates(const MemberSet& set, const SetView& view) {
+    const auto* present = view.statefulSet;
     std::vector<Json> out;
     if (present != nullptr) {
         for (const auto& claim : base::arrayAt(*present, "/spec/volumeClaimTemplates")) {
@@ -35,7 +50,7 @@ std::vector<Json> claimsOf(const Json* present, Json fresh) {
         }
     }
     if (out.empty()) {
-        out.push_back(std::move(fresh));
+        out.push_back(newClaim(set));
     }
     return out;
 }
@@ -49,36 +64,34 @@ std::vector<const Json*> volumesOf(const Observed& observed, const std::string& 
     return out;
 }
 
-std::vector<Patch> growVolumes(const Observed& observed, const std::string& tier, int64_t sizeGiB) {
-    std::vector<Patch> out;
-    for (const auto* claim : volumesOf(observed, tier)) {
-        if (!hasToGrow(*claim, sizeGiB) || observed.refusedPatches.contains(tier)) {
+void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
+                 TierIntents& out) {
+    for (const auto* claim : view.claims) {
+        if (!hasToGrow(*claim, set.storageGiB) || observed.refusedPatches.contains(set.tier)) {
             continue;
         }
         Json sameClaim{
             {"op", "test"}, {"path", "/metadata/uid"}, {"value", textAt(*claim, "/metadata/uid")}};
-        Json grow{{"op", "replace"}, {"path", kRequest}, {"value", sizeOf(sizeGiB)}};
-        out.push_back({.apiVersion = "v1",
-                       .kind = "PersistentVolumeClaim",
-                       .namespace_ = textAt(*claim, "/metadata/namespace"),
-                       .name = textAt(*claim, "/metadata/name"),
-                       .subresource = "",
-                       .operations = Json::array({std::move(sameClaim), std::move(grow)})});
+        Json grow{{"op", "replace"}, {"path", kRequest}, {"value", sizeOf(set.storageGiB)}};
+        out.patches.push_back({.apiVersion = "v1",
+                               .kind = "PersistentVolumeClaim",
+                               .namespace_ = textAt(*claim, "/metadata/namespace"),
+                               .name = textAt(*claim, "/metadata/name"),
+                               .subresource = "",
+                               .operations = Json::array({std::move(sameClaim), std::move(grow)})});
     }
-    return out;
 }
 
-std::optional<Cause> growthProblem(const Observed& observed, const std::string& tier,
-                                   int64_t sizeGiB) {
-    auto volumes = volumesOf(observed, tier);
-    bool small = std::any_of(volumes.begin(), volumes.end(),
-                             [&](const Json* claim) { return hasToGrow(*claim, sizeGiB); });
-    if (!small || !observed.refusedPatches.contains(tier)) {
+std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
+                                   const Observed& observed) {
+    bool small = std::any_of(view.claims.begin(), view.claims.end(),
+                             [&](const Json* claim) { return hasToGrow(*claim, set.storageGiB); });
+    if (!small || !observed.refusedPatches.contains(set.tier)) {
         return std::nullopt;
     }
     return Cause{.reason = "VolumeCannotGrow",
                  .subject = "",
-                 .detail = observed.refusedPatches.at(tier) +
+                 .detail = observed.refusedPatches.at(set.tier) +
                            "; set `allowVolumeExpansion: true` in the StorageClass",
                  .since = "",
                  .needsHelp = true};

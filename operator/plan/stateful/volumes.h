@@ -1,32 +1,31 @@
-// Volumes of a tier's members, which grow when the spec asks for more; nothing else changes them.
+// The PVCs of a MemberSet, which grow when the spec asks for more and never change otherwise.
 //
-//   set["spec"]["volumeClaimTemplates"] = plan::claimsOf(present, plan::claim("data", 5, ""));
-//   out.patches = plan::growVolumes(observed, "queue", 10);
+//   plan::growVolumes(set, view, observed, intents);
 //
-// A StatefulSet cannot change what it says of its claims: it keeps that, and the claims themselves
-// are changed. Thread safety: pure functions; what is returned refers to what was given.
+// A StatefulSet's claim templates are immutable, so they stay as they are and the PVCs are patched.
+// Thread safety: pure functions; what is returned refers to what was given.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "plan/plan.h"
-#include "plan/root_cause.h"
+#include "plan/stateful/member_set.h"
+#include "plan/tier.h"
 
 namespace plan {
 
-// As the StatefulSet that is there has them; null: there is none.
-std::vector<base::Json> claimsOf(const base::Json* present, base::Json fresh);
+// Those of the existing StatefulSet, or else the one for a new set.
+std::vector<base::Json> claimTemplates(const MemberSet& set, const SetView& view);
 
-// Those that are there and stay.
+// The PVCs of all sets of the tier, without those being deleted.
 std::vector<const base::Json*> volumesOf(const Observed& observed, const std::string& tier);
 
-std::vector<Patch> growVolumes(const Observed& observed, const std::string& tier, int64_t sizeGiB);
+void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
+                 TierIntents& out);
 
-// Why they stay smaller than asked for; empty: they do not.
-std::optional<Cause> growthProblem(const Observed& observed, const std::string& tier,
-                                   int64_t sizeGiB);
+// Why the PVCs stay smaller than the spec asks for. Empty: they do not.
+std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
+                                   const Observed& observed);
 
 }  // namespace plan

@@ -503,6 +503,17 @@ TEST(CacheTier, WithoutPrimaryItDoesNotServe) {
 }
 
 // What a full cache lets go of must not log visitors out.
+TEST(CacheTier, PublishesEachSetWithItsOwnPrimary) {
+    Cluster cluster(R"({"purpose":"CacheAndSession"})");
+    cluster.primaries["shop-sessions"] = 2;
+    cluster.settle();
+    const auto& sets = cluster.last.status["sets"];
+    ASSERT_EQ(sets.size(), 2U);
+    EXPECT_EQ(sets[0]["primary"], "shop-redis-0");
+    EXPECT_EQ(sets[1]["primary"], "shop-sessions-2");
+    EXPECT_EQ(sets[1]["binding"], "shop-sessions");
+}
+
 TEST(CacheTier, SessionsShareNoMemoryWithTheCache) {
     Cluster cluster(
         R"({"purpose":"CacheAndSession","evictionPolicy":"VolatileTTL","ttlSeconds":7})");

@@ -1,10 +1,9 @@
-#include "plan/cache/rollout.h"
+#include "plan/cache/changes.h"
 
 #include <algorithm>
 
 #include "plan/diff.h"
 #include "plan/root_cause.h"
-#include "plan/stateful/stateful_set.h"
 
 namespace plan {
 namespace {
@@ -33,7 +32,7 @@ bool isIdle(const Json& pod) {
 
 }  // namespace
 
-CacheSet nextStep(const CacheSet& asked, const Observed& observed) {
+CacheSet scaleStep(const CacheSet& asked, const Observed& observed) {
     const auto* there = statefulSetOf(asked, observed);
     int64_t replicas = there == nullptr ? 0 : base::intAt(*there, "/spec/replicas").value_or(0);
     if (asked.members > 1 || replicas <= 1) {
@@ -51,32 +50,18 @@ CacheSet nextStep(const CacheSet& asked, const Observed& observed) {
 }
 
 const Json* nextReplaced(const CacheSet& set, const Json& wanted, const Observed& observed) {
-    const auto* there = statefulSetOf(set, observed);
-    if (there == nullptr || differs(wanted, *there)) {
-        return nullptr;
-    }
-    auto pods = podsOf(set, observed);
-    auto outdated = outdatedMembers(*there, pods);
-    bool leaving = std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
+    const auto view = observeSet(memberSetOf(set), observed);
+    bool leaving = std::any_of(view.pods.begin(), view.pods.end(), [](const Json* pod) {
         return base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
     });
-    if (outdated.empty() || leaving) {
+    if (view.statefulSet == nullptr || leaving || differs(wanted, *view.statefulSet)) {
         return nullptr;
     }
-    // A better template may be what it waits for.
-    auto idle = std::find_if(outdated.begin(), outdated.end(),
-                             [](const Json* pod) { return isIdle(*pod); });
-    if (idle != outdated.end()) {
-        return *idle;
-    }
-    if (!complete(set, observed)) {
-        return nullptr;
-    }
-    auto primary = viewOf(set, observed).primary;
-    auto replica = std::find_if(outdated.begin(), outdated.end(), [&](const Json* pod) {
-        return base::textAt(*pod, "/metadata/name") != primary;
-    });
-    return replica == outdated.end() ? outdated.front() : *replica;
+    auto primaryLast = [primary = viewOf(set, observed).primary](const Json& pod) {
+        return base::textAt(pod, "/metadata/name") == primary ? 1 : 0;
+    };
+    return nextOutdated(
+        view, {.healthy = complete(set, observed), .rank = primaryLast, .losesNothing = isIdle});
 }
 
 }  // namespace plan

@@ -1,6 +1,6 @@
 // In which order the pods of a set change, so that it keeps its data and goes on taking writes.
 //
-//   CacheSet now = plan::nextStep(set, observed);     // of three to one: two first
+//   CacheSet now = plan::scaleStep(set, observed);     // of three to one: two first
 //   if (const auto* pod = plan::nextReplaced(now, statefulSet, observed)) { ... }
 //
 // Thread safety: pure functions.
@@ -11,7 +11,7 @@
 namespace plan {
 
 // What there can be now on the way to what is asked for.
-CacheSet nextStep(const CacheSet& asked, const Observed& observed);
+CacheSet scaleStep(const CacheSet& asked, const Observed& observed);
 
 // The pod that gets the present template next; null: none, or not now. `wanted`: the StatefulSet.
 const base::Json* nextReplaced(const CacheSet& set, const base::Json& wanted,

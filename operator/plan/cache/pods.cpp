@@ -1,4 +1,4 @@
-#include "plan/cache/pod.h"
+#include "plan/cache/pods.h"
 
 #include <algorithm>
 #include <array>

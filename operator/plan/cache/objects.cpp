@@ -1,0 +1,113 @@
+#include "plan/cache/objects.h"
+
+#include <map>
+#include <string>
+#include <utility>
+
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/stateful/secrets.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+Json port(const char* name, int64_t number, int64_t target) {
+    return {{"name", name}, {"port", number}, {"targetPort", target}, {"protocol", "TCP"}};
+}
+
+Json service(const ScalableApp& app, const CacheSet& set, const std::string& name, Json ports) {
+    Json out = childOf(app, "v1", "Service", name, kCacheTier);
+    Json selector = selectorFor(app, kCacheTier);
+    selector[kSetLabel] = set.type;
+    out["spec"] = {{"selector", std::move(selector)}, {"ports", std::move(ports)}};
+    return out;
+}
+
+// Members look for one another before they are ready. One that was deleted gets the address again
+// that all others know.
+Json memberService(const ScalableApp& app, const CacheSet& set, int64_t place,
+                   const Observed& observed) {
+    auto name = memberName(set, place);
+    Json out = service(app, set, name,
+                       Json::array({port("redis", kRedisPort, kRedisPort),
+                                    port("joining", kJoiningPort, kJoiningPort),
+                                    port("sentinel", kSentinelPort, kSentinelPort)}));
+    out["spec"]["selector"]["statefulset.kubernetes.io/pod-name"] = name;
+    out["spec"]["publishNotReadyAddresses"] = true;
+    auto addresses = addressesOf(set, observed);
+    bool lost =
+        statefulSetOf(set, observed) != nullptr && findChild(observed, "Service", name) == nullptr;
+    if (lost && !addresses.empty()) {
+        out["spec"]["clusterIP"] = addresses[static_cast<size_t>(place)];
+    }
+    return out;
+}
+
+std::string hostOf(const ScalableApp& app, const CacheSet& set, const char* suffix) {
+    return set.name + suffix + "." + app.namespace_ + ".svc";
+}
+
+SecretIntent secretFor(const ScalableApp& app, const CacheSet& set) {
+    std::string password = "${password:" + set.type + "}";
+    std::string port = std::to_string(kRedisPort);
+    std::string host = hostOf(app, set, "-rw");
+    return secretOf(
+        app, set.secret, kCacheTier,
+        {{"type", "redis"},
+         {"provider", "scalableapp"},
+         {"host", host},
+         {"port", port},
+         {"password", password},
+         {"uri", "redis://:" + password + "@" + host + ":" + port + "/0"},
+         {"sentinels", hostOf(app, set, "-sentinel") + ":" + std::to_string(kSentinelPort)},
+         {"masterName", setName(app, set)}});
+}
+
+SecretIntent loginsFor(const ScalableApp& app, const CacheSet& set) {
+    std::map<std::string, std::string> passwords;
+    for (const char* user : {"admin", "replication", "sentinel"}) {
+        passwords[user] = "${password:" + set.type + "-" + user + "}";
+    }
+    return secretOf(app, loginsSecret(set), kCacheTier, passwords);
+}
+
+}  // namespace
+
+void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observed& observed,
+                      TierIntents& out) {
+    bool several = set.members > 1;
+    Json headless =
+        service(app, set, set.name, Json::array({port("redis", kRedisPort, kRedisPort)}));
+    headless["spec"]["clusterIP"] = "None";
+    out.objects.push_back(std::move(headless));
+    out.objects.push_back(
+        service(app, set, set.name + "-rw",
+                Json::array({port("redis", kRedisPort, several ? kPrimaryPort : kRedisPort)})));
+    out.objects.push_back(
+        service(app, set, set.name + "-ro",
+                Json::array({port("redis", kRedisPort, several ? kReplicaPort : kRedisPort)})));
+    if (!several) {
+        return;
+    }
+    out.objects.push_back(service(app, set, set.name + "-sentinel",
+                                  Json::array({port("sentinel", kSentinelPort, kSentinelPort)})));
+    for (int64_t i = 0; i < set.members; ++i) {
+        out.objects.push_back(memberService(app, set, i, observed));
+    }
+}
+
+void addCacheSecrets(const ScalableApp& app, const CacheSet& set, const Observed& observed,
+                     TierIntents& out) {
+    if (secretMayBeMissing(observed, "StatefulSet", set.name, set.secret)) {
+        out.secrets.push_back(secretFor(app, set));
+    }
+    if (hasSeparateLogins(set, observed) &&
+        secretMayBeMissing(observed, "StatefulSet", set.name, loginsSecret(set))) {
+        out.secrets.push_back(loginsFor(app, set));
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,23 @@
+// The database as a replicated set.
+//
+//   SetView view = plan::observeSet(plan::databaseSet(app), observed);
+//
+// Thread safety: pure function.
+#pragma once
+
+#include "plan/database/names.h"
+#include "plan/stateful/member_set.h"
+
+namespace plan {
+
+inline MemberSet databaseSet(const api::ScalableApp& app) {
+    return {.tier = kDatabaseTier,
+            .id = "main",
+            .name = databaseName(app),
+            .binding = databaseBindingName(app),
+            .size = app.database->replicas + 1,
+            .storageGiB = app.database->storage.sizeGiB,
+            .storageClass = app.database->storage.storageClassName};
+}
+
+}  // namespace plan

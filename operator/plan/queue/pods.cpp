@@ -1,0 +1,155 @@
+#include "plan/queue/pods.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "plan/common/names.h"
+#include "plan/pod/pod_template.h"
+#include "plan/queue/backlog.h"
+#include "plan/queue/embedded.h"
+#include "plan/queue/placement.h"
+#include "plan/queue/sets.h"
+#include "plan/queue/settings.h"
+#include "plan/stateful/kept_template.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kContainer = "rabbitmq";
+constexpr int64_t kUser = 999;  // "rabbitmq" of the image
+// stop.sh has a minute to wait and forty seconds to hand over.
+constexpr int64_t kGraceSeconds = 120;
+
+// On the template: the scripts of this folder.
+constexpr const char* kStartAnnotation = "scalableapp.dev/start.sh";
+constexpr const char* kStopAnnotation = "scalableapp.dev/stop.sh";
+constexpr const char* kAskAnnotation = "scalableapp.dev/ask.sh";
+
+struct File {
+    const char* path;
+    const char* annotation;
+    std::string text;
+};
+
+std::vector<File> filesOf(const ScalableApp& app) {
+    return {{"settings.conf", "scalableapp.dev/settings.conf", brokerSettings(app)},
+            {"start.sh", kStartAnnotation, std::string(kQueueStartSh)},
+            {"stop.sh", kStopAnnotation, std::string(kQueueStopSh)},
+            {"ask.sh", kAskAnnotation, std::string(kQueueAskSh)},
+            {"ready.sh", "scalableapp.dev/ready.sh", std::string(kQueueReadySh)}};
+}
+
+std::string peersOf(const ScalableApp& app) {
+    std::string out;
+    for (int64_t i = 0; i < app.queue->replicas; ++i) {
+        out += (out.empty() ? "" : " ") + brokerAt(app, i);
+    }
+    return out;
+}
+
+Json script(const char* name) {
+    return Json::array({"bash", std::string("/etc/rabbitmq/") + name});
+}
+
+// There is no liveness probe: it would restart a broker that is slow to start.
+Json readinessOf(const ScalableApp& app) {
+    if (app.queue->replicas == 1) {
+        return {{"tcpSocket", {{"port", "amqp"}}},
+                {"periodSeconds", 2},
+                {"timeoutSeconds", 2},
+                {"failureThreshold", 3}};
+    }
+    return {{"exec", {{"command", script("ready.sh")}}},
+            {"periodSeconds", 3},
+            {"timeoutSeconds", 10},
+            {"failureThreshold", 2}};
+}
+
+Json containerOf(const ScalableApp& app) {
+    auto port = [](const char* name, int64_t number) {
+        return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
+    };
+    return {
+        {"name", kContainer},
+        {"image", app.queue->image},
+        {"command", script("start.sh")},
+        {"env", Json::array({{{"name", "PEERS"}, {"value", peersOf(app)}},
+                             {{"name", "LANG"}, {"value", "C.UTF-8"}},
+                             {{"name", "RABBITMQ_LOG_BASE"}, {"value", "/tmp"}},
+                             {{"name", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"},
+                              {"value", erlangArguments(*app.queue)}}})},
+        {"ports", Json::array({port("amqp", kAmqpPort), port("management", kBrokerManagementPort),
+                               port("metrics", kBrokerMetricsPort)})},
+        {"resources", brokerResources(app.queue->resources)},
+        {"readinessProbe", readinessOf(app)},
+        {"lifecycle", {{"preStop", {{"exec", {{"command", script("stop.sh")}}}}}}},
+        {"volumeMounts",
+         Json::array({{{"name", "data"}, {"mountPath", "/var/lib/rabbitmq"}},
+                      {{"name", "settings"}, {"mountPath", "/etc/rabbitmq"}, {"readOnly", true}},
+                      {{"name", "tmp"}, {"mountPath", "/tmp"}}})},
+        {"securityContext", lockedContainer()}};
+}
+
+// Files of the template, of the pod itself and of the Secret, side by side.
+Json settingsVolume(const ScalableApp& app) {
+    auto items = Json::array();
+    for (const auto& file : filesOf(app)) {
+        items.push_back(annotationFile(file.path, file.annotation));
+    }
+    items.push_back(annotationFile("may-found", kMayFoundAnnotation));
+    auto secrets = Json::array();
+    for (const char* key : {"cookie", "login", "user.conf"}) {
+        secrets.push_back({{"key", key}, {"path", key}});
+    }
+    constexpr int64_t kForTheGroup = 0440;
+    return {{"name", "settings"},
+            {"projected",
+             {{"defaultMode", kForTheGroup},
+              {"sources",
+               Json::array({{{"downwardAPI", {{"items", items}}}},
+                            {{"secret", {{"name", brokerName(app)}, {"items", secrets}}}}})}}}};
+}
+
+}  // namespace
+
+base::Result<Json> brokerPod(const ScalableApp& app) {
+    Json out{{"metadata", {{"labels", labelsFor(app, kQueueTier)}}},
+             {"spec",
+              {{"automountServiceAccountToken", false},
+               {"enableServiceLinks", false},
+               {"terminationGracePeriodSeconds", kGraceSeconds},
+               {"securityContext",
+                {{"runAsNonRoot", true},
+                 {"runAsUser", kUser},
+                 {"runAsGroup", kUser},
+                 {"fsGroup", kUser},
+                 {"fsGroupChangePolicy", "OnRootMismatch"},
+                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
+               {"containers", Json::array({containerOf(app)})},
+               {"volumes", Json::array({settingsVolume(app),
+                                        {{"name", "tmp"}, {"emptyDir", Json::object()}}})}}}};
+    placeBroker(app, out["spec"]);
+    for (const auto& file : filesOf(app)) {
+        out["metadata"]["annotations"][file.annotation] = file.text;
+    }
+    return withOverrides(std::move(out), app.queue->overrides, labelsFor(app, kQueueTier));
+}
+
+Json brokerPodInputs(const ScalableApp& app) {
+    const auto& queue = *app.queue;
+    Json out = templateInputs(queue.image, queue.resources, queue.overrides);
+    out["replicas"] = queue.replicas;
+    for (const auto& zone : app.zones) {
+        out["zones"].push_back(zone.name);
+    }
+    for (const auto& parameter : queue.parameters) {
+        out["parameters"][parameter.name] = parameter.value;
+    }
+    return out;
+}
+
+}  // namespace plan
