@@ -318,6 +318,25 @@ std::string conditionsTable(const AppView& view, base::WallTime now) {
     return alignedTable(rows);
 }
 
+// The status keeps a set's last operation for good; the screen shows it for an hour.
+std::string operationLines(const AppView& view, base::WallTime now) {
+    std::string out;
+    for (const auto& operation : view.operations) {
+        base::WallTime started;
+        base::WallTime deadline;
+        if (base::parseTime(base::textAt(operation, "/startedAt"), started) &&
+            base::parseTime(base::textAt(operation, "/deadline"), deadline) &&
+            now < deadline + std::chrono::hours(1)) {
+            out += "  " + base::textAt(operation, "/kind") + " of " +
+                   base::textAt(operation, "/set") + ", started " +
+                   base::formatAge(std::chrono::floor<std::chrono::seconds>(now - started)) +
+                   " ago: " + base::textAt(operation, "/step") + ": " +
+                   base::textAt(operation, "/message") + "\n";
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string publicName(const base::Json& app) {
@@ -364,6 +383,9 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
     followPath(app, evidence, tiers, view);
     view.whatToDo = whatToDo(view, app, remedy);
     view.rollback = rollbackOf(view, app);
+    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
+        view.operations.push_back(operation);
+    }
     for (const auto& entry : base::arrayAt(app, "/status/singlePointsOfFailure")) {
         view.singlePointsOfFailure.push_back(singlePoint(entry));
     }
@@ -405,6 +427,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
                (hop.name == view.firstBroken ? paint.bad("  <- broken from here on") : "") + "\n";
     }
     out += "\n" + podsTable(view, now) + "\n" + conditionsTable(view, now);
+    if (auto lines = operationLines(view, now); !lines.empty()) {
+        out += "\n" + paint.title("Operations") + "\n" + lines;
+    }
     if (!view.singlePointsOfFailure.empty()) {
         out += "\n" + paint.title("Single points of failure") + "\n";
         for (const auto& point : view.singlePointsOfFailure) {
@@ -428,6 +453,9 @@ base::Json json(const AppView& view) {
                       {"pods", base::Json::array()},
                       {"conditions", api::toJson(view.conditions)},
                       {"singlePointsOfFailure", view.singlePointsOfFailure}};
+    if (!view.operations.empty()) {
+        out["operations"] = view.operations;
+    }
     if (!view.rollback.empty()) {
         out["rollback"] = view.rollback;
     }

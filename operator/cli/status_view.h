@@ -49,6 +49,7 @@ struct AppView {
     std::string firstBroken;  // the name of a hop; empty: all work
     std::vector<PodRow> pods;
     api::Conditions conditions;
+    std::vector<base::Json> operations;              // as in the status
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
 };
 

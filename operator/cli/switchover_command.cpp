@@ -1,5 +1,6 @@
 #include "cli/switchover_command.h"
 
+#include <algorithm>
 #include <chrono>
 #include <iostream>
 #include <thread>
@@ -60,6 +61,9 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
             }
             return say(globals, flags.name, primary, "now");
         }
+        if (auto why = now ? switchoverFailure(app.json, (*now)->json()) : ""; !why.empty()) {
+            return complain("the switchover failed: " + why, kFailed);
+        }
         std::this_thread::sleep_for(kTryAgain);
     }
     return complain(before + " is still the primary after " + std::to_string(flags.timeoutSeconds) +
@@ -68,6 +72,19 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
 }
 
 }  // namespace
+
+std::string switchoverFailure(const Json& before, const Json& now) {
+    const auto& earlier = base::arrayAt(before, "/status/operations");
+    for (const auto& operation : base::arrayAt(now, "/status/operations")) {
+        if (textAt(operation, "/kind") == "Switchover" && textAt(operation, "/step") == "Failed" &&
+            std::none_of(earlier.begin(), earlier.end(), [&](const Json& one) {
+                return textAt(one, "/startedAt") == textAt(operation, "/startedAt");
+            })) {
+            return textAt(operation, "/message");
+        }
+    }
+    return "";
+}
 
 base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::string& to) {
     auto primary = textAt(app, "/status/database/primary");

@@ -31,4 +31,7 @@ base::Result<SwitchoverRequest> switchoverRequest(const base::Json& app, const s
 
 int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags);
 
+// The message of a switchover that began after `before` and has failed; empty: there is none.
+std::string switchoverFailure(const base::Json& before, const base::Json& now);
+
 }  // namespace cli

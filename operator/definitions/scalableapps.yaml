@@ -88,7 +88,10 @@ spec:
                     responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires.
                     `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the
                     brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of
-                    workers is ready, and those added for a backlog are able to start.
+                    workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has
+                    CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has
+                    completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the
+                    application. `RestartPending`: servers still have the pod template of an earlier operator version.
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: map
@@ -232,6 +235,27 @@ spec:
                       ready: {<<: *pods, description: "Number of ready members."}
                       primary: {description: "The pod that accepts writes; absent while none does.", type: string, maxLength: 253}
                       binding: {description: "The Secret with the application's address and login.", type: string, maxLength: 253}
+                operations:
+                  description: "The running or the last multi-step operation of each replicated set."
+                  type: array
+                  maxItems: 128
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [set]
+                  items:
+                    type: object
+                    required: [set]
+                    properties:
+                      set: {description: "Name of the set in `sets`.", type: string, maxLength: 63}
+                      kind: {description: "Kind of the operation: `Switchover`.", type: string, maxLength: 63}
+                      step: {description: "Current step. The last one is `Succeeded` or `Failed`.", type: string, maxLength: 63}
+                      message: {description: "What the step waits for, or the result.", type: string, maxLength: 1024}
+                      startedAt: {<<: *time, description: "When the operation began."}
+                      deadline: {<<: *time, description: "When the operation fails if it has not ended."}
+                      parameters:
+                        description: "Inputs of the operation. A switchover has `from` and `to`."
+                        type: object
+                        maxProperties: 16
+                        additionalProperties: {type: string, maxLength: 253}
                 workers:
                   description: The pods of all workers.
                   type: object

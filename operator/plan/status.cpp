@@ -298,6 +298,9 @@ void putTier(Json& status, const TierReport& report) {
     for (const auto& set : state.sets) {
         status["sets"].push_back(set);
     }
+    for (const auto& operation : state.operations) {
+        status["operations"].push_back(operation);
+    }
     for (const auto& point : state.singlePoints) {
         status["singlePointsOfFailure"].push_back(
             {{"tier", point.tier}, {"what", point.what}, {"why", point.why}});

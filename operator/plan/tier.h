@@ -71,9 +71,10 @@ struct TierState {
     std::string progress;  // where it stands, in words: "2 of 3 pods ready"
     std::string doing;     // CamelCase, while not settled: "RollingOut"
     std::optional<Cause> cause;
-    base::Json summary;            // status.<tier>
-    base::Json effective;          // status.effective.<tier>; null: nothing was resolved
-    std::vector<base::Json> sets;  // items of status.sets (stateful/member_set.h)
+    base::Json summary;                  // status.<tier>
+    base::Json effective;                // status.effective.<tier>; null: nothing was resolved
+    std::vector<base::Json> sets;        // items of status.sets (stateful/member_set.h)
+    std::vector<base::Json> operations;  // items of status.operations (stateful/operation.h)
     std::vector<SinglePoint> singlePoints;
     std::vector<Endpoint> endpoints;
     std::vector<ExtraCondition> conditions;

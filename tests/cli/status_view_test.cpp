@@ -116,6 +116,23 @@ TEST(StatusView, OffersARollbackWhereAnEarlierImageStillServes) {
     EXPECT_THAT(shown("shop:1"), Not(HasSubstr("rollback")));
 }
 
+TEST(StatusView, ShowsAnOperationUntilAnHourAfterItsDeadline) {
+    auto shop = app(Json::array());
+    shop["status"]["operations"].push_back({{"kind", "Switchover"},
+                                            {"set", "shop-pg"},
+                                            {"step", "Preparing"},
+                                            {"message", "waiting"},
+                                            {"startedAt", "2026-01-01T00:00:00Z"},
+                                            {"deadline", "2026-01-01T00:02:00Z"}});
+    const auto view = cli::viewOf(shop, {});
+    base::WallTime now;
+    ASSERT_TRUE(base::parseTime("2026-01-01T00:00:05Z", now));
+    EXPECT_THAT(cli::text(view, now, false),
+                HasSubstr("Switchover of shop-pg, started 5s ago: Preparing: waiting"));
+    EXPECT_THAT(cli::text(view, now + std::chrono::hours(2), false), Not(HasSubstr("Switchover")));
+    EXPECT_EQ(cli::json(view)["operations"].size(), 1U);
+}
+
 TEST(StatusView, AReadyAppHasNoRootCause) {
     auto view = cli::viewOf(app(Json::array({condition("Ready", "True", "Ready", "all is well")})),
                             {.services = {service()}, .pods = {pod("a", "n1", true)}});

@@ -35,6 +35,18 @@ TEST(Switchover, AsksThePrimaryToHandOver) {
     EXPECT_EQ(refusal(app(), "shop-pg-2"), "");
 }
 
+TEST(Switchover, ReportsItsOwnFailureAndNotAnEarlierOne) {
+    auto failedAt = [](const char* time) {
+        auto out = app();
+        out["status"]["operations"].push_back(
+            {{"kind", "Switchover"}, {"step", "Failed"}, {"startedAt", time}, {"message", "why"}});
+        return out;
+    };
+    const auto before = failedAt("2026-01-01T00:00:00Z");
+    EXPECT_EQ(cli::switchoverFailure(before, before), "");
+    EXPECT_EQ(cli::switchoverFailure(before, failedAt("2026-01-02T00:00:00Z")), "why");
+}
+
 TEST(Switchover, RefusesWhatWouldLoseWritesOrCannotBe) {
     EXPECT_THAT(refusal(app(), "shop-pg-3"), HasSubstr("name shop-pg-1 or shop-pg-2"));
     EXPECT_THAT(refusal(app(), "shop-web"), HasSubstr("--to shop-web is no standby"));

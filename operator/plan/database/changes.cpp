@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "api/labels.h"
 #include "plan/common/annotations.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/switchover.h"
 #include "plan/root_cause.h"
 
 namespace plan {
@@ -78,40 +78,6 @@ std::optional<PodRequest> restart(const ScalableApp& app, const Observed& observ
                            {{"restart_pending", true}});
 }
 
-// What people ask for by an annotation of the primary's pod. One that cannot be, or that is on
-// another pod by now, is taken away.
-void switchOver(const ScalableApp& app, const SetView& view, const Observed& observed,
-                const DatabaseCluster& cluster, DatabaseStep& out) {
-    const auto* primary = cluster.primary();
-    for (const auto* pod : view.pods) {
-        auto to = annotationOf(*pod, api::kSwitchoverAnnotation);
-        if (to.empty() || primary == nullptr) {
-            continue;
-        }
-        const auto* candidate = cluster.find(to);
-        bool possible = to == "any" || (candidate != nullptr && candidate->streams());
-        if (nameOf(*pod) != primary->name || !possible) {
-            out.answered.push_back(annotationPatch(*pod, api::kSwitchoverAnnotation, ""));
-            continue;
-        }
-        Json body{{"leader", primary->name}};
-        if (candidate != nullptr) {
-            bool onlyOne =
-                candidate->isSynchronous() &&
-                std::ranges::count_if(cluster.members, &DatabaseMember::isSynchronous) == 1;
-            // Where only one can, naming it costs time: the others would wait to see it lead.
-            if (!onlyOne) {
-                body["candidate"] = to;
-                out.allSynchronous = true;
-            }
-        }
-        if (candidate == nullptr || candidate->isSynchronous()) {
-            out.command =
-                databaseCommand(app, observed, primary->name, "POST", "/switchover", body);
-        }
-    }
-}
-
 // The way out when the primary is gone for good and no standby qualifies. The request is removed as
 // soon as there is a leader, so that it cannot act in a later failure.
 void promote(const ScalableApp& app, const SetView& view, const Observed& observed,
@@ -181,15 +147,18 @@ DatabaseStep nextStep(const ScalableApp& app, const SetView& view, const Observe
     auto cluster = databaseCluster(app, observed);
     bool well =
         allWell(cluster, view.pods, base::intAt(*view.statefulSet, "/spec/replicas").value_or(0));
-    const auto* pod = nextOutdated(view, replaceOrder(cluster, well));
-    if (pod != nullptr && !awaitsSuccessor(cluster, nameOf(*pod))) {
-        return {.replaced = pod};
+    auto switchover = switchoverOf(app, view, cluster, observed);
+    DatabaseStep out{.command = std::move(switchover.command),
+                     .answered = std::move(switchover.removedRequests),
+                     .allSynchronous = switchover.allSynchronous};
+    if (!switchover.progress.running()) {
+        const auto* pod = nextOutdated(view, replaceOrder(cluster, well));
+        if (pod != nullptr && !awaitsSuccessor(cluster, nameOf(*pod))) {
+            out.replaced = pod;
+            return out;
+        }
+        out.command = well ? restart(app, observed, cluster) : std::nullopt;
     }
-    DatabaseStep out;
-    if (well) {
-        out.command = restart(app, observed, cluster);
-    }
-    switchOver(app, view, observed, cluster, out);
     promote(app, view, observed, cluster, out);
     return out;
 }

@@ -22,11 +22,9 @@ namespace plan {
 struct DatabaseStep {
     const base::Json* replaced = nullptr;  // a pod
     std::optional<PodRequest> command = {};
-    std::vector<AnnotationPatch> answered =
-        {};  // requests for a switchover or a promotion that are over
-    // Only a synchronous standby may take over, and Patroni cannot be told which one to appoint. So
-    // all standbys are synchronous until the one that people named is the primary.
-    bool allSynchronous = false;
+    // Removes the requests for a switchover or a promotion that are over.
+    std::vector<AnnotationPatch> answered = {};
+    bool allSynchronous = false;  // see switchover.h
 };
 
 // The members that the StatefulSet is to have now: fewer are asked for one by one, so that the place

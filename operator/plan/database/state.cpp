@@ -10,6 +10,7 @@
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/sets.h"
+#include "plan/database/switchover.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/volumes.h"
 
@@ -304,6 +305,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.pollEvery = kPollSoon;
     }
     out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
+    report(switchoverOf(app, view, database.cluster, observed).progress, observed.now, out);
     return out;
 }
 

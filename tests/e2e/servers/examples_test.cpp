@@ -55,6 +55,8 @@ class ExampleApplication : public ClusterTest {
             return !primary().empty() && primary() != before && submit(atLeastOnce_);
         }));
         ASSERT_TRUE(becomesReady(kApp, 120s));
+        EXPECT_EQ(field("scalableapp", kApp, "/status/operations/0/step"), "Succeeded");
+        EXPECT_EQ(field("scalableapp", kApp, "/status/sets/0/primary"), primary());
         submitBatch();
     }
 

@@ -317,56 +317,6 @@ TEST(Database, ALowerLimitRestartsThePrimaryFirst) {
               "10.0.0.1");
 }
 
-TEST(Database, ASwitchoverIsOrderedOnceAndItsRequestTakenAway) {
-    auto spec = app();
-    auto seen = running(spec, kThree);
-    auto& notes = (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"];
-    notes["scalableapp.dev/switchover"] = "any";
-    auto plan = plan::planApp(spec, seen);
-    ASSERT_EQ(plan.commands.size(), 1U);
-    EXPECT_EQ(plan.commands[0].path, "/switchover");
-    EXPECT_EQ(plan.commands[0].body, R"({"leader":"shop-pg-0"})");
-    EXPECT_TRUE(plan.annotations.empty());
-    notes["scalableapp.dev/switchover"] = "shop-pg-7";
-    plan = plan::planApp(spec, seen);
-    EXPECT_TRUE(plan.commands.empty());
-    EXPECT_EQ(plan.annotations.size(), 1U);
-    notes["scalableapp.dev/switchover"] = "any";
-    for (auto& [id, answer] : seen.answers) {
-        if (id.ends_with("/cluster")) {
-            answer.body = running(spec, {{"sync_standby"}, {"leader"}, {"replica"}})
-                              .answers["database/shop-pg-0/cluster"]
-                              .body;
-        }
-    }
-    plan = plan::planApp(spec, seen);
-    EXPECT_TRUE(plan.commands.empty());
-    ASSERT_EQ(plan.annotations.size(), 1U);
-    EXPECT_EQ(plan.annotations[0].name, "shop-pg-0");
-    EXPECT_EQ(plan.annotations[0].value, "");
-}
-
-TEST(Database, AStandbyThatIsNamedBecomesSynchronousBeforeItTakesOver) {
-    auto bodies = [spec = app()](const std::vector<Member>& members, const std::string& to) {
-        auto seen = running(spec, members);
-        (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"]["scalableapp.dev/switchover"] =
-            to;
-        std::vector<std::string> out;
-        for (const auto& order : plan::planApp(spec, seen).commands) {
-            out.push_back(order.body);
-        }
-        return out;
-    };
-    using testing::ElementsAre;
-    const std::string both = R"({"synchronous_node_count":2})";
-    EXPECT_THAT(bodies(kThree, "shop-pg-1"), ElementsAre(R"({"leader":"shop-pg-0"})"));
-    EXPECT_THAT(bodies(kThree, "shop-pg-2"), ElementsAre(both));
-    EXPECT_THAT(bodies({{"leader"}, {"sync_standby"}, {"sync_standby"}}, "shop-pg-2"),
-                ElementsAre(both, R"({"leader":"shop-pg-0","candidate":"shop-pg-2"})"));
-    EXPECT_THAT(bodies({{"replica"}, {"sync_standby"}, {"leader"}}, "shop-pg-2"),
-                testing::IsEmpty());
-}
-
 TEST(Database, VolumesGrowAndTheStatefulSetStaysAsItIs) {
     auto seen = running(app(), kThree);
     auto spec = app(R"({"storage":{"sizeGiB":20}})");

@@ -1,0 +1,141 @@
+#include "plan/database/switchover.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+
+#include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/database/names.h"
+#include "plan/database/observed.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kSwitchover = "Switchover";
+constexpr const char* kPreparing = "Preparing";
+constexpr const char* kSwitching = "Switching";
+constexpr const char* kAny = "any";
+constexpr std::chrono::seconds kTimeout{120};
+constexpr size_t kLongestPodName = 253;
+
+// The standby that this pod's annotation names; empty: none.
+std::string requestOn(const Json& pod) {
+    return annotationOf(pod, api::kSwitchoverAnnotation).substr(0, kLongestPodName);
+}
+
+std::string requestOn(const SetView& view, const std::string& member) {
+    for (const auto* pod : view.pods) {
+        if (base::textAt(*pod, "/metadata/name") == member) {
+            return requestOn(*pod);
+        }
+    }
+    return "";
+}
+
+Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
+    const auto from = operation.parameter("from");
+    const auto to = operation.parameter("to");
+    const auto* candidate = cluster.find(to);
+    if (to != kAny && (candidate == nullptr || !candidate->streams())) {
+        return operation.at(kFailed, to + " is not a streaming standby of " + from);
+    }
+    if (candidate != nullptr && !candidate->isSynchronous()) {
+        return operation.at(kPreparing, "waiting for " + to + " to become synchronous");
+    }
+    return operation.at(kSwitching, "waiting for " + (to == kAny ? "a synchronous standby" : to) +
+                                        " to take over from " + from);
+}
+
+Operation resume(const Operation& operation, const SetView& view, const DatabaseCluster& cluster) {
+    const auto from = operation.parameter("from");
+    const auto to = operation.parameter("to");
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return operation;
+    }
+    if (primary->name != from) {
+        return to == kAny || to == primary->name
+                   ? operation.at(kSucceeded, primary->name + " took over from " + from)
+                   : operation.at(kFailed, primary->name + " took over instead of " + to);
+    }
+    if (requestOn(view, from) != to) {
+        return operation.at(kFailed,
+                            "the request was withdrawn, and " + from + " is still primary");
+    }
+    return operation.step == kPreparing ? prepare(operation, cluster) : operation;
+}
+
+std::optional<Operation> nextOf(const api::ScalableApp& app,
+                                const std::optional<Operation>& recorded, const SetView& view,
+                                const DatabaseCluster& cluster, base::WallTime now) {
+    if (recorded && recorded->running()) {
+        return resume(*recorded, view, cluster);
+    }
+    const auto* primary = cluster.primary();
+    const auto to = primary == nullptr ? "" : requestOn(view, primary->name);
+    if (to.empty() || app.management == api::Management::Observe) {
+        return recorded;
+    }
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    return prepare({.kind = kSwitchover,
+                    .set = databaseName(app),
+                    .step = kPreparing,
+                    .message = "",
+                    .startedAt = second,
+                    .deadline = second + kTimeout,
+                    .parameters = {{"from", primary->name}, {"to", to}}},
+                   cluster);
+}
+
+void act(const api::ScalableApp& app, const Operation& operation, const DatabaseCluster& cluster,
+         const Observed& observed, Switchover& out) {
+    const auto* candidate = cluster.find(operation.parameter("to"));
+    const auto from = operation.parameter("from");
+    Json body{{"leader", from}};
+    // Naming the only synchronous standby would cost time: the others would wait to see it lead.
+    if (candidate != nullptr &&
+        (!candidate->isSynchronous() ||
+         std::count_if(cluster.members.begin(), cluster.members.end(),
+                       [](const DatabaseMember& one) { return one.isSynchronous(); }) > 1)) {
+        body["candidate"] = candidate->name;
+        out.allSynchronous = true;
+    }
+    if (out.progress.mayAct && operation.step == kSwitching &&
+        (operation.parameter("to") == kAny ||
+         (candidate != nullptr && candidate->isSynchronous()))) {
+        out.command = databaseCommand(app, observed, from, "POST", "/switchover", body);
+    }
+}
+
+}  // namespace
+
+Switchover switchoverOf(const api::ScalableApp& app, const SetView& view,
+                        const DatabaseCluster& cluster, const Observed& observed) {
+    const auto recorded = recordedOperation(app, databaseName(app));
+    Switchover out{.progress = advance(recorded, nextOf(app, recorded, view, cluster, observed.now),
+                                       observed.now)};
+    const auto& operation = out.progress.operation;
+    const auto* primary = cluster.primary();
+    if (operation && operation->running() && recorded && recorded->running() &&
+        primary != nullptr) {
+        act(app, *operation, cluster, observed, out);
+    }
+    for (const auto* pod : view.pods) {
+        const auto name = base::textAt(*pod, "/metadata/name");
+        const auto request = requestOn(*pod);
+        const bool over = operation && !operation->running() &&
+                          name == operation->parameter("from") &&
+                          request == operation->parameter("to");
+        // A request left on a standby must not act when that standby leads one day.
+        const bool misplaced = primary != nullptr && name != primary->name;
+        if (!request.empty() && (over || misplaced)) {
+            out.removedRequests.push_back(annotationPatch(*pod, api::kSwitchoverAnnotation, ""));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
