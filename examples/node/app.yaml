@@ -14,5 +14,7 @@ spec:
   migration: {command: [node, node_modules/.bin/node-pg-migrate, up]}
   workers:
     - name: count
-      replicas: 2
       command: [node, worker.js]
+      redis: {lists: ["bull:count:wait", "bull:count:active"]}   # the backlog that it scales by
+      # One worker always runs, because only a worker moves BullMQ's delayed retries back to the list.
+      scaling: {minReplicas: 1, maxReplicas: 4, messagesPerWorker: 600, drainTargetSeconds: 10}

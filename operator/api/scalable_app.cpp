@@ -190,7 +190,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readDatabase(spec, out.database);
     readCache(spec, out.cache);
     readQueue(spec, out.queue);
-    readWorkers(spec, out.queue, out.workers);
+    readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
     spec.rule(out.hasLoadBalancerTier() || !saysHowBalancersAre(spec, out.loadBalancer),

@@ -9,25 +9,30 @@ namespace api {
 namespace {
 
 void readScaling(Fields& worker, WorkerScaling& out) {
-    worker.object("scaling", "Scales the worker by the backlog of its `queue`.", [&](Fields& from) {
-        from.oneOf("mode", out.external, {{"Backlog", false}, {"External", true}},
-                   "`Backlog` scales by the number of waiting and in-progress messages. `External` "
-                   "leaves the replica count to your own autoscaler, such as KEDA.");
-        from.integer("minReplicas", out.minReplicas, 0, 1000,
-                     "Minimum number of pods. With 0, the worker scales to zero while idle.");
-        from.integer("maxReplicas", out.maxReplicas, 1, 1000, "Maximum number of pods.");
-        from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
-                     "Number of messages that one worker processes per minute.");
-        from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
-                     "Target time to clear the backlog, in seconds.");
-        from.integer("cooldownSeconds", out.cooldownSeconds, 0, 3600,
-                     "How long fewer workers must be sufficient before a scale-down, in seconds.");
-        from.rule(out.minReplicas <= out.maxReplicas,
-                  "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or "
-                  "lower `minReplicas`",
-                  {"(has(self.minReplicas) ? self.minReplicas : 0) <= (has(self.maxReplicas) ? "
-                   "self.maxReplicas : 10)"});
-    });
+    worker.object(
+        "scaling", "Scales the worker by the backlog of its `queue` or its `redis.lists`.",
+        [&](Fields& from) {
+            from.oneOf(
+                "mode", out.external, {{"Backlog", false}, {"External", true}},
+                "`Backlog` scales by the number of waiting and in-progress messages. `External` "
+                "leaves the replica count to your own autoscaler, such as KEDA.");
+            from.integer("minReplicas", out.minReplicas, 0, 1000,
+                         "Minimum number of pods. With 0, the worker scales to zero while idle.");
+            from.integer("maxReplicas", out.maxReplicas, 1, 1000, "Maximum number of pods.");
+            from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
+                         "Number of messages that one worker processes per minute.");
+            from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
+                         "Target time to clear the backlog, in seconds.");
+            from.integer(
+                "cooldownSeconds", out.cooldownSeconds, 0, 3600,
+                "How long fewer workers must be sufficient before a scale-down, in seconds.");
+            from.rule(
+                out.minReplicas <= out.maxReplicas,
+                "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or "
+                "lower `minReplicas`",
+                {"(has(self.minReplicas) ? self.minReplicas : 0) <= (has(self.maxReplicas) ? "
+                 "self.maxReplicas : 10)"});
+        });
 }
 
 bool has(const std::optional<Queue>& queue, const std::string& name) {
@@ -52,11 +57,13 @@ void readCount(Fields& item, Worker& out) {
               "`replicas` of a `singleton` must be 0 or 1: remove one of them",
               {"!(has(self.singleton) && self.singleton) || !has(self.replicas) || self.replicas "
                "<= 1"});
-    item.rule(!scales || !out.queue.empty() || out.scaling.external,
-              "`scaling` follows the backlog of a queue: set `queue`, or use `replicas` or "
-              "`scaling.mode: External`",
-              {"!has(self.scaling) || has(self.queue) || (has(self.scaling.mode) && "
-               "self.scaling.mode == 'External')"});
+    item.rule(
+        !scales || !out.queue.empty() || !out.redisLists.empty() || out.scaling.external,
+        "`scaling` follows the backlog of a queue: set `queue` or `redis.lists`, or use `replicas` "
+        "or "
+        "`scaling.mode: External`",
+        {"!has(self.scaling) || has(self.queue) || has(self.redis) || (has(self.scaling.mode) && "
+         "self.scaling.mode == 'External')"});
 }
 
 void readHealth(Fields& worker, WorkerHealth& out) {
@@ -89,6 +96,21 @@ void readHealth(Fields& worker, WorkerHealth& out) {
         });
 }
 
+void readRedis(Fields& worker, Worker& out) {
+    worker.object("redis", "Scales a worker that takes its jobs from Redis.", [&](Fields& from) {
+        from.require("lists", "name the Redis lists that hold the worker's jobs");
+        from.texts("lists", out.redisLists, 32, 256,
+                   "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` "
+                   "and `bull:mail:active`. They are read from database 0 of the session store, or "
+                   "of the cache if there is no session store.");
+        from.rule(!out.redisLists.empty(), "`lists` must name at least one Redis list",
+                  {"size(self.lists) > 0"});
+    });
+    worker.rule(out.redisLists.empty() || out.queue.empty(),
+                "`redis` may not be set together with `queue`: remove one of them",
+                {"!has(self.redis) || !has(self.queue)"});
+}
+
 void readWorker(Fields& item, Worker& out) {
     item.requiredText("name", out.name, {1, 20}, "name the worker, for example `mailer`",
                       "Name of the worker, used in the names of its objects.");
@@ -106,6 +128,7 @@ void readWorker(Fields& item, Worker& out) {
     item.text("queue", out.queue, {1, 40},
               "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that "
               "takes its jobs from Redis or the database.");
+    readRedis(item, out);
     readResources(item, out.resources, "Resource requests and limits of each worker pod.");
     item.integer("maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
                  "Maximum time to process one message, in seconds. A terminating worker has this "
@@ -117,11 +140,17 @@ void readWorker(Fields& item, Worker& out) {
 
 }  // namespace
 
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out) {
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
+                 std::vector<Worker>& out) {
     spec.list("workers", {.most = 16, .key = "name"},
               "Long-running processes that serve no requests. Each runs as a fixed number of pods "
-              "or as a singleton, or scales with the backlog of a queue.",
+              "or as a singleton, or scales with the backlog of a queue or of Redis lists.",
               [&](Fields& item) { readWorker(item, out.emplace_back()); });
+    spec.rule(hasCache || std::all_of(out.begin(), out.end(),
+                                      [](const Worker& one) { return one.redisLists.empty(); }),
+              "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`",
+              {"has(self.cache) || !has(self.workers) || self.workers.all(worker, "
+               "!has(worker.redis))"});
     for (const auto& worker : out) {
         spec.rule(worker.queue.empty() || has(queue, worker.queue),
                   "worker `" + worker.name + "` has `queue: " + worker.queue +

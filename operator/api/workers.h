@@ -1,7 +1,7 @@
 // What a spec says about workers: long-running processes of the application that take no requests.
 //
 //   api::readQueue(spec, queue);
-//   api::readWorkers(spec, queue, workers);   // after the queue, whose names they refer to
+//   api::readWorkers(spec, queue, true, workers);   // after the queue, whose names they refer to
 //
 // Thread safety: plain values, pure functions.
 #pragma once
@@ -47,7 +47,8 @@ struct Worker {
     std::vector<std::string> args;
     std::vector<EnvVar> env;
     PodParts parts;
-    std::string queue;  // empty: it does not use the application's broker
+    std::string queue;                    // empty: it does not use the application's broker
+    std::vector<std::string> redisLists;  // keys whose lengths are its backlog, instead of `queue`
     Resources resources;
     int64_t maxProcessingSeconds = 60;  // for one message, and so for a worker that is to go
     WorkerScaling scaling;
@@ -59,12 +60,14 @@ struct Worker {
 
     // Empty: the backlog or an external autoscaler decides.
     std::optional<int64_t> fixedReplicas() const {
-        bool fixed = replicas || singleton || (queue.empty() && !scaling.external);
+        bool fixed =
+            replicas || singleton || (queue.empty() && redisLists.empty() && !scaling.external);
         return fixed ? std::optional(replicas.value_or(1)) : std::nullopt;
     }
     bool followsBacklog() const { return !fixedReplicas() && !scaling.external; }
 };
 
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::vector<Worker>& out);
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
+                 std::vector<Worker>& out);
 
 }  // namespace api

@@ -117,7 +117,7 @@ const std::map<std::string, Json>& companions() {
     static const std::map<std::string, Json> kCompanions{
         {"cache.storage", {{"purpose", "Session"}}},
         {"deletionPolicy", {{"database", Json::object()}}},
-        {"workers", {{"queue", kQueues}}},
+        {"workers", {{"queue", kQueues}, {"cache", Json::object()}}},
         {"workers[].scaling", {{"queue", "a"}}},
         {"workers[].health.path", kChecked},
         {"workers[].health.periodSeconds", kChecked},
@@ -315,6 +315,7 @@ bool isOfDataTier(const SpecField& field) {
 bool countsWithAnswersOnly(const SpecField& field) {
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            field.path == kRestart || field.path == "workers[].queue" ||
+           field.path == "workers[].redis.lists" ||
            (field.path.starts_with("workers[].scaling.") &&
             field.path != "workers[].scaling.minReplicas" &&
             field.path != "workers[].scaling.mode");

@@ -82,8 +82,8 @@ std::optional<Cause> classProblem(const ScalableApp& app, const CacheSet& set,
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
-                      .operator_ = {kMembersPort}};
+    const AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
+                            .operator_ = {kRedisPort, kMembersPort}};
     for (const auto& asked : cacheSets(app)) {
         out.problem = persistenceProblem(asked, observed);
         out.problem = out.problem ? out.problem : classProblem(app, asked, observed);
@@ -103,10 +103,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         const auto view = observeSet(members, observed);
         // Each set has its own quorum, so a missing member of one blocks no drain of the other.
         out.objects.push_back(memberBudget(app, members, app.name + "-" + set.type));
-        if (startsUnlimited(set, observed)) {
-            open.operator_ = {kRedisPort, kMembersPort};
-            addLimitCommands(set, observed, out);
-        }
+        addLimitCommands(set, observed, out);
         const auto* there = statefulSetOf(set, observed);
         if (set.members > 1 && addresses.empty()) {
             // The Services come first: the next reconcile has their addresses.

@@ -51,10 +51,6 @@ int64_t memoryMiBOf(const CacheSet& set, const Json& pod) {
 
 }  // namespace
 
-bool startsUnlimited(const CacheSet& set, const Observed& observed) {
-    return !unlimitedPods(set, observed).empty();
-}
-
 std::string limitCommand(int64_t memoryMiB) {
     const auto clients = std::to_string(memoryMiB * kClientsPercent / 100) + "mb";
     const auto value = std::to_string(memoryMiB * kValuePercent / 100) + "mb";

@@ -13,9 +13,6 @@
 
 namespace plan {
 
-// Whether any pod of the set starts without the limits. The operator needs its Redis port then.
-bool startsUnlimited(const CacheSet& set, const Observed& observed);
-
 std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed);
 void addLimitCommands(const CacheSet& set, const Observed& observed, TierIntents& out);
 

@@ -12,6 +12,7 @@
 #include "plan/pod/config.h"
 #include "plan/pod_cause.h"
 #include "plan/queue/backlog.h"
+#include "plan/workers/backlog.h"
 #include "plan/workers/workers.h"
 
 namespace plan {
@@ -159,12 +160,19 @@ Part partOf(const ScalableApp& app, const api::Worker& worker, const Observed& o
     if (out.doing.empty() && isUnproven(workload, out.wanted, least)) {
         out.doing = "RollingOut";
     }
+    if (auto problem = listProblem(worker, observed)) {
+        problem->part = worker.name;
+        out.cause = out.cause && !out.cause->starting ? out.cause : problem;
+        out.serving = out.serving && out.ready > 0;
+        out.doing = out.doing.empty() ? problem->reason : out.doing;
+    }
     return out;
 }
 
 bool follows(const ScalableApp& app) {
-    return std::any_of(app.workers.begin(), app.workers.end(),
-                       [](const api::Worker& worker) { return worker.followsBacklog(); });
+    return std::any_of(app.workers.begin(), app.workers.end(), [](const api::Worker& worker) {
+        return worker.followsBacklog() && !worker.queue.empty();
+    });
 }
 
 std::string progressOf(int64_t ready, int64_t wanted, bool blind) {

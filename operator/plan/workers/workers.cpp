@@ -16,6 +16,7 @@
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
 #include "plan/queue/backlog.h"
+#include "plan/workers/backlog.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
 
@@ -27,7 +28,6 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kContainer = "worker";
-constexpr std::chrono::seconds kBacklogEvery{2};
 // On a Deployment: what `scaling.h` has to remember.
 constexpr const char* kHistoryAnnotation = "scalableapp.dev/workers-needed";
 // On a pod: where there are to be fewer, those with the lowest go first.
@@ -171,10 +171,10 @@ void priceBusy(const api::Worker& worker, const std::map<std::string, int64_t>& 
 
 int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const Observed& observed,
                         TierIntents& out) {
-    auto backlog = backlogOf(observed, nameInBroker(app, worker.queue));
+    auto backlog = workerBacklog(app, worker, observed);
     auto present = presentCount(app, worker, observed);
     auto count = workersFor(worker.scaling, backlog, present, observed.now);
-    if (count.replicas < present.replicas && count.replicas > 0) {
+    if (count.replicas < present.replicas && count.replicas > 0 && !worker.queue.empty()) {
         // Without knowing which pods are busy, the scale-down waits for the next answer.
         auto unacknowledged = unacknowledgedByClient(observed);
         if (!unacknowledged) {
@@ -256,15 +256,10 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     };
     for (const auto& worker : app.workers) {
         if (worker.followsBacklog()) {
-            // A backlog that needs the same number of workers needs no plan.
-            auto needed = [scaling = worker.scaling,
-                           queue = nameInBroker(app, worker.queue)](const PodAnswer& answer) {
-                auto backlog = backlogIn(answer, queue);
-                return backlog ? std::to_string(workersNeeded(scaling, *backlog)) : "";
-            };
-            add(backlogPolls(observed, kBacklogEvery, needed));
+            add(workerBacklogPolls(app, worker, observed));
         }
-        if (mayScaleDown(worker, presentCount(app, worker, observed), observed.now)) {
+        if (!worker.queue.empty() &&
+            mayScaleDown(worker, presentCount(app, worker, observed), observed.now)) {
             add(clientPolls(observed));
         }
     }
@@ -289,7 +284,10 @@ Tier workersTier() {
         .intents = intents,
         .state = workersState,
         .polls = polls,
-        .remedies = {{kOldPodRemains,
+        .remedies = {{"BacklogUnknown",
+                      "correct `workers[].redis.lists`, or let the operator's pods reach Redis on "
+                      "port 6379"},
+                     {kOldPodRemains,
                       "see whether its node is down: kubectl -n $NS get pods -l $PODS -o wide"}}};
 }
 

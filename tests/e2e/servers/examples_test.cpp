@@ -196,7 +196,7 @@ class NodeExample : public ExampleApplication {
 
 TEST_F(NodeExample, RunsItsJobsThroughASwitchoverAndARollout) {
     ASSERT_NO_FATAL_FAILURE(start());
-    EXPECT_EQ(readyPods(kApp, "workers").size(), 2U);
+    EXPECT_EQ(readyPods(kApp, "workers").size(), 1U);
     EXPECT_TRUE(podsOf("queue").empty());
     ASSERT_NO_FATAL_FAILURE(switchOver());
     ASSERT_NO_FATAL_FAILURE(rollOut("documents", [] {}));

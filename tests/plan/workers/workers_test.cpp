@@ -271,6 +271,63 @@ TEST(Workers, SilentBrokersAreTold) {
                 HasSubstr("port 15692"));
 }
 
+// --- by lists in Redis
+
+api::ScalableApp onLists() {
+    return app(R"({"image":"shop:1"})",
+               R"({"cache":{"purpose":"CacheAndSession"},
+                   "workers":[{"name":"mailer","redis":{"lists":["wait","a\r\nFLUSHALL"]}}]})");
+}
+
+plan::Observed withRedis(const api::ScalableApp& shop) {
+    auto seen = seenAfter(shop);
+    for (const char* name : {"shop-redis-0", "shop-sessions-0", "shop-sessions-1"}) {
+        auto pod = broker(0, true);
+        pod["metadata"]["name"] = name;
+        pod["metadata"]["labels"]["scalableapp.dev/tier"] = "cache";
+        seen.children.push_back(std::move(pod));
+    }
+    return seen;
+}
+
+TEST(Workers, PollTheirListsInTheSessionStoreWithKeysAsText) {
+    auto polls = plan::pollsOf(onLists(), withRedis(onLists()));
+    std::erase_if(polls, [](const auto& poll) { return poll.tier != "workers"; });
+    ASSERT_EQ(polls.size(), 2U);
+    EXPECT_EQ(polls[0].id, "workers/lists/mailer/shop-sessions-0");
+    EXPECT_EQ(polls[0].login->purpose, "sessions");
+    EXPECT_EQ(polls[0].body,
+              "*2\r\n$4\r\nLLEN\r\n$4\r\nwait\r\n*2\r\n$4\r\nLLEN\r\n$11\r\na\r\nFLUSHALL\r\n");
+}
+
+TEST(Workers, FollowTheLongestListsThatAMemberReports) {
+    auto seen = withRedis(onLists());
+    (*deployment(seen))["spec"]["replicas"] = 2;
+    EXPECT_EQ(countIn(plan::planApp(onLists(), seen)), 2) << "without an answer";
+    answer(seen, "workers/lists/mailer/shop-sessions-0", ":0\r\n:0\r\n");
+    answer(seen, "workers/lists/mailer/shop-sessions-1", ":190\r\n:11\r\n");
+    EXPECT_EQ(countIn(plan::planApp(onLists(), seen)), 5);
+
+    answer(seen, "workers/lists/mailer/shop-sessions-1", ":1\r\n:0\r\n");
+    (*deployment(seen))["metadata"]["annotations"]["scalableapp.dev/workers-needed"] =
+        "1 since " + base::formatTime(seen.now - 61s);
+    EXPECT_EQ(countIn(plan::planApp(onLists(), seen)), 1) << "no broker has to say who is busy";
+}
+
+TEST(Workers, ListsThatCannotBeReadAreReported) {
+    const std::string poll = "workers/lists/mailer/shop-sessions-0";
+    auto seen = withRedis(onLists());
+    auto message = [&] {
+        return condition(plan::planApp(onLists(), seen), "WorkersReady")->message;
+    };
+    seen.silentSince[poll] = seen.now - 20s;
+    EXPECT_THAT(message(), HasSubstr("port 6379"));
+    answer(seen, poll, "", 401);
+    EXPECT_THAT(message(), HasSubstr("scalableapp-key"));
+    answer(seen, poll, "-WRONGTYPE Operation against a key\r\n:0\r\n");
+    EXPECT_THAT(message(), HasSubstr("BacklogUnknown \"wait\""));
+}
+
 // --- without a broker, and releases
 
 api::ScalableApp withoutBroker(const std::string& more = "", const std::string& spec = "") {

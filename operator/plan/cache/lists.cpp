@@ -1,0 +1,58 @@
+#include "plan/cache/lists.h"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+#include "plan/cache/sets.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
+
+namespace plan {
+
+std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& observed,
+                                  PodRequest poll, const std::vector<std::string>& keys) {
+    if (!app.cache) {
+        return {};
+    }
+    const auto set = cacheSets(app).back();
+    poll.port = kRedisPort;
+    poll.method = "REDIS";
+    poll.login = Login{.user = "default", .purpose = set.type};
+    for (const auto& key : keys) {
+        // With its length in front, no key can end the command and begin another.
+        poll.body.append("*2\r\n$4\r\nLLEN\r\n$").append(std::to_string(key.size()));
+        poll.body.append("\r\n").append(key).append("\r\n");
+    }
+    return pollEach(readyPodsOf(podsOf(set, observed)), poll);
+}
+
+Lists listsIn(const PodAnswer& answer) {
+    Lists out;
+    std::istringstream replies(answer.body);
+    size_t index = 0;
+    for (std::string reply; std::getline(replies, reply); ++index) {
+        uint32_t length = 0;  // the most that a Redis list holds
+        if (!reply.starts_with(':') ||
+            std::from_chars(reply.data() + 1, reply.data() + reply.size(), length).ec !=
+                std::errc()) {
+            return {
+                .length = std::nullopt,
+                .notAList = reply.starts_with("-WRONGTYPE") ? std::optional(index) : std::nullopt};
+        }
+        out.length = out.length.value_or(0) + length;
+    }
+    return out;
+}
+
+Lists listsOf(const Observed& observed, const std::string& poll) {
+    Lists out;
+    for (const auto& [pod, answer] : answersTo(observed, poll)) {
+        const auto lists = listsIn(*answer);
+        out.length = std::max(out.length, lists.length);
+        out.notAList = std::max(out.notAList, lists.notAList);
+    }
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,29 @@
+// Where a worker's backlog comes from: a RabbitMQ queue, or lists in Redis.
+//
+//   auto polls = plan::workerBacklogPolls(app, worker, observed);
+//   std::optional<int64_t> backlog = plan::workerBacklog(app, worker, observed);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "plan/plan.h"
+#include "plan/root_cause.h"
+
+namespace plan {
+
+// Their digest is the number of workers needed, so a backlog that changes nothing causes no plan.
+std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const api::Worker& worker,
+                                           const Observed& observed);
+
+// Empty: not known.
+std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,
+                                     const Observed& observed);
+
+// Why the lists cannot be read although Redis is ready. Jobs may then wait with no worker running.
+std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed);
+
+}  // namespace plan
