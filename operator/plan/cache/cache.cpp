@@ -161,6 +161,8 @@ Tier cacheTier() {
             .remedies = {
                 {"NoPrimary",
                  "see why its members do not agree: kubectl -n $NS logs -l $PODS -c sentinel"},
+                {"CacheFull", "delete keys, give them a TTL, or raise `cache.memoryMiB`"},
+                {"CannotPersist", "raise `cache.storage.sizeGiB`"},
                 {"PersistenceFixed",
                  "put `cache.persistence` back, or remove `cache`, apply, and add it again"},
                 {"StorageClassFixed",

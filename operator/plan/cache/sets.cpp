@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "plan/cache/limits.h"
+#include "plan/cache/writes.h"
 #include "plan/common/children.h"
 
 namespace plan {
@@ -171,8 +172,9 @@ std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& obser
                                .path = "/members"});
             }
         }
-        auto limits = limitPolls(set, observed);
-        out.insert(out.end(), limits.begin(), limits.end());
+        for (const auto& more : {limitPolls(set, observed), writePolls(app, set, observed)}) {
+            out.insert(out.end(), more.begin(), more.end());
+        }
     }
     return out;
 }

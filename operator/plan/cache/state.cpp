@@ -5,6 +5,7 @@
 #include "api/condition.h"
 #include "plan/cache/changes.h"
 #include "plan/cache/sets.h"
+#include "plan/cache/writes.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/stateful/stateful_set.h"
@@ -102,6 +103,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     int64_t members = 0;
     int64_t ready = 0;
     std::string primaries;
+    std::optional<Cause> refused;
     for (const auto& asked : cacheSets(app)) {
         auto set = scaleStep(asked, observed);
         auto now = stateOf(app, set, observed);
@@ -118,6 +120,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
         const auto view = observeSet(memberSet, observed);
         out.sets.push_back(setStatus(memberSet, view, now.primary));
         merge(set, std::move(now), out);
+        refused = refused ? refused : refusedWrites(set, observed);
         if (!out.cause) {
             out.cause = growthProblem(memberSet, view, observed);
         }
@@ -128,6 +131,13 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     }
     if (auto deadline = electionDeadline(app); !out.serving && deadline > observed.now) {
         out.requeueAfter = untilAfter(*deadline, observed.now);
+    }
+    if (refused) {
+        // A release may be what frees the memory, so this must not hold it back.
+        out.backpressure = out.serving;
+        out.serving = false;
+        out.settled = false;
+        out.cause = out.cause && !out.cause->starting ? out.cause : refused;
     }
     out.progress = countOf(ready, members);
     out.summary = {{"members", members},

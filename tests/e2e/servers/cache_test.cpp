@@ -82,6 +82,42 @@ TEST_F(Cache, KeepsItsDataWhileMembersGo) {
     keepsItsDataWhileMembersGo("memoryMiB: 64");
 }
 
+TEST_F(Cache, WorkersFollowItsListsAndAFullStoreIsNotReady) {
+    apply(appYaml("shop", "replicas: 1") +
+          "  cache: {purpose: Session, highlyAvailable: false, memoryMiB: 64}\n"
+          "  workers:\n"
+          "    - {name: mail, redis: {lists: ['mail wait', 'mail:active']}, maxProcessingSeconds: "
+          "1,\n"
+          "       health: {minReadySeconds: 0},\n"
+          "       scaling: {maxReplicas: 3, messagesPerWorker: 2, cooldownSeconds: 3}}\n");
+    ASSERT_TRUE(becomesReady("shop", 120s));
+    auto sessions = [&](const std::string& words) {
+        return kubectl({"exec", "shop-sessions-0", "--", "sh", "-c", "redis-cli " + words}).out;
+    };
+    auto scalesTo = [&](int64_t count) {
+        return eventually(30s, std::to_string(count) + " workers", [&] {
+            auto workers = get("deployment", "shop-worker-mail");
+            return workers && base::intAt(*workers, "/spec/replicas") == count;
+        });
+    };
+    ASSERT_TRUE(scalesTo(0));
+    sessions("rpush 'mail wait' a b");
+    sessions("rpush mail:active c");
+    EXPECT_TRUE(scalesTo(2));
+    sessions("del 'mail wait' mail:active");
+    EXPECT_TRUE(scalesTo(0));
+
+    EXPECT_NE(sessions("-r 100 eval \"return redis.call('append', 'k' .. redis.call('dbsize'), "
+                       "string.rep('x', 500000))\" 0")
+                  .find("OOM"),
+              std::string::npos);
+    EXPECT_TRUE(eventually(30s, "the status reports the full store", [&] {
+        return base::textAt(condition("shop", "CacheReady"), "/reason") == "CacheFull";
+    }));
+    sessions("flushall");
+    EXPECT_TRUE(becomesReady("shop", 30s));
+}
+
 TEST_F(Cache, OldestRedisKeepsItsDataWhileMembersGo) {
     keepsItsDataWhileMembersGo("memoryMiB: 64, image: 'redis:7.0', persistence: AppendOnly");
 }

@@ -6,6 +6,7 @@
 
 #include "plan/cache/fixture.h"
 #include "plan/cache/limits.h"
+#include "plan/cache/writes.h"
 #include "reconcile/ask.h"
 
 namespace {
@@ -81,6 +82,26 @@ class CacheClients : public CacheMembers {
 TEST_F(CacheClients, NoClientExhaustsMemory) {
     ASSERT_NO_FATAL_FAILURE(beginSingle());
     expectNoClientExhaustsMemory();
+}
+
+TEST_F(CacheClients, TheWriteCheckFindsAFullStoreAndWritesNothing) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle({.environment = {"EVICTION=noeviction"}}));
+    auto refusal = [&]() -> std::string {
+        auto answer = operatorSends(plan::kWriteCheck);
+        return answer ? plan::writeRefusalIn({answer->status, answer->body}) : "no answer";
+    };
+    EXPECT_EQ(refusal(), "");
+    EXPECT_EQ(members_->keys(0), kKeys);
+    std::string fill;
+    for (int i = 0; i < 600; ++i) {
+        fill += "SETRANGE big" + std::to_string(i) + " 100000 x\r\n";
+    }
+    ASSERT_THAT(operatorSends(fill).value().body, HasSubstr("-OOM"));
+    EXPECT_EQ(refusal(), "CacheFull");
+    ASSERT_EQ(members_->ask(0, {"del", "big0", "big1", "big2"}), "3\n");
+    EXPECT_EQ(refusal(), "CacheFull") << "there is room for the check, but for little else";
+    members_->ask(0, {"flushall"});
+    EXPECT_EQ(refusal(), "");
 }
 
 TEST_F(CacheClients, OperatorGivesARunningMemberTheSameLimits) {

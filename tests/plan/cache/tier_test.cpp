@@ -501,6 +501,22 @@ TEST(CacheTier, WithoutPrimaryItDoesNotServe) {
 }
 
 // What a full cache lets go of must not log visitors out.
+TEST(CacheTier, APrimaryThatRefusesWritesIsNotReady) {
+    Cluster cluster(R"({"purpose":"Session"})");
+    cluster.settle();
+    for (const auto& [reply, reason, field] :
+         {std::tuple("-OOM command not allowed", "CacheFull", "`cache.memoryMiB`"),
+          std::tuple("-MISCONF Errors writing", "CannotPersist", "`cache.storage.sizeGiB`")}) {
+        cluster.seen.answers["cache/writes/sessions/shop-sessions-0"] = {200, reply};
+        auto status = plan::planApp(cluster.app, cluster.seen).status;
+        auto conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+        const auto* ready = api::findCondition(conditions, "CacheReady");
+        EXPECT_EQ(ready->status, "False");
+        EXPECT_EQ(ready->reason, reason);
+        EXPECT_THAT(ready->message, HasSubstr(field));
+    }
+}
+
 TEST(CacheTier, PublishesEachSetWithItsOwnPrimary) {
     Cluster cluster(R"({"purpose":"CacheAndSession"})");
     cluster.primaries["shop-sessions"] = 2;

@@ -1,0 +1,85 @@
+#include "plan/cache/writes.h"
+
+#include <charconv>
+
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kCacheFull = "CacheFull";
+constexpr int64_t kFullPercent = 95;
+
+std::string writePollOf(const CacheSet& set) {
+    return "cache/writes/" + set.type;
+}
+
+int64_t infoNumber(const std::string& info, const std::string& label) {
+    int64_t out = 0;
+    if (const size_t at = info.find("\n" + label); at != std::string::npos) {
+        std::from_chars(info.data() + at + 1 + label.size(), info.data() + info.size(), out);
+    }
+    return out;
+}
+
+// At the limit, freed buffers let a few small writes through while most still fail.
+bool staysFull(const std::string& info) {
+    const int64_t limit = infoNumber(info, "maxmemory:");
+    const int64_t used =
+        infoNumber(info, "used_memory:") - infoNumber(info, "mem_not_counted_for_evict:");
+    return info.find("\nmaxmemory_policy:noeviction") != std::string::npos &&
+           infoNumber(info, "errorstat_OOM:count=") > 0 && limit > 0 &&
+           used / kFullPercent >= limit / 100;
+}
+
+}  // namespace
+
+std::string writeRefusalIn(const PodAnswer& answer) {
+    if (answer.body.starts_with("-MISCONF")) {
+        return "CannotPersist";
+    }
+    return answer.body.starts_with("-OOM") || staysFull(answer.body) ? kCacheFull : "";
+}
+
+std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& set,
+                                   const Observed& observed) {
+    std::string primary;
+    for (const auto& status : base::arrayAt(app.lastStatus, "/sets")) {
+        if (base::textAt(status, "/name") == set.name) {
+            primary = base::textAt(status, "/primary");
+        }
+    }
+    auto pods = readyPodsOf(podsOf(set, observed));
+    std::erase_if(pods, [&](const base::Json* pod) {
+        return base::textAt(*pod, "/metadata/name") != primary;
+    });
+    return pollEach(pods, {.id = writePollOf(set),
+                           .port = kRedisPort,
+                           .path = "",
+                           .method = "REDIS",
+                           .body = kWriteCheck,
+                           .login = Login{.user = "default", .purpose = set.type},
+                           .digest = writeRefusalIn});
+}
+
+std::optional<Cause> refusedWrites(const CacheSet& set, const Observed& observed) {
+    for (const auto& [pod, answer] : answersTo(observed, writePollOf(set))) {
+        const auto reason = writeRefusalIn(*answer);
+        if (reason.empty()) {
+            continue;
+        }
+        return Cause{.reason = reason,
+                     .subject = pod,
+                     .detail = reason == kCacheFull
+                                   ? "Redis refuses writes because its memory is full: delete "
+                                     "keys, or raise `cache.memoryMiB`, which is " +
+                                         std::to_string(set.memoryMiB)
+                                   : "Redis refuses writes because it cannot write to its volume: "
+                                     "raise `cache.storage.sizeGiB`",
+                     .since = ""};
+    }
+    return std::nullopt;
+}
+
+}  // namespace plan
