@@ -37,6 +37,8 @@ const faults::Fault& faults::none() {
 const std::vector<verdict::Expectation>& verdict::expectations() {
     static const std::vector<Expectation> all{
         {"webErrorPercent", asksWebErrors, judgeWebErrors},
+        {"maxErrorSeconds", asksErrorSeconds, judgeErrorSeconds},
+        {"peakErrorPercent", asksPeakErrors, judgePeakErrors},
         {"maxReadOutageSeconds", asksReadOutage, judgeReadOutage},
         {"redundancyRestoredSeconds", asksRedundancy, judgeRedundancy},
         {"failover", asksFailover, judgeFailover},

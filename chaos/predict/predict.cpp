@@ -86,6 +86,30 @@ std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
     return std::nullopt;
 }
 
+// A ledger talks straight to its server, so killing a pod of another tier would prove nothing about it.
+// Faults of nodes and zones, and added load, can reach every tier.
+std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
+    const auto& type = spec.fault.type;
+    if (type != "PodKill" && type != "ContainerKill") {
+        return std::nullopt;
+    }
+    const auto& asked = spec.expectations;
+    const std::tuple<const char*, bool, const char*> all[] = {
+        {"maxWriteOutageSeconds", asked.maxWriteOutageSeconds.has_value(), "Database"},
+        {"lostWrites", asked.lostWrites.has_value(), "Database"},
+        {"queue", asked.queue.asks(), "Queue"}};
+    for (const auto& [expectation, asks, tier] : all) {
+        if (asks && spec.target.tier != tier) {
+            return Refusal{"Contradiction",
+                           std::string("spec.expectations.") + expectation +
+                               " is judged by the run's own records, which no pod of tier " +
+                               quoted(spec.target.tier) + " handles: set spec.target.tier to " +
+                               tier + ", or leave it out"};
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<Refusal> tooMuchToKeep(const api::ChaosExperimentSpec& spec) {
     if (!spec.load.writesPerSecond) {
         return std::nullopt;
@@ -133,6 +157,9 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
         return refusal;
     }
     if (auto refusal = unwritten(spec)) {
+        return refusal;
+    }
+    if (auto refusal = outOfReach(spec)) {
         return refusal;
     }
     if (auto refusal = tooMuchToKeep(spec)) {

@@ -199,6 +199,9 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 
     void answered() {
         auto outcome = outcomeOf(parser->get().result_int());
+        if (outcome != Outcome::Ok) {
+            load.recorder.answeredWith(intended, parser->get().result_int());
+        }
         // More than are to be kept were opened while all were busy.
         if (!alone && parser->keep_alive() && load.kept <= load.options.keptConnections) {
             connection->used = true;

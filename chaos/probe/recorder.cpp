@@ -53,6 +53,10 @@ void Recorder::finished(Micros intended, Outcome outcome, Micros latency) {
     second.lastErrorMs = std::max(second.lastErrorMs.value_or(at), at);
 }
 
+void Recorder::answeredWith(Micros intended, int64_t statusCode) {
+    ++open(intended).second.statusCodes[statusCode];
+}
+
 void Recorder::reconnected(Micros intended) {
     ++open(intended).second.reconnected;
 }

@@ -39,6 +39,8 @@ class Recorder {
     // `late`: how long after it was due it began.
     void sent(Micros intended, Micros late = Micros(0));
     void finished(Micros intended, Outcome outcome, Micros latency);
+    // The code of a 4xx or 5xx answer, before finished().
+    void answeredWith(Micros intended, int64_t statusCode);
     void reconnected(Micros intended);
     // What is due was not begun for so long: marks every second that is not written yet.
     void late(Micros by);

@@ -75,6 +75,10 @@ std::optional<Second> secondOf(const base::Json& line) {
     second.lastSlowMs = base::intAt(line, "/lastSlowMs");
     second.reconnected = base::intAt(line, "/reconnected").value_or(0);
     second.lateMs = base::intAt(line, "/lateMs").value_or(0);
+    for (const auto& code : base::arrayAt(line, "/statusCodes")) {
+        second.statusCodes[base::intAt(code, "/0").value_or(0)] =
+            base::intAt(code, "/1").value_or(0);
+    }
     if (!readErrors(line, second) || !readLatency(line, second)) {
         return std::nullopt;
     }
@@ -191,6 +195,9 @@ std::string writeSecond(const Second& second, const std::string& view) {
         if (second.outcomes[kind] > 0) {
             line["errors"][kNames[kind]] = second.outcomes[kind];
         }
+    }
+    for (const auto& [code, count] : second.statusCodes) {
+        line["statusCodes"].push_back(base::Json::array({code, count}));
     }
     auto put = [&](const char* field, const std::optional<int64_t>& value) {
         if (value) {

@@ -29,6 +29,7 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -68,6 +69,7 @@ struct Second {
     base::WallTime writtenAt;
     int64_t sent = 0;
     std::array<int64_t, kOutcomes> outcomes{};  // by Outcome; their sum is `sent`
+    std::map<int64_t, int64_t> statusCodes;     // of the 4xx and 5xx answers
     std::optional<int64_t> firstErrorMs;        // intended start since the probe's start
     std::optional<int64_t> lastErrorMs;
     std::optional<int64_t> gapEndMs;  // the good answer that ended that stretch; empty: none yet

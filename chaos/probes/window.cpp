@@ -54,6 +54,35 @@ void join(Window& into, const Window& more) {
     latest(into.lastSlow, more.lastSlow);
 }
 
+Window worstOver(const probe::Series& series, base::WallTime from, base::WallTime to) {
+    if (!series.header) {
+        return {};
+    }
+    // Counts only: a Window for each stretch would merge its histograms again and again.
+    double most = 0;
+    std::optional<base::WallTime> worst;
+    for (auto first = series.seconds.begin(); first != series.seconds.end(); ++first) {
+        const auto begin = series.startOf(*first);
+        if (begin < from || begin + kPeak > to) {
+            continue;
+        }
+        int64_t sent = 0;
+        int64_t failed = 0;
+        for (auto one = first;
+             one != series.seconds.end() && one->second < first->second + kPeak.count(); ++one) {
+            sent += one->blind() ? 0 : one->sent;
+            failed += one->blind() ? 0 : one->failed();
+        }
+        const double share =
+            sent == 0 ? 0 : static_cast<double>(failed) / static_cast<double>(sent);
+        if (!worst || share > most) {
+            most = share;
+            worst = begin;
+        }
+    }
+    return worst ? over(series, *worst, *worst + kPeak) : over(series, from, to);
+}
+
 Window over(const probe::Series& series, base::WallTime from, base::WallTime to) {
     Window window;
     if (!series.header || to <= from) {
@@ -70,6 +99,9 @@ Window over(const probe::Series& series, base::WallTime from, base::WallTime to)
         window.sent += second.sent;
         for (size_t kind = 0; kind < probe::kOutcomes; ++kind) {
             window.outcomes[kind] += second.outcomes[kind];
+        }
+        for (const auto& [code, count] : second.statusCodes) {
+            window.statusCodes[code] += count;
         }
         window.reconnected += second.reconnected;
         window.latency.merge(second.latency);

@@ -12,6 +12,7 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 
 #include "chaos/probe/samples.h"
@@ -23,6 +24,7 @@ struct Window {
     int64_t missing = 0;  // seconds inside it that the series does not have, or was blind in
     int64_t sent = 0;
     std::array<int64_t, probe::kOutcomes> outcomes{};
+    std::map<int64_t, int64_t> statusCodes;  // of failed requests
     int64_t reconnected = 0;
     probe::Histogram latency;
     std::chrono::milliseconds longestGap{0};  // between two good answers; resolution 1/rate
@@ -44,6 +46,11 @@ struct Window {
 // As many visitors more: their requests and what came of them. Gaps stay those of `into`: nobody is
 // served better because somebody else is.
 void join(Window& into, const Window& more);
+
+inline constexpr std::chrono::seconds kPeak{5};
+
+// Of all stretches of kPeak inside the window, the one with the highest share of failed requests.
+Window worstOver(const probe::Series& series, base::WallTime from, base::WallTime to);
 
 // `to` later than the series' last second counts what is not there as missing.
 Window over(const probe::Series& series, base::WallTime from, base::WallTime to);

@@ -102,7 +102,9 @@ std::string header(const base::Json& document) {
 }
 
 std::string reasons(const base::Json& document) {
-    std::string out = "<ul class=\"reasons\">";
+    const auto summary = errorSummary(document);
+    std::string out = summary.empty() ? "" : "<p><b>" + escaped(summary) + "</b></p>";
+    out += "<ul class=\"reasons\">";
     bool open = base::textAt(document, "/verdict") == "Inconclusive";
     for (const auto& item : base::arrayAt(document, "/reasons")) {
         auto reason = item.is_string() ? item.get<std::string>() : "";

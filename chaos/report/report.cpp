@@ -82,8 +82,12 @@ std::vector<std::pair<std::string, std::string>> ledgerLines(const base::Json& d
 }
 
 std::string xmlProperties(const base::Json& document) {
+    auto properties = ledgerLines(document);
+    if (auto summary = errorSummary(document); !summary.empty()) {
+        properties.emplace(properties.begin(), "errors", summary);
+    }
     std::string out;
-    for (const auto& [name, value] : ledgerLines(document)) {
+    for (const auto& [name, value] : properties) {
         out +=
             "      <property name=\"" + escaped(name) + "\" value=\"" + escaped(value) + "\"/>\n";
     }
@@ -117,6 +121,19 @@ std::string escaped(const std::string& text) {
         }
     }
     return out;
+}
+
+std::string errorSummary(const base::Json& document) {
+    const auto* measured = base::at(document, "/measurements/errors");
+    if (measured == nullptr) {
+        return "";
+    }
+    auto number = [&](const char* field) { return base::intAt(*measured, field).value_or(0); };
+    const run::ErrorMeasure errors{.lastedMilliseconds = number("/lastedMilliseconds"),
+                                   .peakRequests = number("/peakRequests"),
+                                   .peakFailed = number("/peakFailed")};
+    return verdict::errorDuration(errors) +
+           (errors.peakFailed == 0 ? "" : "; " + verdict::errorPeak(errors));
 }
 
 base::Json document(const base::Json& run) {
@@ -183,6 +200,9 @@ std::string text(const base::Json& document) {
                       ", run " + base::textAt(document, "/name") + ": " +
                       base::textAt(document, "/verdict") + " (" +
                       base::textAt(document, "/reason") + ")\n";
+    if (auto summary = errorSummary(document); !summary.empty()) {
+        out += "  " + summary + "\n";
+    }
     for (const auto& reason : base::arrayAt(document, "/reasons")) {
         out += "  " + (reason.is_string() ? reason.get<std::string>() : "") + "\n";
     }

@@ -31,4 +31,7 @@ std::string timelinePicture(const base::Json& document, double width = kDeskWidt
 // For text inside of HTML and XML, quotes included.
 std::string escaped(const std::string& text);
 
+// How long errors lasted and their worst five seconds; empty for a run without these measures.
+std::string errorSummary(const base::Json& document);
+
 }  // namespace chaos::report

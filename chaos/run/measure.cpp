@@ -176,6 +176,25 @@ probes::Window allOf(const probe::Series& series) {
                         series.startOf(series.seconds.back()) + 1s);
 }
 
+// The visitors of a load step count too; their series has its own clock and is all fault.
+ErrorMeasure errorsOf(const Status& status, const probe::Series& series,
+                      const probe::Series& step) {
+    const auto from = *status.intentAt - kClocksApart - 1s + 1us;
+    auto all = probes::over(series, from, *status.observedUntil);
+    auto worst = probes::worstOver(series, from, *status.observedUntil);
+    if (step.header && !step.seconds.empty()) {
+        probes::join(all, allOf(step));
+        auto ofStep =
+            probes::worstOver(step, step.header->startedAt, step.startOf(step.seconds.back()) + 1s);
+        if (ofStep.errorPercent() > worst.errorPercent()) {
+            worst = std::move(ofStep);
+        }
+    }
+    return {.lastedMilliseconds = millis(all.firstError, all.lastError).value_or(0),
+            .peakRequests = worst.sent,
+            .peakFailed = worst.failed()};
+}
+
 ViewMeasure toView(const std::string& name, const Windows& seen) {
     return {.name = name,
             .requests = seen.during.sent,
@@ -231,6 +250,7 @@ Measurements measure(const Status& status, const probe::Series& series, const pr
         out.firstGoodMilliseconds = millis(seen.during.firstError, seen.during.firstGood);
     }
     probes::join(seen.during, allOf(step));
+    out.errors = errorsOf(status, series, step);
     out.before = toPhase(seen.before);
     out.during = toPhase(seen.during);
     out.after = toPhase(seen.after);

@@ -327,6 +327,13 @@ void fields(IO& io, Bound& x) {
 }
 
 template <class IO>
+void fields(IO& io, ErrorMeasure& x) {
+    io.number("lastedMilliseconds", x.lastedMilliseconds);
+    io.number("peakRequests", x.peakRequests);
+    io.number("peakFailed", x.peakFailed);
+}
+
+template <class IO>
 void fields(IO& io, Undecided& x) {
     io.number("requests", x.requests);
     io.number("failed", x.failed);
@@ -347,6 +354,7 @@ void fields(IO& io, Measurements& x) {
     io.number("detectedMilliseconds", x.detectedMilliseconds);
     io.number("failoverMilliseconds", x.failoverMilliseconds);
     io.number("firstGoodMilliseconds", x.firstGoodMilliseconds);
+    io.object("errors", x.errors);
     io.object("undecided", x.undecided);
     io.list("bounds", x.bounds);
     io.list("zones", x.zones);

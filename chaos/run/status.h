@@ -187,6 +187,15 @@ struct Undecided {
     bool operator==(const Undecided&) const = default;
 };
 
+// From the start of the fault to the end of the run. An average over all of that time would hide a
+// short outage.
+struct ErrorMeasure {
+    int64_t lastedMilliseconds = 0;  // from the first failed request to the last
+    int64_t peakRequests = 0;        // in the worst five seconds
+    int64_t peakFailed = 0;
+    bool operator==(const ErrorMeasure&) const = default;
+};
+
 // Names of those that may have a bound.
 inline constexpr const char* kDeleteToDeath = "deleteToDeathMilliseconds";
 inline constexpr const char* kWholeAfterDelete = "wholeAfterDeleteMilliseconds";
@@ -213,6 +222,7 @@ struct Measurements {
     std::optional<int64_t> failoverMilliseconds;  // until another pod was the primary
     // From the first failed request until visitors were answered well again.
     std::optional<int64_t> firstGoodMilliseconds;
+    std::optional<ErrorMeasure> errors;  // empty: a run of an earlier release
     std::optional<Undecided> undecided;
     std::vector<Bound> bounds;
     std::vector<ZoneMeasure> zones;         // those that lost a pod

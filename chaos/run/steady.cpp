@@ -137,18 +137,24 @@ SteadyLook ledger(const api::ChaosExperimentSpec& spec, base::WallTime wellSince
     return {true, "", ""};
 }
 
-// Waiting never cures an application that rejects every request, so this is reported first.
-std::string rejection(const api::ChaosExperimentSpec& spec, const Seen& seen) {
+// Error responses come first in the message: they usually explain the other obstacles.
+std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& seen) {
     if (!seen.series || !seen.series->header || seen.series->seconds.empty()) {
         return "";
     }
     auto latest = latestOf(*seen.series, spec.steadyState.holdSeconds);
-    auto rejected = latest.outcomes.at(static_cast<size_t>(probe::Outcome::Status4xx));
-    if (rejected == 0 || rejected < latest.sent) {
-        return "";
+    std::string out;
+    for (const auto& [code, count] : latest.statusCodes) {
+        out += (out.empty() ? "HTTP " : ", ") + to_string(code) + " for " + to_string(count);
     }
-    return "the application answers every request with a 4xx status: check spec.load.path, "
-           "spec.load.host and spec.load.headers; ";
+    out += out.empty() ? "" : " of the last " + to_string(latest.sent) + " requests; ";
+    auto rejected = latest.outcomes.at(static_cast<size_t>(probe::Outcome::Status4xx));
+    if (rejected > 0 && rejected == latest.sent) {
+        out +=
+            "the application answers every request with a 4xx status: check spec.load.path, "
+            "spec.load.host and spec.load.headers; ";
+    }
+    return out;
 }
 
 SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& status,
@@ -176,7 +182,7 @@ SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& statu
                        const Seen& seen) {
     auto look = firstObstacle(spec, status, seen);
     if (!look.problem.empty()) {
-        look.problem.insert(0, rejection(spec, seen));
+        look.problem.insert(0, errorResponses(spec, seen));
     }
     return look;
 }

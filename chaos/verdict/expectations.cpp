@@ -1,5 +1,6 @@
 #include "chaos/verdict/expectations.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -201,6 +202,43 @@ std::vector<Assertion> judgeWebErrors(const Case& of) {
         out.push_back(errors(of.status, false, limit));
     }
     return out;
+}
+
+std::string errorDuration(const run::ErrorMeasure& errors) {
+    return errors.peakFailed == 0 ? "no request failed"
+                                  : "errors lasted " + seconds(errors.lastedMilliseconds);
+}
+
+std::string errorPeak(const run::ErrorMeasure& errors) {
+    return fixed(percent(errors.peakFailed, errors.peakRequests), 2) +
+           " % of the requests failed in the worst 5 s (" + to_string(errors.peakFailed) + " of " +
+           to_string(errors.peakRequests) + ")";
+}
+
+bool asksErrorSeconds(const api::ChaosExperimentSpec& spec) {
+    return spec.expectations.maxErrorSeconds.has_value();
+}
+
+std::vector<Assertion> judgeErrorSeconds(const Case& of) {
+    auto limit = *of.spec.expectations.maxErrorSeconds;
+    auto errors = of.status.measurements->errors.value_or(run::ErrorMeasure{});
+    // A single failed request lasts no time, and still breaks a limit of 0.
+    auto lasted = std::max<int64_t>(errors.lastedMilliseconds, errors.peakFailed > 0 ? 1 : 0);
+    auto grade = inTime(lasted, limit, Grade::Broken);
+    return {judged(grade, grade, "ErrorsLasted", "maxErrorSeconds " + to_string(limit), "",
+                   errorDuration(errors), of.status)};
+}
+
+bool asksPeakErrors(const api::ChaosExperimentSpec& spec) {
+    return spec.expectations.peakErrorPercent.has_value();
+}
+
+std::vector<Assertion> judgePeakErrors(const Case& of) {
+    auto limit = *of.spec.expectations.peakErrorPercent;
+    auto errors = of.status.measurements->errors.value_or(run::ErrorMeasure{});
+    auto grade = gradeOf(percent(errors.peakFailed, errors.peakRequests), limit, false);
+    return {judged(grade, grade, "PeakErrors", "peakErrorPercent " + to_string(limit), "",
+                   errorPeak(errors), of.status)};
 }
 
 bool asksReadOutage(const api::ChaosExperimentSpec& spec) {

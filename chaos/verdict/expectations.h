@@ -40,6 +40,10 @@ const std::vector<Expectation>& expectations();  // chaos/registry.cpp
 
 bool asksWebErrors(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeWebErrors(const Case& of);
+bool asksErrorSeconds(const api::ChaosExperimentSpec& spec);
+std::vector<Assertion> judgeErrorSeconds(const Case& of);
+bool asksPeakErrors(const api::ChaosExperimentSpec& spec);
+std::vector<Assertion> judgePeakErrors(const Case& of);
 bool asksReadOutage(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeReadOutage(const Case& of);
 bool asksRedundancy(const api::ChaosExperimentSpec& spec);
@@ -67,6 +71,11 @@ Share errorsDuring(const run::Measurements& all);
 Share errorsAfter(const run::Measurements& all);
 
 std::string text(const Share& share);
+
+// "errors lasted 9.0 s"
+std::string errorDuration(const run::ErrorMeasure& errors);
+// "48.00 % of the requests failed in the worst 5 s (120 of 250)"
+std::string errorPeak(const run::ErrorMeasure& errors);
 
 // The measure that counts: of a fault that lasts, from its end on. Empty: never whole again.
 std::pair<const char*, std::optional<int64_t>> recovery(const run::Measurements& all);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/predict/predict.h"
+#include "chaos/probes/window.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::verdict {
@@ -79,6 +80,15 @@ run::Measurements imagined(run::Measurements all, int64_t requestsPerSecond, boo
         phase->failed += well ? 0 : more;
         phase->longestGapMilliseconds =
             outage(phase->longestGapMilliseconds, phase->missingSeconds);
+    }
+    const auto unseen = all.during.missingSeconds + all.after.missingSeconds;
+    if (all.errors && !well && unseen > 0) {
+        // The unseen seconds may lie anywhere: at both ends, or all within the worst five.
+        auto& errors = *all.errors;
+        errors.lastedMilliseconds = 1000 * (all.during.seconds + all.after.seconds + unseen);
+        errors.peakRequests = probes::kPeak.count() * requestsPerSecond;
+        errors.peakFailed =
+            std::min(errors.peakRequests, errors.peakFailed + unseen * requestsPerSecond);
     }
     for (auto* ledger : {&all.writes, &all.messages}) {
         if (*ledger) {

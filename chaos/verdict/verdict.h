@@ -12,6 +12,8 @@
 // Then the expectations, each with its number:
 //   webErrorPercent: failed requests of all that were sent while the fault lasted (from the fault
 //     until the tier was whole and every target dead) and, separately, after it;
+//   maxErrorSeconds, peakErrorPercent: from the first failed request to the last, and the share that
+//     failed in the worst five seconds;
 //   maxReadOutageSeconds: the longest time between two good answers;
 //   redundancyRestoredSeconds: from the first delete until as many pods as before serve again, none
 //     of them a target. Not from the death: capacity is gone from the delete on. Of a fault that

@@ -170,10 +170,9 @@ scaleIn() {
     outcome="$(readyCount) pods"
 }
 
-# The zone with the fewest pods of the shop, but not without any: the run refuses to take more than the shop can spare.
+# The zone whose loss costs most: the database has to fail over as well.
 pickZone() {
-    readyPods | while read -r pod _; do zoneOfPod "$pod"; echo; done | grep . | sort | uniq -c | sort -n |
-        awk 'NR == 1 { print $2 }'
+    zoneOfPod "$(primaryOf)"
 }
 
 zoneStatus() {
@@ -189,7 +188,7 @@ nodesBack() {
 loseZone() {
     local judged
     zone=$(pickZone)
-    title "$actTitle: $zone"
+    title "$actTitle: $zone, with the database's primary"
     [ -n "$zone" ] || { outcome="no zone to switch off"; return 1; }
     note "nodes: $(nodesOf "$zone" | tr '\n' ' ')"
     besideTheCluster "$build" || { outcome="the chaos process could not be moved"; return 1; }
@@ -202,7 +201,7 @@ loseZone() {
     echo "   ${judged//$'\n'/$'\n'   }"
     await 60 "its nodes are Ready" nodesBack zoneStatus || return
     dark=
-    outcome="$verdict; $(inShop get chaosrun lose-a-zone-1 -o 'jsonpath={.status.measurements.during.failed} of {.status.measurements.during.requests}') requests failed; $(writesOf lose-a-zone-1); $(
+    outcome="$verdict; $(sed -n '2s/^ *//p' <<<"$judged"); $(writesOf lose-a-zone-1); $(
         inShop get chaosrun lose-a-zone-1 -o 'jsonpath={range .status.comparison[*]}{.holds}{"\n"}{end}' |
             awk '/true/ { held++ } /true|false/ { all++ } END { printf "%d of %d predictions held", held, all }')"
     [ "$verdict" != Resilient ] || good "$outcome"

@@ -1,4 +1,4 @@
-# A zone loses its power under traffic: until the cluster has noticed, a part of the requests goes to pods that are dead.
+# The zone of the database's primary loses power under traffic: until the cluster has noticed, a part of the requests goes to pods that are dead.
 # When it is back, its nodes start beside all others on the same processors, and the probe may miss some seconds.
 # Its nodes carry pods of the demo's own cluster too (the operator, its DNS, the visitors): that is accepted here.
 apiVersion: scalableapp.dev/v1alpha1

@@ -149,6 +149,10 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
             from.integer(
                 "webErrorPercent", out.webErrorPercent, 0, 100,
                 "Maximum percentage of requests that may fail, from the start of the fault.");
+            from.integer("maxErrorSeconds", out.maxErrorSeconds, 0, kHour,
+                         "Maximum time from the first failed request to the last, in seconds.");
+            from.integer("peakErrorPercent", out.peakErrorPercent, 0, 100,
+                         "Maximum percentage of requests that may fail in the worst five seconds.");
             from.integer("maxReadOutageSeconds", out.maxReadOutageSeconds, 1, kHour,
                          "Maximum time between two successful responses, in seconds.");
             from.integer("redundancyRestoredSeconds", out.redundancyRestoredSeconds, 1, kHour,

@@ -86,6 +86,8 @@ struct ChaosQueue {
 
 struct ChaosExpectations {
     std::optional<int64_t> webErrorPercent;
+    std::optional<int64_t> maxErrorSeconds;
+    std::optional<int64_t> peakErrorPercent;
     std::optional<int64_t> maxReadOutageSeconds;
     std::optional<int64_t> redundancyRestoredSeconds;
     std::string failover = "Ignore";  // Required | Forbidden | Ignore

@@ -256,6 +256,13 @@ spec:
                     detectedMilliseconds: {<<: *count, description: "Time until no target was reported as serving."}
                     failoverMilliseconds: {<<: *count, description: "Time from the start of the fault until another pod was the primary."}
                     firstGoodMilliseconds: {<<: *count, description: "Time from the first failed request until requests succeeded again."}
+                    errors:
+                      description: "How long and how badly requests failed, from the start of the fault to the end of the run."
+                      type: object
+                      properties:
+                        lastedMilliseconds: {<<: *count, description: "Time from the first failed request to the last."}
+                        peakRequests: {<<: *count, description: "Number of requests in the worst five seconds."}
+                        peakFailed: {<<: *count, description: "Number of those requests that failed."}
                     undecided:
                       description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                       type: object

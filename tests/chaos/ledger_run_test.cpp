@@ -191,6 +191,17 @@ TEST(DatabaseRun, WhatCannotBeAnsweredIsRefusedWithItsField) {
         refusal([](World& w) { w.run.spec.target = {.tier = "Web", .role = "", .zone = ""}; }),
         "Contradiction\nspec.expectations.failover: tier \"Web\" has no primary; set "
         "spec.target.tier to one of Database, Cache, Queue, or leave it out");
+    EXPECT_EQ(refusal([](World& w) { w.run.spec.target.tier = "Cache"; }),
+              "Contradiction\nspec.expectations.maxWriteOutageSeconds is judged by the run's own "
+              "records, which no pod of tier \"Cache\" handles: set spec.target.tier to Database, "
+              "or leave it out");
+    EXPECT_NE(refusal([](World& w) {
+                  w.run.spec.target = {.tier = "Workers", .role = "", .zone = ""};
+                  w.run.spec.load.messagesPerSecond = 50;
+                  w.run.spec.expectations = {};
+                  w.run.spec.expectations.queue.lostMessages = 0;
+              }).find("set spec.target.tier to Queue"),
+              std::string::npos);
     EXPECT_EQ(refusal([](World& w) {
                   w.run.spec.load.writesPerSecond = 1000;
                   w.run.spec.safety.abortAfterSeconds = 5001;
@@ -257,6 +268,11 @@ TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {
     auto after = [](int64_t lost, int64_t doubled) {
         World world;
         world.app->hasQueue = true;
+        world.run.spec.target.tier = "Queue";
+        for (int i = 0; i < 3; ++i) {
+            world.pods.push_back(fake::pod(10 + i));
+            world.pods.back().tier = "queue";
+        }
         world.run.spec.load.messagesPerSecond = 50;
         world.run.spec.expectations.queue.lostMessages = 0;
         world.run.spec.expectations.queue.maxDuplicates = 5;

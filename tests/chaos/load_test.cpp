@@ -69,6 +69,8 @@ TEST(Load, AnswersAreCountedAsWhatTheyAre) {
     EXPECT_EQ(total.of(Outcome::Status5xx), 10);
     EXPECT_EQ(total.of(Outcome::Status4xx), 5);
     ASSERT_FALSE(total.seconds.empty());
+    EXPECT_EQ(parseSeries(writeSecond(total.seconds[0]) + "\n").seconds.at(0).statusCodes,
+              (std::map<int64_t, int64_t>{{404, 5}, {500, 10}}));
     EXPECT_TRUE(total.seconds[0].firstErrorMs);
     EXPECT_LT(*total.seconds[0].firstErrorMs, *total.seconds[0].lastErrorMs);
 }

@@ -81,6 +81,16 @@ TEST(Report, OnePageHoldsEverythingAndFetchesNothing) {
     EXPECT_EQ(*embedded, document);
 }
 
+TEST(Report, LeadsWithHowLongErrorsLastedAndTheirWorstFiveSeconds) {
+    const auto document = report::document(zoneOutage());
+    const std::string summary =
+        "errors lasted 1.7 s; 9.60 % of the requests failed in the worst 5 s (24 of 250)";
+    for (const auto& text :
+         {report::text(document), report::html(document), report::junit({document})}) {
+        EXPECT_LT(text.find(summary), text.find("webErrorPercent")) << text.substr(0, 400);
+    }
+}
+
 TEST(Report, OfASeriesHoldsEveryRunAndWhatTheyProveTogether) {
     fake::Cluster cluster;
     cluster.addApp("shop", 6, true);

@@ -98,6 +98,16 @@ TEST_F(Steady, RejectedRequestsAreNamedBeforeAnyOtherObstacle) {
     }
 }
 
+TEST_F(Steady, StatusCodesComeFirst) {
+    probed(fake::series(4, 50, kStart, [](probe::Second& second) {
+        fake::fail(second, 3, probe::Outcome::Status5xx);
+        second.statusCodes = {{502, 1}, {503, 2}};
+    }));
+    seen.app->reconciling = true;
+    EXPECT_TRUE(look().problem.starts_with("HTTP 502 for 4, 503 for 8 of the last 200 requests; "))
+        << look().problem;
+}
+
 TEST_F(Steady, ARolloutStopsTheClock) {
     seen.app->reconciling = true;
     EXPECT_FALSE(look().well);

@@ -68,6 +68,28 @@ TEST(Verdict, AllWellIsResilientWithANumberForEachExpectation) {
         "3.1 s after the last death");
 }
 
+TEST(Verdict, BoundsHowLongErrorsLastAndTheirPeak) {
+    auto status = good();
+    status.measurements->errors = {
+        .lastedMilliseconds = 9000, .peakRequests = 250, .peakFailed = 120};
+    auto reason = [&](int64_t seconds, int64_t percent) {
+        auto spec = fake::usualSpec();
+        spec.expectations.webErrorPercent.reset();
+        spec.expectations.maxErrorSeconds = seconds;
+        spec.expectations.peakErrorPercent = percent;
+        return judge(spec, status).reason;
+    };
+    EXPECT_EQ(reason(9, 48), "AllHold");
+    EXPECT_EQ(reason(8, 48), "ErrorsLasted");
+    EXPECT_EQ(reason(9, 47), "PeakErrors");
+    status.measurements->errors = {.lastedMilliseconds = 0, .peakRequests = 250, .peakFailed = 1};
+    EXPECT_EQ(reason(0, 100), "ErrorsLasted");
+    status.measurements->after.missingSeconds = 1;
+    EXPECT_EQ(reason(9, 100), "ProbeBlind");
+    EXPECT_EQ(reason(60, 10), "ProbeBlind");
+    EXPECT_EQ(reason(60, 25), "AllHold");
+}
+
 TEST(Verdict, ASecondThatNobodySawBeforeTheFaultHidesNoOutage) {
     auto status = good();
     status.measurements->before = phase(5);

@@ -44,6 +44,17 @@ TEST(Window, ASecondThatTheProbeSleptThroughIsMissingWhateverItSays) {
     EXPECT_EQ(window.sent, 9 * 50);
 }
 
+TEST(Window, TheWorstFiveSecondsAreNotDilutedByTheOthers) {
+    auto series = fake::series(60, 50, kStart, [](probe::Second& second) {
+        if (second.second >= 20 && second.second < 29) {
+            fake::fail(second, second.second == 28 ? 50 : 25, probe::Outcome::Timeout);
+        }
+    });
+    EXPECT_EQ(probes::worstOver(series, kStart, kStart + 60s).errorPercent(), 60);
+    EXPECT_EQ(probes::worstOver(series, kStart + 29s, kStart + 60s).failed(), 0);
+    EXPECT_EQ(probes::worstOver(series, kStart + 27s, kStart + 29s).failed(), 75) << "too short";
+}
+
 TEST(Window, CountsErrorsByKindAndTheLongestGap) {
     auto series = fake::series(4, 50, kStart, [](probe::Second& second) {
         if (second.second == 1) {
