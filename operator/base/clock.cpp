@@ -110,13 +110,6 @@ std::string formatMicroTime(WallTime time) {
     return parts.seconds + "." + padded(parts.rest.count() / kNanosInMicro, 6) + "Z";
 }
 
-std::string formatNanoTime(WallTime time) {
-    const Parts parts = partsOf(time);
-    std::string fraction = "." + padded(parts.rest.count(), 9);
-    fraction.erase(fraction.find_last_not_of('0') + 1);
-    return parts.seconds + (fraction == "." ? "" : fraction) + "Z";
-}
-
 bool parseTime(std::string_view text, WallTime& time) {
     namespace ch = std::chrono;
     TimeReader reader(text);

@@ -38,7 +38,6 @@ struct ListOptions {
     std::string namespace_{};  // empty: all
     std::string labelSelector{};
     std::string fieldSelector{};
-    std::string shardSelector{};
     std::string resourceVersion{};
     std::string continueToken{};
     int limit = 0;
@@ -54,7 +53,6 @@ struct WatchOptions {
     std::string namespace_{};
     std::string labelSelector{};
     std::string fieldSelector{};
-    std::string shardSelector{};
     std::string resourceVersion{};
     bool sendInitialEvents = false;  // WatchList: needs resourceVersionMatch=NotOlderThan, set here
     std::chrono::seconds timeout{290};

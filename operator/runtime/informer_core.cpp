@@ -62,8 +62,7 @@ InformerCore::InformerCore(kube::Client& client, InformerOptions options, const 
       synced_(metrics.gauge("informer_synced", labels())),
       healthy_(metrics.gauge("informer_healthy", labels())),
       objects_(metrics.gauge("informer_objects", labels())),
-      watcher_({options_.namespace_, options_.labelSelector, options_.fieldSelector,
-                options_.shardSelector},
+      watcher_({options_.namespace_, options_.labelSelector, options_.fieldSelector},
                std::move(jitter), store_.index()) {
     for (const char* kind : {kUnreachable, "forbidden", "throttled", "server", "other"}) {
         metrics.create("informer_failures_total",

@@ -174,7 +174,6 @@ struct Manager::Impl {
     std::atomic<bool> ending{false};
     std::atomic<bool> started{false};
     std::atomic<bool> lost{false};
-    bool failed = false;  // to start
     Alarm lastAlarm{clock};
     Alarm::Bell lostBell;  // of the elector's thread, until that is joined
 };
@@ -318,9 +317,8 @@ bool Manager::Impl::awaitSync() {
                 "no first list in time: is the definition there, and may this account list and "
                 "watch it?",
                 {{"missing", what}});
-            failed = options.startOrExit;
         }
-        if (failed || !keepGoing(said ? -1ms : left)) {
+        if (!keepGoing(said ? -1ms : left)) {
             return false;
         }
     }
@@ -479,11 +477,8 @@ int Manager::run() {
     impl_->stopAll();
     impl_->lostBell.reset();
     bool lost = impl_->lost;
-    bool failed = impl_->failed;
-    base::logInfo("stopped", {{"reason", lost     ? "lease lost"
-                                         : failed ? "could not start"
-                                                  : "asked to"}});
-    return lost || failed ? 1 : 0;
+    base::logInfo("stopped", {{"reason", lost ? "lease lost" : "asked to"}});
+    return lost ? 1 : 0;
 }
 
 void Manager::shutdown() {

@@ -16,8 +16,7 @@
 // Alive means: the lease, once held, is renewed in time, and no reconcile is hung (controller.h).
 //
 // Ready means: every store is synced. A follower is ready too. An unreachable API server at start
-// is waited for, not died of; what has no first list after `startTimeout` is named in the log, and
-// ends the process where `startOrExit` says so.
+// is waited for, not died of; what has no first list after `startTimeout` is named in the log.
 //
 // Signals: the constructor blocks SIGTERM and SIGINT for its thread and all that it starts; make
 // the manager before any other thread.
@@ -52,7 +51,6 @@ struct ManagerOptions {
     std::string reportingController;         // in events; empty: `name`
     std::chrono::milliseconds grace{30000};  // for running reconciles after SIGTERM
     std::chrono::milliseconds startTimeout{120000};  // until a missing first list is an error
-    bool startOrExit = false;                        // that ends the process, with exit code 1
     std::shared_ptr<kube::Transport> transport;      // null: one to `cluster`
 };
 

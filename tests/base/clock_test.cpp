@@ -93,13 +93,6 @@ TEST(ParseTime, RefusesOtherTextsAndLeavesTheTimeAlone) {
     EXPECT_EQ(time, at(7));
 }
 
-TEST(FormatNanoTime, HasAsManyDigitsAsNeeded) {
-    EXPECT_EQ(base::formatNanoTime(at(1769860800)), "2026-01-31T12:00:00Z");
-    EXPECT_EQ(base::formatNanoTime(at(1769860800, 500000)), "2026-01-31T12:00:00.5Z");
-    EXPECT_EQ(base::formatNanoTime(at(1769860800) + 42ns), "2026-01-31T12:00:00.000000042Z");
-    EXPECT_EQ(base::formatNanoTime(at(0) - 1ns), "1969-12-31T23:59:59.999999999Z");
-}
-
 TEST(TimeProperty, EveryFormReadsBackWhatItWrote) {
     std::mt19937_64 random(20260131);
     // 1678 to 2261
@@ -107,14 +100,10 @@ TEST(TimeProperty, EveryFormReadsBackWhatItWrote) {
                                                9'214'646'399'999'999'999);
     for (int i = 0; i < 20000; ++i) {
         const base::WallTime time{std::chrono::nanoseconds(any(random))};
-        base::WallTime nano{};
         base::WallTime micro{};
         base::WallTime second{};
-        ASSERT_TRUE(base::parseTime(base::formatNanoTime(time), nano))
-            << base::formatNanoTime(time);
         ASSERT_TRUE(base::parseTime(base::formatMicroTime(time), micro));
         ASSERT_TRUE(base::parseTime(base::formatTime(time), second));
-        EXPECT_EQ(nano, time);
         EXPECT_EQ(micro, std::chrono::floor<std::chrono::microseconds>(time));
         EXPECT_EQ(second, std::chrono::floor<std::chrono::seconds>(time));
     }

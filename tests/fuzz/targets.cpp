@@ -9,7 +9,6 @@
 #include "api/scalable_app.h"
 #include "base/clock.h"
 #include "base/json.h"
-#include "base/label_selector.h"
 #include "base/quantity.h"
 #include "chaos/probe/samples.h"
 #include "chaos/report/history.h"
@@ -95,26 +94,6 @@ void quantity(std::string_view bytes) {
     require(value->negative() == (value->str().front() == '-'), "the sign is kept");
 }
 
-void labelSelector(std::string_view bytes) {
-    auto check = [](const base::LabelSelector& selector) {
-        auto again = base::LabelSelector::parse(selector.str());
-        require(again && *again == selector, "the text gives the selector back");
-        static_cast<void>(selector.matches({{"a", "b"}, {"n", "7"}}));
-        if (auto object = selector.json()) {
-            auto same = base::LabelSelector::fromJson(*object);
-            require(same && *same == selector, "the object gives the selector back");
-        }
-    };
-    if (auto selector = base::LabelSelector::parse(bytes)) {
-        check(*selector);
-    }
-    if (auto object = base::parseJson(bytes)) {
-        if (auto selector = base::LabelSelector::fromJson(*object)) {
-            check(*selector);
-        }
-    }
-}
-
 void object(std::string_view bytes) {
     size_t fields = 0;
     const bool scanned = kube::scanObject(bytes, [&](std::string_view, std::string_view value) {
@@ -165,8 +144,9 @@ void time(std::string_view bytes) {
         return;
     }
     base::WallTime again{};
-    require(base::parseTime(base::formatNanoTime(value), again) && again == value,
-            "printing loses nothing");
+    require(base::parseTime(base::formatMicroTime(value), again) &&
+                again == std::chrono::floor<std::chrono::microseconds>(value),
+            "printing keeps the microseconds");
 }
 
 // A line that is taken fires at minutes that fit it, in every zone, and never before it was asked.
@@ -380,7 +360,6 @@ void watcher(std::string_view bytes) {
 constexpr Target kTargets[] = {{"kubeconfig", kubeconfig},
                                {"watch_lines", watchLines},
                                {"quantity", quantity},
-                               {"label_selector", labelSelector},
                                {"object", object},
                                {"scalable_app", scalableApp},
                                {"time", time},

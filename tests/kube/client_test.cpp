@@ -61,7 +61,6 @@ TEST(Client, ListSendsItsOptionsEncodedAndReadsItems) {
                                        {.namespace_ = "n",
                                         .labelSelector = "app in (a,b)",
                                         .fieldSelector = "spec.nodeName=x",
-                                        .shardSelector = "shardRange(x,'0x0')",
                                         .resourceVersion = "0",
                                         .continueToken = "t/+",
                                         .limit = 50},
@@ -75,7 +74,7 @@ TEST(Client, ListSendsItsOptionsEncodedAndReadsItems) {
         R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"b","namespace":"n"},"spec":{"x":1.0}})");
     EXPECT_EQ(server.requests()[0].target,
               "/api/v1/namespaces/n/pods?labelSelector=app%20in%20%28a%2Cb%29&fieldSelector="
-              "spec.nodeName%3Dx&shardSelector=shardRange%28x%2C%270x0%27%29&resourceVersion=0&"
+              "spec.nodeName%3Dx&resourceVersion=0&"
               "continue=t%2F%2B&limit=50");
     EXPECT_EQ(server.requests()[0].header("accept-encoding"), "gzip");
 }
@@ -192,10 +191,7 @@ TEST(Client, WatchAsksForBookmarksAndInitialEvents) {
     auto collect = [&](std::string_view line) { lines.emplace_back(line); };
     ASSERT_TRUE(client
                     ->watch(kPods,
-                            {.namespace_ = "n",
-                             .labelSelector = "a=b",
-                             .shardSelector = "s",
-                             .sendInitialEvents = true},
+                            {.namespace_ = "n", .labelSelector = "a=b", .sendInitialEvents = true},
                             collect, {})
                     .ok());
     ASSERT_TRUE(client
@@ -205,7 +201,7 @@ TEST(Client, WatchAsksForBookmarksAndInitialEvents) {
     EXPECT_EQ(lines.size(), 2U);
     EXPECT_EQ(server.requests()[0].target,
               "/api/v1/namespaces/n/pods?watch=true&allowWatchBookmarks=true&labelSelector=a%3Db&"
-              "shardSelector=s&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&"
+              "sendInitialEvents=true&resourceVersionMatch=NotOlderThan&"
               "timeoutSeconds=290");
     EXPECT_EQ(
         server.requests()[1].target,

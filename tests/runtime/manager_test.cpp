@@ -277,15 +277,18 @@ TEST_F(ManagerTest, AMissingKindKeepsItUnreadyAndNamesIt) {
     EXPECT_EQ(process.exit.get(), 0);
 }
 
-TEST_F(ManagerTest, WhatNeverListsIsNamedAndEndsItWhereThatIsWanted) {
+TEST_F(ManagerTest, AKindThatNeverListsIsNamedInTheLog) {
     server->hide("configmaps");
     auto options = test::managerOptions(server, "a");
-    options.startTimeout = 50ms;
-    options.startOrExit = true;
+    options.startTimeout = 0ms;
     runtime::Manager manager(std::move(options));
     manager.informer({.type = kMaps});
     testing::internal::CaptureStderr();
-    EXPECT_EQ(manager.run(), 1);
+    auto exit = std::async(std::launch::async, [&] { return manager.run(); });
+    // Two rounds of refusals, with a pause between them.
+    EXPECT_TRUE(server->waitFor([&] { return server->requests().size() >= 4; }));
+    manager.shutdown();
+    EXPECT_EQ(exit.get(), 0);
     EXPECT_THAT(testing::internal::GetCapturedStderr(),
                 testing::AllOf(HasSubstr("no first list in time"),
                                HasSubstr("missing=not synced: configmaps")));

@@ -117,8 +117,7 @@ const Json* autoscalerOf(const Running& running) {
 std::vector<const Json*> budgetsOf(const Running& running) {
     return those(running.budgets, [&](const Json& budget) {
         const auto* given = base::at(budget, "/spec/selector");
-        auto selector = base::LabelSelector::fromJson(given == nullptr ? Json() : *given);
-        return selector && selector->matches(podLabels(running).get<base::LabelSelector::Labels>());
+        return given != nullptr && base::selects(*given, podLabels(running));
     });
 }
 
