@@ -19,7 +19,7 @@ bool holds(const Json& expression, const Json& labels) {
 
 }  // namespace
 
-bool selects(const Json& selector, const Json& labels) {
+bool matchesSelector(const Json& selector, const Json& labels) {
     if (const Json* wanted = at(selector, "/matchLabels")) {
         for (const auto& [key, value] : wanted->items()) {
             const auto label = labels.find(key);

@@ -1,6 +1,6 @@
 // Evaluates the LabelSelector of a Kubernetes object, which the API server has already validated.
 //
-//   bool selected = base::selects(budget.at("spec").at("selector"), podLabels);
+//   bool selected = base::matchesSelector(budget.at("spec").at("selector"), podLabels);
 //
 // Thread safety: pure function.
 #pragma once
@@ -10,6 +10,6 @@
 namespace base {
 
 // As in Kubernetes, the empty selector matches everything, and null matches nothing.
-bool selects(const Json& selector, const Json& labels);
+bool matchesSelector(const Json& selector, const Json& labels);
 
 }  // namespace base

@@ -7,7 +7,7 @@
 namespace {
 
 bool selectsShop(const std::string& selector) {
-    return base::selects(*base::parseJson(selector), {{"app", "shop"}, {"tier", "web"}});
+    return base::matchesSelector(*base::parseJson(selector), {{"app", "shop"}, {"tier", "web"}});
 }
 
 bool holdsForShop(const std::string& key, const std::string& op) {

@@ -117,7 +117,7 @@ const Json* autoscalerOf(const Running& running) {
 std::vector<const Json*> budgetsOf(const Running& running) {
     return those(running.budgets, [&](const Json& budget) {
         const auto* given = base::at(budget, "/spec/selector");
-        return given != nullptr && base::selects(*given, podLabels(running));
+        return given != nullptr && base::matchesSelector(*given, podLabels(running));
     });
 }
 
