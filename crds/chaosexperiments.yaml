@@ -286,6 +286,18 @@ spec:
                     format: int32
                     minimum: 0
                     maximum: 100
+                  maxErrorSeconds:
+                    description: Maximum time from the first failed request to the last, in seconds.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                    maximum: 3600
+                  peakErrorPercent:
+                    description: Maximum percentage of requests that may fail in the worst five seconds.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                    maximum: 100
                   maxReadOutageSeconds:
                     description: Maximum time between two successful responses, in seconds.
                     type: integer

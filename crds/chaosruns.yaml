@@ -306,6 +306,18 @@ spec:
                     format: int32
                     minimum: 0
                     maximum: 100
+                  maxErrorSeconds:
+                    description: Maximum time from the first failed request to the last, in seconds.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                    maximum: 3600
+                  peakErrorPercent:
+                    description: Maximum percentage of requests that may fail in the worst five seconds.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                    maximum: 100
                   maxReadOutageSeconds:
                     description: Maximum time between two successful responses, in seconds.
                     type: integer
@@ -1196,6 +1208,25 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  errors:
+                    description: How long and how badly requests failed, from the start of the fault to the end of the run.
+                    type: object
+                    properties:
+                      lastedMilliseconds:
+                        description: Time from the first failed request to the last.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      peakRequests:
+                        description: Number of requests in the worst five seconds.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      peakFailed:
+                        description: Number of those requests that failed.
+                        type: integer
+                        format: int64
+                        minimum: 0
                   undecided:
                     description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                     type: object

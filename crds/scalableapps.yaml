@@ -73,6 +73,8 @@ spec:
             x-kubernetes-validations:
             - rule: "!has(self.resilience) || !has(self.resilience.bulkhead) || self.resilience.bulkhead.maxConcurrentRequests >= (has(self.loadBalancer) ? self.loadBalancer.replicas : 2)"
               message: "`resilience.bulkhead.maxConcurrentRequests` must not be less than `loadBalancer.replicas`: each load balancer needs a share of at least one"
+            - rule: "has(self.cache) || !has(self.workers) || self.workers.all(worker, !has(worker.redis))"
+              message: "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`"
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
@@ -3117,7 +3119,7 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               workers:
-                description: Long-running processes that serve no requests. Each runs as a fixed number of pods or as a singleton, or scales with the backlog of a queue.
+                description: Long-running processes that serve no requests. Each runs as a fixed number of pods or as a singleton, or scales with the backlog of a queue or of Redis lists.
                 type: array
                 minItems: 0
                 maxItems: 16
@@ -3135,12 +3137,14 @@ spec:
                     message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
                   - rule: "!has(self.sidecars) || self.sidecars.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
                     message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
+                  - rule: "!has(self.redis) || !has(self.queue)"
+                    message: "`redis` may not be set together with `queue`: remove one of them"
                   - rule: "!has(self.scaling) || !(has(self.replicas) || (has(self.singleton) && self.singleton))"
                     message: "`scaling` may not be set together with `replicas` or `singleton`: remove one of them"
                   - rule: "!(has(self.singleton) && self.singleton) || !has(self.replicas) || self.replicas <= 1"
                     message: "`replicas` of a `singleton` must be 0 or 1: remove one of them"
-                  - rule: "!has(self.scaling) || has(self.queue) || (has(self.scaling.mode) && self.scaling.mode == 'External')"
-                    message: "`scaling` follows the backlog of a queue: set `queue`, or use `replicas` or `scaling.mode: External`"
+                  - rule: "!has(self.scaling) || has(self.queue) || has(self.redis) || (has(self.scaling.mode) && self.scaling.mode == 'External')"
+                    message: "`scaling` follows the backlog of a queue: set `queue` or `redis.lists`, or use `replicas` or `scaling.mode: External`"
                   properties:
                     name:
                       description: Name of the worker, used in the names of its objects.
@@ -3926,6 +3930,25 @@ spec:
                       type: string
                       minLength: 1
                       maxLength: 40
+                    redis:
+                      description: Scales a worker that takes its jobs from Redis.
+                      type: object
+                      required:
+                      - lists
+                      x-kubernetes-validations:
+                      - rule: "size(self.lists) > 0"
+                        message: "`lists` must name at least one Redis list"
+                      properties:
+                        lists:
+                          description: "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` and `bull:mail:active`. They are read from database 0 of the session store, or of the cache if there is no session store."
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: string
+                            minLength: 0
+                            maxLength: 256
                     resources:
                       description: Resource requests and limits of each worker pod.
                       type: object
@@ -3974,7 +3997,7 @@ spec:
                       description: "Runs at most one pod at any time, for a scheduler such as Celery beat. The old pod ends before its replacement starts. Default: false."
                       type: boolean
                     scaling:
-                      description: "Scales the worker by the backlog of its `queue`."
+                      description: "Scales the worker by the backlog of its `queue` or its `redis.lists`."
                       type: object
                       minProperties: 0
                       x-kubernetes-validations:
@@ -4846,7 +4869,7 @@ spec:
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -5191,6 +5214,91 @@ spec:
                     description: "The broker that leads the first of `queues`; absent while none does."
                     type: string
                     maxLength: 253
+              sets:
+                description: The replicated sets of the database, the cache and the queue.
+                type: array
+                maxItems: 128
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
+                items:
+                  type: object
+                  required:
+                  - name
+                  properties:
+                    name:
+                      description: Name of the StatefulSet. Its pods are NAME-0, NAME-1 and so on.
+                      type: string
+                      maxLength: 63
+                    tier:
+                      description: "`database`, `cache` or `queue`."
+                      type: string
+                      maxLength: 63
+                    id:
+                      description: "Name of the set within its tier: `main`, `cache` or `sessions`."
+                      type: string
+                      maxLength: 63
+                    size:
+                      description: Desired number of members.
+                      type: integer
+                      format: int32
+                      minimum: 0
+                    ready:
+                      description: Number of ready members.
+                      type: integer
+                      format: int32
+                      minimum: 0
+                    primary:
+                      description: "The pod that accepts writes; absent while none does."
+                      type: string
+                      maxLength: 253
+                    binding:
+                      description: "The Secret with the application's address and login."
+                      type: string
+                      maxLength: 253
+              operations:
+                description: The running or the last multi-step operation of each replicated set.
+                type: array
+                maxItems: 128
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - set
+                items:
+                  type: object
+                  required:
+                  - set
+                  properties:
+                    set:
+                      description: "Name of the set in `sets`."
+                      type: string
+                      maxLength: 63
+                    kind:
+                      description: "Kind of the operation: `Switchover`."
+                      type: string
+                      maxLength: 63
+                    step:
+                      description: "Current step. The last one is `Succeeded` or `Failed`."
+                      type: string
+                      maxLength: 63
+                    message:
+                      description: What the step waits for, or the result.
+                      type: string
+                      maxLength: 1024
+                    startedAt:
+                      description: When the operation began.
+                      type: string
+                      format: date-time
+                    deadline:
+                      description: When the operation fails if it has not ended.
+                      type: string
+                      format: date-time
+                    parameters:
+                      description: "Inputs of the operation. A switchover has `from` and `to`."
+                      type: object
+                      maxProperties: 16
+                      additionalProperties:
+                        type: string
+                        maxLength: 253
               workers:
                 description: The pods of all workers.
                 type: object
