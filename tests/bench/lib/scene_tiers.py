@@ -54,9 +54,8 @@ def measure(bench, count):
             raise Failed(f"only {metrics['scalableapp_ready']:.0f} of {count} apps stayed Ready; the log is {operator.log}")
         seconds, cpu, reconciles = time.monotonic() - begun, operator.cpu() - cpu, operator.reconciles() - before
         add("objects in the cache", "", metrics["informer_objects"])
-        add("CPU per reconcile", "ms", cpu / reconciles * 1000)
         add("CPUs in use", "", cpu / seconds)
-        add("from one reconcile of an app to the next", "s", seconds * count / reconciles)
+        add("reconciles a minute", "", reconciles / seconds * 60)
         with Edits(batch(bench, 0, 10)) as edits:
             add("edit until its write, p50", "ms", 1000 * statistics.median(edits.latency(edits.ask(i)) for i in range(10)))
         add("memory", "MiB", resident(operator, 10))

@@ -1,9 +1,10 @@
-"""Answers the operator's questions in the name of simulated pods, as healthy and busy servers would.
+"""Answers the operator's polls in the name of simulated pods, as healthy and busy servers would.
 
 The addresses of those pods become local ones of the cluster's own network namespace, in which scenes run.
 """
 import json
 import re
+import resource
 import selectors
 import socket
 import subprocess
@@ -14,7 +15,7 @@ from typing import Any
 from kube import Api, Watch
 
 POD_RANGE = "100.64.0.0/14"
-PATRONI, REDIS_MEMBERS, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6382, 8405, 15692, 15672
+PATRONI, REDIS, REDIS_MEMBERS, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6379, 6382, 8405, 15692, 15672
 QUEUE = "orders"
 # Only these pods answer with something of their own: the names of members, an epoch, the queue that one broker leads.
 NAMED = "scalableapp.dev/tier in (database,cdn,queue)"
@@ -62,6 +63,8 @@ class SimulatedPods:
 
     def __init__(self, api: Api) -> None:
         subprocess.run(["ip", "route", "replace", "local", POD_RANGE, "dev", "lo"], check=True)
+        most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
         self._pods: dict[str, dict[str, str]] = {}
         self._over = False
         self._sockets = selectors.DefaultSelector()
@@ -86,15 +89,25 @@ class SimulatedPods:
         self._sockets.register(server.accept()[0], selectors.EVENT_READ, self._answer)
 
     def _answer(self, client: socket.socket) -> None:
+        try:
+            if self._reply(client):
+                return
+        except (OSError, LookupError):
+            pass  # The operator hung up, or it has seen the pod before this watch has. It polls again.
         self._sockets.unregister(client)
-        with client:
-            try:
-                address, port = client.getsockname()
-                path = client.recv(65536).split()[1].decode()
-                body = answer(port, path, self._pods.get(address, {}))
-                client.sendall(f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
-            except (OSError, LookupError):
-                pass  # The operator hung up, or it has seen the pod before this watch has. It asks again.
+        client.close()
+
+    def _reply(self, client: socket.socket) -> bool:
+        """Whether the connection stays open. Patroni closes it, and so does Redis after QUIT."""
+        address, port = client.getsockname()
+        request = client.recv(65536)
+        if port == REDIS:
+            client.sendall(f"+OK\r\n$-1\r\nused_memory:{time.monotonic_ns() % 1000}\r\n+OK\r\n".encode())
+            return False
+        body = answer(port, request.split()[1].decode(), self._pods.get(address, {}))
+        closing = "Connection: close\r\n" if port == PATRONI else ""
+        client.sendall(f"HTTP/1.1 200 OK\r\n{closing}Content-Length: {len(body)}\r\n\r\n{body}".encode())
+        return not closing
 
     def __enter__(self) -> "SimulatedPods":
         return self
