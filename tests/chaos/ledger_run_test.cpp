@@ -266,12 +266,13 @@ TEST(QueueRun, TheLedgersQueueIsLedByTheBrokerThatIsHit) {
 
 TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {
     auto after = [](int64_t lost, int64_t doubled) {
-        World world;
+        DatabaseWorld world;
         world.app->hasQueue = true;
         world.run.spec.target.tier = "Queue";
-        for (int i = 0; i < 3; ++i) {
-            world.pods.push_back(fake::pod(10 + i));
-            world.pods.back().tier = "queue";
+        world.run.spec.load.writesPerSecond.reset();
+        world.run.spec.expectations = {};
+        for (auto& pod : world.pods) {
+            pod.tier = pod.tier == "database" ? "queue" : pod.tier;
         }
         world.run.spec.load.messagesPerSecond = 50;
         world.run.spec.expectations.queue.lostMessages = 0;

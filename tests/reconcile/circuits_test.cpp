@@ -76,17 +76,17 @@ TEST(Circuits, BecomeAConditionAndLaterLooksWriteNothing) {
     world.server->forgetRequests();
     auto outcome = world.pass();
     EXPECT_EQ(world.server->mutations(), 0U);
-    EXPECT_EQ(outcome.kind(), runtime::Outcome::Kind::Done) << "the poller reports a change";
+    EXPECT_GT(outcome.pause(), std::chrono::minutes(1)) << "only the progress deadline";
     // As behind a NetworkPolicy.
     silence(world);
-    EXPECT_EQ(world.pass().kind(), runtime::Outcome::Kind::After) << "silence has a deadline";
+    EXPECT_EQ(world.pass().pause(), std::chrono::seconds(5)) << "silence has a deadline";
     EXPECT_EQ(world.condition("CircuitOpen").value("status", ""), "True") << "for now";
     world.clock.advance(std::chrono::seconds(31));
     world.settle();
     EXPECT_EQ(world.condition("CircuitOpen").value("reason", ""), "BalancersSilent");
     world.server->forgetRequests();
     world.clock.advance(std::chrono::seconds(31));
-    EXPECT_EQ(world.pass().kind(), runtime::Outcome::Kind::Done);
+    EXPECT_GT(world.pass().pause(), std::chrono::minutes(1));
     EXPECT_EQ(world.server->mutations(), 0U) << "it says so once";
 }
 

@@ -21,22 +21,28 @@ class TierIsolation : public testing::Test {
         world.put(app);
         world.settle();
         for (const char* tier : {"database", "cache", "queue"}) {
-            auto claim = child("PersistentVolumeClaim", tier, tier);
+            auto claim = child("PersistentVolumeClaim", claimOf(tier), tier);
             claim["spec"]["resources"]["requests"]["storage"] = "1Mi";
             claim["status"]["phase"] = "Bound";
             world.put(claim);
         }
     }
 
-    static Json child(const char* kind, const char* name, const char* tier) {
+    static std::string claimOf(const std::string& tier) {
+        return tier == "database" ? "data-shop-pg-0"
+               : tier == "cache"  ? "data-shop-sessions-0"
+                                  : "data-shop-rabbitmq-0";
+    }
+
+    static Json child(const char* kind, const std::string& name, const char* tier) {
         Json labels{{"scalableapp.dev/app", "shop"}, {"scalableapp.dev/tier", tier}};
         return {{"apiVersion", "v1"},
                 {"kind", kind},
                 {"metadata", {{"name", name}, {"namespace", "ns"}, {"labels", labels}}}};
     }
 
-    bool hasGrown(const char* claim) const {
-        return base::textAt(*world.find("PersistentVolumeClaim", claim),
+    bool hasGrown(const char* tier) const {
+        return base::textAt(*world.find("PersistentVolumeClaim", claimOf(tier)),
                             "/spec/resources/requests/storage") != "1Mi";
     }
 
@@ -49,7 +55,7 @@ class TierIsolation : public testing::Test {
 };
 
 TEST_F(TierIsolation, AClaimThatCannotGrowStopsNoOtherTiersClaim) {
-    world.server->failNext(1, "PATCH", "/persistentvolumeclaims/cache", 403);
+    world.server->failNext(1, "PATCH", "/persistentvolumeclaims/" + claimOf("cache"), 403);
     world.pass();
     EXPECT_FALSE(hasGrown("cache"));
     EXPECT_TRUE(hasGrown("database"));

@@ -315,7 +315,7 @@ bool isOfDataTier(const SpecField& field) {
 bool countsWithAnswersOnly(const SpecField& field) {
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            field.path == kRestart || field.path == "workers[].queue" ||
-           field.path == "workers[].redis.lists" ||
+           field.path.starts_with("workers[].redis") ||
            (field.path.starts_with("workers[].scaling.") &&
             field.path != "workers[].scaling.minReplicas" &&
             field.path != "workers[].scaling.mode");

@@ -318,8 +318,10 @@ TEST(Workers, ListsThatCannotBeReadAreReported) {
     const std::string poll = "workers/lists/mailer/shop-sessions-0";
     auto seen = withRedis(onLists());
     auto message = [&] {
-        return condition(plan::planApp(onLists(), seen), "WorkersReady")->message;
+        auto state = plan::workersState(onLists(), seen);
+        return state.settled || !state.cause ? "" : state.cause->text("workers");
     };
+    EXPECT_EQ(message(), "");
     seen.silentSince[poll] = seen.now - 20s;
     EXPECT_THAT(message(), HasSubstr("port 6379"));
     answer(seen, poll, "", 401);
