@@ -147,6 +147,7 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
     bool justRolledOut =
         rolledOut && base::intAt(*set, "/status/availableReplicas").value_or(replicas) < replicas;
     std::vector<PodRequest> out;
+    out.reserve(brokers.size() + 1);
     for (const auto* broker : brokers) {
         out.push_back(
             managementRequest(*broker, kVersionPoll + textAt(*broker, "/metadata/name"),

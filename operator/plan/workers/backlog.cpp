@@ -55,9 +55,7 @@ std::optional<Cause> listProblem(const api::Worker& worker, const Observed& obse
     if (lists.notAList && *lists.notAList < worker.redisLists.size()) {
         out.subject = worker.redisLists[*lists.notAList];
         out.detail = "this key is not a Redis list: remove it from `workers[].redis.lists`";
-    } else if (lists.length) {
-        return std::nullopt;
-    } else if (!answers.empty() && answers.begin()->second->status == 401) {
+    } else if (!lists.length && !answers.empty() && answers.begin()->second->status == 401) {
         out.detail =
             "Redis refuses the operator's password: restore the Secret `scalableapp-key` that it "
             "was created with";
