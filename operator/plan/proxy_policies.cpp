@@ -6,6 +6,7 @@
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
+#include "plan/common/requeue.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/routing.h"
@@ -24,23 +25,25 @@ bool letsInEdgesOnly(const Json* policy) {
     return policy != nullptr && base::at(*policy, "/spec/ingress/0/from") != nullptr;
 }
 
-// Whether visitors come by the edges alone. Once it is so, it stays so as long as the Service leads
-// there: a purge makes CDNReady False, too.
-bool edgesAloneAsk(const ScalableApp& app, const Observed& observed) {
+// From when clients come through the edges alone; empty: not in sight. It then stays so as long as
+// the Service leads there, because a purge makes CDNReady False too.
+std::optional<base::WallTime> edgesOnlyFrom(const ScalableApp& app, const Observed& observed) {
     if (!app.cdn || entryOf(app, observed) != kEdgeTier || !edgesServe(app, observed)) {
-        return false;
+        return std::nullopt;
+    }
+    if (letsInEdgesOnly(findChild(observed, "NetworkPolicy", balancerName(app)))) {
+        return observed.now;
     }
     const auto* ready = api::findCondition(app.conditions, "CDNReady");
     base::WallTime since;
-    return letsInEdgesOnly(findChild(observed, "NetworkPolicy", balancerName(app))) ||
-           (ready != nullptr && ready->status == api::kTrue &&
-            base::parseTime(ready->lastTransitionTime, since) &&
-            observed.now >= since + kHeardEverywhere);
+    bool known = ready != nullptr && ready->status == api::kTrue &&
+                 base::parseTime(ready->lastTransitionTime, since);
+    return known ? std::optional(since + kHeardEverywhere) : std::nullopt;
 }
 
 }  // namespace
 
-void closeBalancers(const ScalableApp& app, const Observed& observed, std::vector<Json>& objects) {
+void closeBalancers(const ScalableApp& app, const Observed& observed, TierIntents& out) {
     const auto& environment = observed.environment;
     if (environment.metricsReaders.is_null()) {
         return;
@@ -48,14 +51,16 @@ void closeBalancers(const ScalableApp& app, const Observed& observed, std::vecto
     std::vector<Opening> openings{
         {.ports = {kBalancerPort}},
         {.ports = {kBalancerAdminPort}, .from = operatorPods(environment.operatorNamespace)}};
-    if (edgesAloneAsk(app, observed)) {
+    if (auto from = edgesOnlyFrom(app, observed); from > observed.now) {
+        sooner(out.requeueAfter, untilAfter(*from, observed.now));
+    } else if (from) {
         openings.front().from = podsWith(selectorFor(app, kEdgeTier));
     }
     // An empty list would be everybody.
     if (!environment.metricsReaders.empty()) {
         openings.push_back({.ports = {kBalancerAdminPort}, .from = environment.metricsReaders});
     }
-    objects.push_back(openOnly(app, balancerName(app), kBalancerTier, openings));
+    out.objects.push_back(openOnly(app, balancerName(app), kBalancerTier, openings));
 }
 
 void closeEdges(const ScalableApp& app, const Observed& observed, std::vector<Json>& objects) {

@@ -1,8 +1,8 @@
 // Who may reach load balancers and edges, where the operator was told to close them
-// (Surroundings::metricsReaders). Not by default: a policy also lets in whom an administrator's own
+// (Environment::metricsReaders). Not by default: a policy also lets in whom an administrator's own
 // policies keep out, and keeps people from what they have put beside a proxy.
 //
-//   plan::closeBalancers(app, observed, out.objects);
+//   plan::closeBalancers(app, observed, out);
 //
 // Web pods get none: nobody but their owner knows what else they answer. Thread safety: pure functions.
 #pragma once
@@ -11,18 +11,17 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/plan.h"
+#include "plan/tier.h"
 
 namespace plan {
 
 // Visitors reach them where the public Service leads to them, and edges always.
-void closeBalancers(const api::ScalableApp& app, const Observed& observed,
-                    std::vector<base::Json>& objects);
+void closeBalancers(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 void closeEdges(const api::ScalableApp& app, const Observed& observed,
                 std::vector<base::Json>& objects);
 
-// Surroundings::metricsReaders of the operator that made these children.
+// Environment::metricsReaders of the operator that made these children.
 base::Json metricsReadersSeen(const std::vector<base::Json>& children);
 
 }  // namespace plan

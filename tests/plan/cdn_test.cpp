@@ -243,6 +243,17 @@ TEST(CdnEpoch, APodOfALostNodeHoldsNothingUp) {
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "True");
 }
 
+TEST(CdnEpoch, IsRequeuedForTheEndOfATerminatingPod) {
+    Simulation cluster(app(kWeb, kCdn));
+    cluster.settle();
+    EXPECT_FALSE(cluster.last.requeueAfter);
+    auto lost = webPod("lost", "shop:0");
+    lost["metadata"]["deletionTimestamp"] = base::formatTime(cluster.seen.now + 30s);
+    cluster.seen.children.push_back(lost);
+    cluster.step();
+    EXPECT_LE(cluster.last.requeueAfter.value_or(1h), 31s);
+}
+
 TEST(CdnEpoch, ARolloutThatIsTakenBackMidwayIsANewOneToo) {
     Simulation cluster(app(kWeb, kCdn));
     cluster.settle();

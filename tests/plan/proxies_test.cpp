@@ -87,6 +87,7 @@ TEST(ProxyPolicies, LoadBalancersAnswerEdgesAloneOnceNobodyElseIsLedThere) {
     cluster.settle();
     ASSERT_EQ(entry(cluster), "cdn");
     EXPECT_TRUE(visitorsOf(cluster).is_null()) << "some node may still lead visitors there";
+    EXPECT_LE(cluster.last.requeueAfter.value_or(1h), 61s);
     cluster.pass(61s);
     cluster.settle();
     EXPECT_EQ(base::textAt(visitorsOf(cluster), "/0/podSelector/matchLabels/scalableapp.dev~1tier"),

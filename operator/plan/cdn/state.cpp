@@ -10,7 +10,9 @@
 #include "plan/cdn/nginx.h"
 #include "plan/cdn/reports.h"
 #include "plan/common/children.h"
+#include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/pod/web_pods.h"
 #include "plan/routing.h"
 
 namespace plan {
@@ -230,6 +232,21 @@ std::vector<SinglePoint> singlePoints(const Observed& observed, int64_t wanted) 
     return sharedPlaces(kEdgeTier, readyPodsOf(childrenOf(observed, kEdgeTier)));
 }
 
+// A terminating pod on a lost node causes no watch event when it stops holding up a purge.
+std::optional<std::chrono::milliseconds> untilAPodIsOverdue(const Observed& observed) {
+    std::optional<std::chrono::milliseconds> out;
+    for (const char* tier : {kWebTier, kEdgeTier}) {
+        for (const auto* child : childrenOf(observed, tier)) {
+            base::WallTime end;
+            if (base::parseTime(base::textAt(*child, "/metadata/deletionTimestamp"), end) &&
+                end >= observed.now) {
+                sooner(out, untilAfter(end, observed.now));
+            }
+        }
+    }
+    return out;
+}
+
 std::string doingOf(const std::vector<Part>& parts, bool leaving, bool isEntry,
                     const Purge& purge) {
     for (const auto& part : parts) {
@@ -301,6 +318,7 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     if (std::ranges::any_of(said, &Edge::failedLately)) {
         out.requeueAfter = kWhileFailing;
     }
+    sooner(out.requeueAfter, untilAPodIsOverdue(observed));
     return out;
 }
 

@@ -259,7 +259,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(podsService(app, zone));
     }
     out.objects.push_back(budgetOf(app));
-    closeBalancers(app, observed, out.objects);
+    closeBalancers(app, observed, out);
     out.objects.push_back(std::move(*deployment));
     out.scales.push_back({.apiVersion = "apps/v1",
                           .kind = "Deployment",

@@ -104,7 +104,7 @@ const Json* brokerToAsk(const Observed& observed) {
         return nullptr;
     }
     auto time = std::chrono::duration_cast<std::chrono::seconds>(observed.now.time_since_epoch());
-    return brokers[static_cast<size_t>(time.count() / 30) % brokers.size()];
+    return brokers[static_cast<size_t>(time / kBrokerTurn) % brokers.size()];
 }
 
 PodRequest managementRequest(const Json& broker, const std::string& id, const std::string& path) {

@@ -39,8 +39,10 @@ std::string deadLettersOf(const api::MessageQueue& queue);
 std::vector<const base::Json*> runningBrokers(const Observed& observed);
 std::vector<const base::Json*> readyBrokers(const Observed& observed);
 
-// One of those that are ready, another one every half minute: one whose node is gone, and not yet
-// missed, is not asked for long. Null: there is none.
+inline constexpr std::chrono::seconds kBrokerTurn{30};
+
+// A ready broker, and another one after each turn, so that one on a lost node is not polled for long.
+// Null: none is ready.
 const base::Json* brokerToAsk(const Observed& observed);
 
 // To the management interface.

@@ -138,6 +138,10 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     if (!out.settled || primary.empty()) {
         out.pollEvery = kPollSoon;
     }
+    if (!declared && ready > 1) {
+        out.requeueAfter =
+            kBrokerTurn;  // the broker that is polled now may answer only with errors
+    }
     return out;
 }
 

@@ -249,6 +249,7 @@ TEST(Topology, OnceDeclaredAReconcileReusesThePollersAnswers) {
     auto policies = [&] { return plan::pollsOf(app, seen).at(0); };
     ASSERT_EQ(policies().id, "queue/policies");
     EXPECT_FALSE(policies().reusable) << "not declared yet";
+    EXPECT_LE(plan::planApp(app, seen).requeueAfter.value_or(1h), 30s) << "to try another broker";
     declared(seen, app);
     leads(seen, 0, "orders");
     remember(app, plan::planApp(app, seen));
