@@ -42,8 +42,16 @@ bool isOf(const api::Worker& worker, const Json& child, const char* kind) {
 
 // A new count raises a Deployment's generation as a new template does. Its controller copies the
 // annotations to the current ReplicaSet: where they are equal, no rollout is about to begin.
-bool isOnlyScaled(const Workload& workload) {
+bool isOnlyScaled(const api::Worker& worker, const Workload& workload) {
     if (workload.upToDate || workload.current == nullptr) {
+        return false;
+    }
+    // A rollout that has just begun also has equal annotations, and still the old pods' counts.
+    auto isOlder = [&](const Json* pod) {
+        return isOf(worker, *pod, "Pod") && textAt(*pod, "/metadata/ownerReferences/0/uid") !=
+                                                textAt(*workload.current, "/metadata/uid");
+    };
+    if (std::any_of(workload.readyPods.begin(), workload.readyPods.end(), isOlder)) {
         return false;
     }
     auto same = [&](const char* annotation) {
@@ -86,7 +94,7 @@ Workload correctedWorkload(const ScalableApp& app, const api::Worker& worker,
     auto seen = workloadOf(workerName(app, worker), children);
     part.ready = countAt(seen.deployment, "/status/readyReplicas");
     for (auto& child : children) {
-        if (child == seen.deployment && isOnlyScaled(seen)) {
+        if (child == seen.deployment && isOnlyScaled(worker, seen)) {
             auto& copy = copies.emplace_back(*child);
             copy["status"]["observedGeneration"] = countAt(child, "/metadata/generation");
             child = &copy;

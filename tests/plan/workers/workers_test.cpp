@@ -444,6 +444,21 @@ TEST(Workers, APodIsNotReadyBetweenTwoCrashes) {
     EXPECT_TRUE(plan::workersState(app, seen).settled);
 }
 
+TEST(Workers, AreNotSettledBetweenANewReplicaSetAndTheDeploymentsNextStatus) {
+    auto app = working();
+    auto seen = seenWorking(app, 2);
+    auto& set = *deployment(seen);
+    set["metadata"]["generation"] = 8;
+    set["status"]["observedGeneration"] = 7;
+    set["metadata"]["annotations"]["deployment.kubernetes.io/revision"] = "2";
+    auto next = *find(seen, "ReplicaSet", "rs");
+    next["metadata"]["name"] = "next";
+    next["metadata"]["uid"] = "next-uid";
+    next["metadata"]["annotations"] = set["metadata"]["annotations"];
+    seen.children.push_back(std::move(next));
+    EXPECT_FALSE(plan::workersState(app, seen).settled);
+}
+
 TEST(Workers, ANewCountIsNoRollout) {
     auto app = working();
     auto seen = seenWorking(app, 2);
