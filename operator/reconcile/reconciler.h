@@ -7,7 +7,7 @@
 //   });
 //
 // Every step can be broken off anywhere and done again: what is right already is not written again.
-// A look at the very same as the last one that found nothing to do ends at once (unchanged.h).
+// A reconcile is skipped if the last one wrote nothing and no input has changed (unchanged.h).
 // Thread safety: reconcile from any thread, for different keys at once. Blocking: on requests.
 #pragma once
 

@@ -52,7 +52,7 @@ Count fewer(const api::WorkerScaling& scaling, int64_t wish, int64_t present,
 
 int64_t workersNeeded(const api::WorkerScaling& scaling, int64_t backlog) {
     constexpr int64_t kSecondsAMinute = 60;
-    constexpr int64_t kMost = int64_t{1} << 50;  // whoever has more wants every worker there is
+    constexpr int64_t kMost = int64_t{1} << 50;  // keeps the product below from overflowing
     int64_t work = std::min(backlog, kMost) * kSecondsAMinute;
     int64_t each = scaling.messagesPerWorker * scaling.drainTargetSeconds;
     return std::clamp(work / each + (work % each > 0 ? 1 : 0), scaling.minReplicas,
