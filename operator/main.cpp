@@ -95,14 +95,18 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
 constexpr std::chrono::seconds kOverdueBy{30};
 constexpr std::chrono::seconds kSweepEvery{30};
 
-struct ConfigFlags {
+struct WatchFlags {
     bool secrets = false;
+    bool nodeLeases = false;
 };
 
-void declare(CLI::App& app, ConfigFlags& flags) {
+void declare(CLI::App& app, WatchFlags& flags) {
     app.add_flag("--watch-secrets", flags.secrets,
                  "let changed Secrets reach the pods that use them by a rollout, as ConfigMaps do; "
                  "needs the right to watch them");
+    app.add_flag("--watch-node-leases", flags.nodeLeases,
+                 "mark the unreachable pods of a lost node as not ready before Kubernetes does; "
+                 "needs permission to watch Leases in kube-node-lease and to patch pods/status");
 }
 
 struct ChaosFlags {
@@ -122,12 +126,13 @@ void declare(CLI::App& app, ChaosFlags& flags) {
 
 struct Parts {
     Parts(runtime::Manager& manager, const runtime::ProcessOptions& options,
-          const reconcile::ExposureSettings& exposure, const ConfigFlags& config,
+          const reconcile::ExposureSettings& exposure, const WatchFlags& config,
           const ChaosFlags& flags)
         : operator_(manager, {.namespaces = options.namespaces,
                               .workers = options.workers,
                               .chaosRuns = flags.watch,
                               .secrets = config.secrets,
+                              .nodeLeases = config.nodeLeases,
                               .exposure = exposure}) {
         if (flags.nodes || flags.policies) {
             chaos::SweepOptions what;
@@ -150,7 +155,7 @@ struct Parts {
 
 int main(int argc, char** argv) {
     reconcile::ExposureSettings exposure;
-    ConfigFlags config;
+    WatchFlags config;
     ChaosFlags flags;
     return runtime::runProcess(
         argc, argv,

@@ -22,6 +22,7 @@ crds:
 
 watchNamespaces: []    # empty: all namespaces, with a ClusterRole. Otherwise a Role in each listed namespace, which must exist
 watchSecrets: false    # roll pods when a Secret they use changes, as for ConfigMaps. Grants the operator read access to Secrets
+watchNodeLeases: true  # take the pods of a lost node out of their Services within seconds. No effect with watchNamespaces
 
 replicas: 2
 workers: 4             # applications reconciled concurrently

@@ -12,6 +12,7 @@
 #include "plan/stateful/kept_template.h"
 #include "plan/status.h"
 #include "plan/tier.h"
+#include "plan/unreachable.h"
 
 namespace plan {
 namespace {
@@ -137,6 +138,8 @@ class Planner {
             }
         }
         findRemovals();
+        const auto readiness = readinessPatches(app_, observed_);
+        plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
         if (observes()) {
             letBe();
         }
@@ -260,7 +263,7 @@ class Planner {
 }  // namespace
 
 std::vector<PodRequest> pollsOf(const ScalableApp& app, const Observed& observed) {
-    std::vector<PodRequest> out;
+    auto out = reachabilityPolls(app, observed);
     for (const auto& tier : tiers()) {
         if (tier.polls == nullptr || !tier.wanted(app)) {
             continue;

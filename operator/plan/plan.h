@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,9 @@ struct PodAnswer {
 // The part of an answer that a plan depends on. Runs on the poller's thread, long after the plan,
 // so it must be pure and capture by value.
 using Digest = std::function<std::string(const PodAnswer&)>;
+
+// As a request's method: only open a TCP connection, which counts as an answer with status 200.
+inline constexpr const char* kConnectOnly = "TCP";
 
 // A request to a pod: a poll, which only reads, or a command.
 struct PodRequest {
@@ -118,6 +122,8 @@ struct Observed {
     std::map<std::string, base::WallTime> silentSince = {};
     // What came to the counts of the tiers' pods in the last ten to twenty seconds, by pod.
     std::map<std::string, Counts> countedLately = {};
+    // Nodes of the app's pods whose kubelet has missed a renewal of its Lease.
+    std::set<std::string> overdueNodes = {};
 };
 
 // One object in full, as our field manager wants it (server-side apply): identity, owner reference,
@@ -157,8 +163,8 @@ struct AnnotationPatch {
     bool operator==(const AnnotationPatch&) const = default;
 };
 
-// A change of an object that somebody else made and that is ours all the same, which nothing but a
-// patch can make: of a pod's resources. The server may refuse it: see Observed::refusedPatches.
+// A JSON patch of a child that the operator does not apply, such as a pod's resources or readiness.
+// The server may refuse it: see Observed::refusedPatches.
 struct Patch {
     std::string apiVersion;
     std::string kind;

@@ -164,6 +164,9 @@ struct Tier {
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
     bool outside = false;  // requests come by it before they come to the application's Service
     std::optional<ProxyRole> proxy = {};
+    // The name of a container port that the operator may connect to, in pods that a Service routes
+    // to (unreachable.h); null: the tier has no such pods.
+    const char* probePort = nullptr;
     // The polls whose answers it needs; null: none. Tiers may share a poll by using the same id.
     std::vector<PodRequest> (*polls)(const api::ScalableApp& app,
                                      const Observed& observed) = nullptr;

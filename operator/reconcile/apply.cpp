@@ -439,7 +439,9 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
                                  context.stop, patch.subresource);
     if (written) {
         context.wrote(Observer::scope(*type, key.namespace_), (*written)->meta().resourceVersion);
-        base::logInfo("resized", {{"kind", type->kind}, {"object", key.str()}});
+        base::logInfo(
+            "patched",
+            {{"kind", type->kind}, {"object", key.str()}, {"subresource", patch.subresource}});
         return true;
     }
     const auto& error = written.error();
@@ -451,6 +453,7 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
     if (passes) {
         return fail(patch.kind + " \"" + patch.name + "\"", error, applied);
     }
+    base::logInfo("patch refused", {{"object", key.str()}, {"error", error.str()}});
     applied.refused[patch.tier] = error.message.empty() ? error.str() : error.message;
     return true;
 }

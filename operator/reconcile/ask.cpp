@@ -11,6 +11,7 @@
 #include <boost/beast/http.hpp>
 #include <memory>
 
+#include "plan/plan.h"
 #include "reconcile/ask_redis.h"
 
 namespace reconcile {
@@ -156,6 +157,16 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     beast::flat_buffer buffer_;
 };
 
+void connectOnly(asio::io_context& io, const tcp::endpoint& server,
+                 std::chrono::milliseconds within, OnReply done) {
+    auto stream = std::make_shared<beast::tcp_stream>(io);
+    stream->expires_after(within);
+    stream->async_connect(server, [stream, done = std::move(done)](beast::error_code failed) {
+        done({.answer = failed ? std::nullopt : std::optional(Answer{.status = 200, .body = ""}),
+              .timedOut = failed == beast::error::timeout});
+    });
+}
+
 }  // namespace
 
 PodClient::PodClient(asio::io_context& io, size_t mostIdle)
@@ -170,6 +181,8 @@ void PodClient::send(const Question& question, OnReply done) {
         asio::post(io_, [done = std::move(done)] { done({}); });
     } else if (question.method == kRedisMethod) {
         askRedis(io_, question, std::move(done));
+    } else if (question.method == plan::kConnectOnly) {
+        connectOnly(io_, {address, question.port}, question.within, std::move(done));
     } else {
         std::make_shared<Exchange>(io_, *pool_, tcp::endpoint(address, question.port), question,
                                    std::move(done))

@@ -83,6 +83,9 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
             watchChaos(manager, one);
         }
     }
+    if (options.nodeLeases) {
+        watchNodeLeases(manager);
+    }
 }
 
 // The poller's thread calls members that are destroyed before it.
@@ -130,6 +133,27 @@ void Operator::watchChaos(runtime::Manager& manager, const std::string& namespac
                         return std::vector<kube::ObjectKey>{{run.key.namespace_, app}};
                     },
                     {.firstList = false, .burst = kBurst});
+}
+
+// A controller of its own, so that a renewal costs no reconcile of an application.
+void Operator::watchNodeLeases(runtime::Manager& manager) {
+    auto& informer =
+        manager.informer({.type = {"coordination.k8s.io", "v1", "leases", "Lease", true},
+                          .namespace_ = "kube-node-lease",
+                          .labelSelector = "",
+                          .fieldSelector = ""});
+    auto check = [this, &informer](const kube::ObjectKey& key, const runtime::ReconcileContext&) {
+        const auto lease = informer.store().get(key);
+        const auto result =
+            reconciler_.nodeLeases().check(key.name, lease ? lease->json() : base::Json());
+        for (const auto& app : result.affected) {
+            reconciler_.wake(app);
+            controller_.enqueue(app);
+        }
+        return result.dueIn ? runtime::Outcome::after(*result.dueIn) : runtime::Outcome::done();
+    };
+    runtime::relate(informer, manager.controller("node-lease", {.workers = 1}, check),
+                    runtime::itself());
 }
 
 Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,

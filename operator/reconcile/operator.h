@@ -25,8 +25,9 @@ namespace reconcile {
 struct OperatorOptions {
     std::vector<std::string> namespaces;  // empty: all
     int workers = 4;
-    bool chaosRuns = false;  // watched, to tell ChaosRunning: their definition is installed
-    bool secrets = false;    // it may watch them, to have changed ones reach the pods
+    bool chaosRuns = false;   // watched, to tell ChaosRunning: their definition is installed
+    bool secrets = false;     // it may watch them, to have changed ones reach the pods
+    bool nodeLeases = false;  // it may watch them, and patch the status of pods
     ExposureSettings exposure = {};
 };
 
@@ -44,6 +45,7 @@ class Operator {
     Reconciler::EnvironmentOrOutcome look(const api::ScalableApp& app, const base::Json& object,
                                           std::stop_token stop);
     void watchChaos(runtime::Manager& manager, const std::string& namespace_);
+    void watchNodeLeases(runtime::Manager& manager);
     // Kinds that were not there when the process started.
     void watchGatewayApi(runtime::Manager& manager);
     bool gatewaysSeen() const;

@@ -93,7 +93,8 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       images_(std::move(images)),
       passwords_(passwords),
       counts_(metrics),
-      podEvents_(client) {
+      podEvents_(client),
+      nodeLeases_(clock) {
     metrics_.define("scalableapp_ready", "gauge",
                     "1 when the ScalableApp's Ready condition is True, else 0");
     metrics_.define("scalableapp_stalled", "gauge",
@@ -237,6 +238,7 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
     out.environment = std::move(environment);
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
+    out.overdueNodes = nodeLeases_.overdueFor(object.meta().key, out.children);
     poll(object.meta().key, app, out, stop);
     return out;
 }
@@ -348,6 +350,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     stopPolling(key);
     counts_.forget(key);
     podEvents_.forget(key);
+    nodeLeases_.forget(key);
     rewrites_.forget(key);
     changedBack_.forget(key);
     unchanged_.forget(key);

@@ -23,6 +23,7 @@
 #include "plan/plan.h"
 #include "reconcile/apply.h"
 #include "reconcile/counts.h"
+#include "reconcile/node_leases.h"
 #include "reconcile/observe.h"
 #include "reconcile/passwords.h"
 #include "reconcile/pod_events.h"
@@ -37,8 +38,7 @@ namespace reconcile {
 class Reconciler {
   public:
     using EventSink = std::function<void(runtime::Event)>;
-    // What surrounds the app or, where that cannot be told yet, how the run ends. Empty: nothing is
-    // known of the surroundings.
+    // The app's environment or, if it cannot be read yet, the outcome of the reconcile.
     using EnvironmentOrOutcome = std::variant<plan::Environment, runtime::Outcome>;
     using ReadEnvironment = std::function<EnvironmentOrOutcome(
         const api::ScalableApp& app, const base::Json& object, std::stop_token stop)>;
@@ -56,6 +56,7 @@ class Reconciler {
     // Adds the counters in a poll's answer to the metrics, without a reconcile.
     void count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
+    NodeLeases& nodeLeases() { return nodeLeases_; }
 
   private:
     // A whole look at an app that is there.
@@ -94,6 +95,7 @@ class Reconciler {
     Passwords* passwords_;
     CountBook counts_;
     PodEvents podEvents_;
+    NodeLeases nodeLeases_;
 };
 
 }  // namespace reconcile

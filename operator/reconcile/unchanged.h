@@ -1,12 +1,12 @@
-// Apps at rest: what a look saw that found nothing to do. Another look at the very same would find
-// nothing to do either, and ends before a single tree is read or built.
+// Remembers the inputs of a reconcile that had nothing to do, so that another one with the same
+// inputs can end before it parses or builds any object.
 //
-//   if (book.has(key) && book.knows(key, fingerprintOf(*app, children))) {
+//   if (cache.has(key) && cache.knows(key, fingerprintOf(*app, children))) {
 //       return runtime::Outcome::done();
 //   }
 //   ...
 //   // Nothing was written, and time alone changes nothing.
-//   book.note(key, fingerprintOf(*app, children));
+//   cache.note(key, fingerprintOf(*app, children));
 //
 // Thread safety: all members of UnchangedCache from any thread.
 #pragma once
@@ -20,15 +20,14 @@
 
 namespace reconcile {
 
-// Everything of the caches that a plan goes by: the spec, which the generation stands for, the
-// status, and every child and chaos run by its version. Labels and annotations of the app are
-// nothing to it.
+// Covers every cached input of a plan: the generation, the status, and the resourceVersion of each
+// child and chaos run. The app's labels and annotations do not affect a plan.
 std::string fingerprintOf(const kube::Object& app, const std::vector<kube::ObjectPtr>& children,
                           const std::vector<kube::ObjectPtr>& runs = {});
 
 class UnchangedCache {
   public:
-    // Whether there is anything to compare a sight with: making one goes through all children.
+    // Check this first, because computing a fingerprint reads all children.
     bool has(const kube::ObjectKey& app) const;
     bool knows(const kube::ObjectKey& app, const std::string& fingerprint) const;
     void note(const kube::ObjectKey& app, std::string fingerprint);

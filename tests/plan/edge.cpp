@@ -22,7 +22,9 @@ std::string makeFolder() {
 
 // What the container does before its nginx.
 void start(const std::string& folder) {
-    std::string script = plan::nginxStart();
+    std::string script = plan::nginxStart("shop-origin");
+    // Stands in for the cluster's DNS at the moment of the start.
+    script = std::regex_replace(script, std::regex("getent hosts"), "echo 127.0.0.1");
     script = std::regex_replace(script, std::regex("/tmp/"), folder + "/");
     script = std::regex_replace(script, std::regex("while sleep(.|\n)*"), "");
     auto done = e2e::run({"/usr/bin/env", kEdgeKey, "/bin/sh", "-c", script});

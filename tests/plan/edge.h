@@ -27,7 +27,7 @@ std::string nginxRefuses(const plan::NginxModel& model);
 class EdgeProcess {
   public:
     enum class Connections { Few, AsDeployed };
-    // Starts it and waits until it listens. `model.webHost` has to be an address. Few: what every
+    // Starts it and waits until it listens. No DNS server answers it. Few: what every
     // machine's limits allow.
     EdgeProcess(const plan::NginxModel& model, int webPort,
                 Connections connections = Connections::Few);

@@ -4,6 +4,9 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cctype>
@@ -80,6 +83,39 @@ class Edge : public testing::Test {
 
     static std::string cache(const Answer& answer) { return answer.header("X-Cache"); }
 };
+
+size_t occurrences(const std::string& text, const std::string& words) {
+    size_t out = 0;
+    for (size_t at = text.find(words); at != std::string::npos; at = text.find(words, at + 1)) {
+        ++out;
+    }
+    return out;
+}
+
+TEST_F(Edge, ConnectsAgainWhenAPodOfTheWebOriginCannotBeReached) {
+    const OwnPort closed;
+    EdgeProcess edge(edgeModel(), closed);
+    EXPECT_EQ(edge.get("/", "", "POST").status, 502);
+    EXPECT_EQ(occurrences(edge.log(), "connect() failed"), 5U) << edge.log();
+}
+
+TEST_F(Edge, NeverRepeatsARequestThatAPodMayHaveReceived) {
+    const OwnPort port;
+    listen(port.fd(), 8);
+    EdgeProcess edge(edgeModel(), port);
+    const std::jthread crash([&] { close(accept(port.fd(), nullptr, nullptr)); });
+    EXPECT_EQ(edge.get("/", "", "POST").status, 502);
+    pollfd waiting{.fd = port.fd(), .events = POLLIN, .revents = 0};
+    EXPECT_EQ(poll(&waiting, 1, 0), 0) << "the edge has connected again";
+}
+
+TEST_F(Edge, ReachesTheWebOriginWhileDnsDoesNotAnswer) {
+    Origin origin;
+    auto model = edgeModel();
+    model.webHost = "shop-origin";
+    EdgeProcess edge(model, origin.port());
+    EXPECT_THAT(edge.get("/a%2Fb?c=%20", "", "POST").body, HasSubstr("1 /a%2Fb?c=%20 "));
+}
 
 TEST_F(Edge, ServesRangesThatTheOriginDoesNotAnnounce) {
     Origin origin;

@@ -8,6 +8,7 @@
 {{- $policy := .Values.networkPolicy | default dict -}}
 {{- if $policy.applications }}{{ $args = append $args (printf "--proxy-policies=%s" (toJson ($policy.from | default list)) | quote) }}{{ end -}}
 {{- if .Values.watchSecrets }}{{ $args = append $args "--watch-secrets" }}{{ end -}}
+{{- if include "scalableapp.watchesNodeLeases" . }}{{ $args = append $args "--watch-node-leases" }}{{ end -}}
 {{- if .Values.chaos.enabled }}{{ $args = append $args "--watch-chaos-runs" }}{{ end -}}
 {{- /* Overdue faults are given back by the operator too, should no chaos process be left to do it. */ -}}
 {{- $sweeps := and .Values.chaos.enabled .Values.chaos.nodeFaults -}}
@@ -94,6 +95,11 @@ spec:
       {{- include "scalableapp.selector" (dict "root" $ "component" "operator") | nindent 6 }}
 {{- end }}
 
+{{/* Also when the value is missing, as after an upgrade with --reuse-values. */}}
+{{- define "scalableapp.watchesNodeLeases" -}}
+{{- if and (ne (toString .Values.watchNodeLeases) "false") (not .Values.watchNamespaces) }}true{{ end -}}
+{{- end }}
+
 {{/* `(.Values.exposure)`: an upgrade with --reuse-values has no values that are newer than its release. */}}
 {{/* The operator's permissions in the namespaces it watches. It does not read an application's Secrets: a missing one
      shows in the status of the pod that waits for it. No pod waits for an Ingress certificate, so the operator may get the
@@ -172,6 +178,14 @@ spec:
 - apiGroups: [""]
   resources: [pods/resize]  # other resources for web pods that run
   verbs: [patch]
+{{- if include "scalableapp.watchesNodeLeases" . }}
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]  # those of the kubelets, in kube-node-lease
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [pods/status]  # the Ready condition of pods on a lost node
+  verbs: [patch]
+{{- end }}
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]

@@ -156,6 +156,7 @@ Tier cacheTier() {
             .intents = intents,
             .state = cacheState,
             .hop = hop,
+            .probePort = "members",
             .polls = cachePolls,
             .bindings = bindings,
             .remedies = {

@@ -31,13 +31,17 @@ constexpr const char* kContainer = "nginx";
 constexpr const char* kConfigAnnotation = "scalableapp.dev/nginx.conf";
 constexpr int64_t kUser = 101;  // "nginx" of the image
 
+std::string webHostOf(const ScalableApp& app) {
+    return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
+}
+
 std::string configOf(const ScalableApp& app) {
     auto check = healthCheckOf(app);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
     const auto exposure = app.loadBalancer.exposure;
     return nginxConfig({.app = app.name,
-                        .webHost = originName(app) + "." + app.namespace_ + ".svc.cluster.local",
+                        .webHost = webHostOf(app),
                         .healthPath = reachable ? check.path : "",
                         .healthHeaders = check.headers,
                         .originSeconds = originSeconds(app),
@@ -69,7 +73,7 @@ Json containerOf(const ScalableApp& app) {
     };
     return {{"name", kContainer},
             {"image", app.cdn->image},
-            {"command", Json::array({"/bin/sh", "-c", nginxStart()})},
+            {"command", Json::array({"/bin/sh", "-c", nginxStart(webHostOf(app))})},
             {"env", Json::array({edgeKeyVariable(app)})},
             {"ports", Json::array({port(kWebPort, kEdgePort), port("admin", kEdgeAdminPort)})},
             {"resources", proxyResources(app.cdn->resources)},
@@ -286,6 +290,7 @@ Tier cdnTier() {
         .hop = cdnHop,
         .proxy =
             ProxyRole{.behind = "loadBalancer", .rolledOut = edgesCurrent, .serves = edgesServe},
+        .probePort = "admin",
         .polls = edgePolls,
         .counts = edgeCounts,
         .countMetrics =

@@ -46,6 +46,7 @@ int64_t longestStay(const api::Cdn& cdn) {
 std::string commonPart(const NginxModel& model) {
     std::string out =
         "    include /tmp/resolver.conf;\n"
+        "    include /tmp/web-address.conf;\n"
         "    default_type application/octet-stream;\n"
         "    server_tokens off;\n"
         "    absolute_redirect off;\n"
@@ -104,6 +105,11 @@ std::string commonMaps() {
            "    map $http_host $edge_host {\n"
            "        \"\" localhost;\n"
            "        default $http_host;\n"
+           "    }\n"
+           // The request has no body, or one that fits into nginx's buffer.
+           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n"
+           "        \"~^[0-9]{0,4}$\" 1;\n"
+           "        default 0;\n"
            "    }\n"
            "    map $request_uri $edge_path {\n"
            "        \"~^(?<edge_raw>[^?]*)\" $edge_raw;\n"

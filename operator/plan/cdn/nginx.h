@@ -57,7 +57,7 @@ struct NginxModel {
 std::string nginxConfig(const NginxModel& model);
 
 // For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
-std::string nginxStart();
+std::string nginxStart(const std::string& webHost);
 
 // Before a pod ends: answers carry "Connection: close" from now on.
 std::string nginxLeave(int64_t drainSeconds);

@@ -1,6 +1,53 @@
 #include "plan/cdn/nginx_parts.h"
 
 namespace plan::nginx {
+namespace {
+
+constexpr int64_t kConnectAttempts = 5;
+
+// The web origin is a Service, which routes each new connection to one of its pods, including those
+// on a lost node. A request is sent again only if no connection was made, so any method is safe.
+std::string attemptLocation(int64_t attempt, const std::string& pass) {
+    std::string out = "        location @attempt-" + number(attempt) + " {\n";
+    if (attempt > 1) {
+        out +=
+            "            if ($upstream_connect_time ~ \"[0-9]$\") {\n"
+            "                return 502;\n"
+            "            }\n"
+            // The first attempt has failed before it had an address.
+            "            if ($upstream_connect_time = \"\") {\n"
+            "                set $edge_origin $edge_web_address;\n"
+            "            }\n";
+    }
+    if (attempt < kConnectAttempts) {
+        out +=
+            "            resolver_timeout 500ms;\n"
+            "            proxy_connect_timeout 250ms;\n"
+            "            error_page 502 504 = @attempt-" +
+            number(attempt + 1) + ";\n";
+    } else {
+        out += "            proxy_connect_timeout 1500ms;\n";
+    }
+    return out + "            proxy_request_buffering on;\n" + pass + "        }\n";
+}
+
+std::string webServer(const std::string& name, const std::string& settings,
+                      const std::string& pass) {
+    std::string out = "    server {\n        listen " + socketOf(name) + ";\n" + settings +
+                      "        recursive_error_pages on;\n"
+                      "        location / {\n"
+                      "            error_page 463 = @attempt-1;\n"
+                      "            if ($edge_repeatable) {\n"
+                      "                return 463;\n"
+                      "            }\n" +
+                      pass + "        }\n";
+    for (int64_t attempt = 1; attempt <= kConnectAttempts; ++attempt) {
+        out += attemptLocation(attempt, pass);
+    }
+    return out + "    }\n";
+}
+
+}  // namespace
 
 // The origins from this one on: each step asks its own and then the next step.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index) {
@@ -54,9 +101,10 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
                "            proxy_ssl_verify_depth 4;\n"
                "            proxy_ssl_trusted_certificate /tmp/ca.crt;\n";
     }
-    out += std::string("            proxy_pass ") + (tls ? "https" : "http") +
-           "://$edge_origin:" + port + ";\n";
-    return inner("origin-" + origin.name, out);
+    std::string pass = std::string("            proxy_pass ") + (tls ? "https" : "http") +
+                       "://$edge_origin:" + port + ";\n";
+    std::string name = "origin-" + origin.name;
+    return origin.isWeb() ? webServer(name, out, pass) : inner(name, out + pass);
 }
 
 }  // namespace plan::nginx

@@ -4,10 +4,11 @@
 
 namespace plan {
 
-std::string nginxStart() {
+std::string nginxStart(const std::string& webHost) {
     return filled(kCdnStartSh, {{"port", std::to_string(kEdgePort)},
                                 {"adminPort", std::to_string(kEdgeAdminPort)},
-                                {"config", kEdgeConfigFolder}});
+                                {"config", kEdgeConfigFolder},
+                                {"webHost", webHost}});
 }
 
 std::string nginxLeave(int64_t drainSeconds) {

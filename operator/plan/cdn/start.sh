@@ -13,6 +13,10 @@ while read -r word address _; do
     fi
 done </etc/resolv.conf
 echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
+# The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
+address=$(timeout 5 getent hosts "{{webHost}}." | { read -r first _ && echo "$first"; }) || address="{{webHost}}"
+case $address in *:*) address="[$address]" ;; esac
+echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
 # Load balancers believe the address of a visitor from those who have the key.
 echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
 for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do

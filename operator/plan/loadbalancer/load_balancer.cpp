@@ -334,6 +334,7 @@ Tier loadBalancerTier() {
         .hop = balancerHop,
         .proxy =
             ProxyRole{.behind = kWebTier, .rolledOut = balancerCurrent, .serves = balancersServe},
+        .probePort = "admin",
         .polls = circuitPolls,
         .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
                               "1 while a circuit breaker of the ScalableApp is open or "

@@ -138,6 +138,7 @@ Tier queueTier() {
         .intents = intents,
         .state = queueState,
         .hop = hop,
+        .probePort = "metrics",
         .polls = polls,
         .bindings = bindings,
         .remedies = {{"QueueNotReplicated",

@@ -216,6 +216,7 @@ Tier webTier() {
             .intents = intents,
             .state = webState,
             .hop = webHop,
+            .probePort = kWebPort,
             .conditionMetrics = {{kScalingCondition, "scalableapp_autoscaling_active",
                                   "1 while the ScalableApp's autoscaler knows how busy its pods "
                                   "are, else 0; absent where none is asked for"}},

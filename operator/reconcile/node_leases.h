@@ -1,0 +1,60 @@
+// Tracks which kubelets have missed a renewal of their node's Lease. Kubernetes waits for five missed
+// renewals by default; one is reason enough to probe the node's pods (plan/unreachable.h).
+//
+//   auto result = leases.check("node-1", lease);     // on each change, and after result.dueIn
+//   for (const auto& app : result.affected) { enqueue(app); }
+//   observed.overdueNodes = leases.overdueFor(app, observed.children);
+//
+// Renewals are timed by the operator's clock, so a node's clock matters only for the first one.
+// Thread safety: from any thread.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/json.h"
+#include "kube/object.h"
+
+namespace reconcile {
+
+class NodeLeases {
+  public:
+    struct Result {
+        // The applications with a pod on the node, if it has just become overdue or recovered.
+        std::vector<kube::ObjectKey> affected;
+        std::optional<std::chrono::milliseconds> dueIn;
+    };
+
+    explicit NodeLeases(const base::Clock& clock) : clock_(clock) {}
+
+    // `lease`: null if it was deleted.
+    Result check(const std::string& node, const base::Json& lease);
+
+    // Also records the nodes that the application's pods run on.
+    std::set<std::string> overdueFor(const kube::ObjectKey& app,
+                                     const std::vector<base::Json>& children);
+    void forget(const kube::ObjectKey& app);
+
+  private:
+    struct Renewal {
+        std::string renewTime;
+        base::SteadyTime nextDue;
+    };
+
+    std::optional<std::chrono::milliseconds> timeLeft(const std::string& node,
+                                                      const base::Json& lease);
+
+    const base::Clock& clock_;
+    std::mutex mutex_;
+    std::map<std::string, Renewal> renewals_;
+    std::set<std::string> overdue_;
+    std::map<kube::ObjectKey, std::set<std::string>> nodesOfApps_;
+};
+
+}  // namespace reconcile
