@@ -8,6 +8,7 @@ import subprocess
 import sys
 from typing import Any
 
+import agent
 import data_directory
 import diverged_wal
 import first_member
@@ -48,13 +49,13 @@ def check_version(data):
         refuse(f"the data is of PostgreSQL {of_data}, and the image has {of_image}: choose an image of PostgreSQL {of_data}")
 
 
-def publish_tags(ha, volume, tags):
+def publish_tags(ha, volume, tags, checks):
     """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
     configured = ha.get_effective_tags
 
     def with_ours(self):
         full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), **tags, **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)),
+        return {**configured(self), **tags, **checks.tags(), **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)),
                 **({"diskFull": True} if full else {})}
 
     ha.get_effective_tags = with_ours
@@ -73,6 +74,7 @@ def avoid_huge_pages(bootstrap: Any) -> None:
 
 
 def prepare(file):
+    from patroni.api import RestApiHandler
     from patroni.dcs.kubernetes import Kubernetes
     from patroni.ha import Ha
     from patroni.postgresql import Postgresql
@@ -98,7 +100,7 @@ def prepare(file):
     avoid_huge_pages(Bootstrap)
     tags = {}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
-    publish_tags(Ha, volume, tags)
+    publish_tags(Ha, volume, tags, agent.install(Ha, RestApiHandler))
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <string>
 #include <tuple>
 
@@ -83,11 +84,72 @@ std::optional<Cause> stoppedServer(const DatabaseCluster& cluster) {
             return Cause{.reason = "PostgreSQLDown",
                          .subject = member.name,
                          .detail = "PostgreSQL does not start: see `kubectl logs " + member.name +
-                                   "`, and take back the last change of `database.parameters`",
+                                   "`, and revert the last change of `database.parameters`",
                          .since = ""};
         }
     }
     return std::nullopt;
+}
+
+std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return std::nullopt;
+    }
+    const std::string psql =
+        "`kubectl scalableapp psql " + app.name + " -n " + app.namespace_ + " -- ";
+    const std::string secret = "the Secret `" + databaseBindingName(app) + "`";
+    const std::map<std::string, std::string> details{
+        {"DatabaseMissing", "the database in " + secret +
+                                " does not exist; to create an empty one: " + psql +
+                                "-d postgres -c 'create database app owner app'`"},
+        {"LoginFailed", "PostgreSQL refuses the login in " + secret +
+                            "; restore the Secret, or set its password: " + psql +
+                            "-c '\\password app'`"},
+        {"ReadOnly",
+         "the application's transactions are read-only; find the setting "
+         "`default_transaction_read_only` and reset it: " +
+             psql + "-c '\\drds'`"},
+        {kTooManyConnections,
+         "PostgreSQL refuses new connections; use smaller connection pools, or "
+         "raise `max_connections` in `database.parameters`"}};
+    auto found = details.find(primary->login);
+    if (found == details.end()) {
+        return std::nullopt;
+    }
+    return Cause{.reason = found->first, .subject = "", .detail = found->second, .since = ""};
+}
+
+std::optional<Cause> lostData(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                              int64_t size) {
+    if (std::ssize(cluster.members) < size ||
+        !std::ranges::all_of(cluster.members, &DatabaseMember::noData)) {
+        return std::nullopt;
+    }
+    const auto scope = databaseWriteName(app);
+    return Cause{.reason = "DataMissing",
+                 .subject = "",
+                 .detail =
+                     "the database had data, and every member's volume is empty; restore a "
+                     "PVC, or start with an empty database: `kubectl -n " +
+                     app.namespace_ + " delete endpoints " + scope + " " + scope + "-sync " +
+                     scope + "-config`",
+                 .since = "",
+                 .needsHelp = true};
+}
+
+std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+    auto stalled = std::ranges::find_if(cluster.members, &DatabaseMember::stalled);
+    if (stalled == cluster.members.end() || cluster.primary() == nullptr) {
+        return std::nullopt;
+    }
+    return Cause{.reason = "StandbyCannotFollow",
+                 .subject = stalled->name,
+                 .detail = "it receives no WAL from " + cluster.primary()->name +
+                           " and serves no reads; if that WAL was removed, it clones the primary "
+                           "again by itself; otherwise see `kubectl -n " +
+                           app.namespace_ + " logs " + stalled->name + "`",
+                 .since = ""};
 }
 
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
@@ -136,9 +198,9 @@ std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseClu
             hadTimeToConnect(readySince, now)) {
             return Cause{.reason = "StandbyCannotFollow",
                          .subject = member->name,
-                         .detail = "it gets no WAL from " + cluster.primary()->name +
-                                   "; if its log says that the WAL was removed, let it copy the "
-                                   "primary anew: `kubectl -n " +
+                         .detail = "it receives no WAL from " + cluster.primary()->name +
+                                   "; if its log says that the WAL was removed, let it clone the "
+                                   "primary again: `kubectl -n " +
                                    app.namespace_ + " delete pvc/data-" + member->name + " pod/" +
                                    member->name + "`",
                          .since = ""};

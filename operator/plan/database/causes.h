@@ -15,6 +15,9 @@
 
 namespace plan {
 
+// The one reason of brokenLogin() with which the open connections still work.
+inline constexpr const char* kTooManyConnections = "TooManyConnections";
+
 std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster);
 
 // The members go on with the time zone that they had.
@@ -22,11 +25,21 @@ std::optional<Cause> unknownTimeZone(const api::Database& database, const Databa
 
 std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
 
+// The primary runs, and the application's login does not work.
+std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseCluster& cluster);
+
+// The cluster once had data, and now all `size` members have an empty volume.
+std::optional<Cause> lostData(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                              int64_t size);
+
+// A standby that has found that it receives no WAL, and so is not ready.
+std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster);
+
 // Standbys run, and none has taken over for longer than a failover takes.
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now);
 
-// A standby that answers queries and gets no WAL from a primary that runs.
+// A standby with an older bundle, which stays ready although it receives no WAL.
 std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                   const std::vector<const base::Json*>& readyPods,
                                   base::WallTime now);

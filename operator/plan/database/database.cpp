@@ -4,6 +4,7 @@
 
 #include "plan/common/children.h"
 #include "plan/common/network_policy.h"
+#include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
@@ -159,15 +160,19 @@ Tier databaseTier() {
         .state = databaseState,
         .lingering = lingering,
         .hop = databaseHop,
+        .probePort = "patroni",
         .polls = databasePolls,
         .bindings = bindings,
         .remedies = {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},
             {"StandbyBehind",
              "see what it waits for, its disk as a rule: kubectl -n $NS logs -l $PODS --tail=20"},
-            {"StandbyCannotFollow",
-             "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix; the message says how to "
-             "copy the primary anew"},
+            {"StandbyCannotFollow", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
+            {"DataMissing", "restore a PVC, or run the command in the message to start empty"},
+            {"DatabaseMissing", "run the command in the message to create an empty database"},
+            {"LoginFailed", "restore the Secret, or run the command in the message"},
+            {"ReadOnly", "reset `default_transaction_read_only` for the role or the database"},
+            {kTooManyConnections, "raise `max_connections` in `database.parameters`"},
             {"NoSafeStandby",
              "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
              "says how to promote a standby instead"},

@@ -57,7 +57,8 @@ std::string clusterDigest(const PodAnswer& answer) {
         out.push_back({member.name, member.role, member.state, member.timeline,
                        member.lagBytes < 0 ? -1 : coarseLagMiB(member.lagBytes),
                        member.restartPending, member.onlyLowersLimits, member.diskFull,
-                       member.unknownTimeZone, wal.path, wal.bytes, wal.keptBytes, wal.commits});
+                       member.unknownTimeZone, wal.path, wal.bytes, wal.keptBytes, wal.commits,
+                       member.login, member.stalled, member.noData, member.waiting});
     }
     return base::dumpJson(out);
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "api/labels.h"
+#include "base/text.h"
 #include "plan/database/names.h"
 
 namespace plan {
@@ -15,6 +16,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr int64_t kMostFailoverLagBytes = 1 << 20;
+constexpr size_t kLongestMessage = 160;
 
 std::string megabytes(int64_t count) {
     return std::to_string(count) + "MB";
@@ -259,7 +261,16 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .onlyLowersLimits = onlyLowersLimits(member),
              .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false),
              .unknownTimeZone = base::textAt(member, "/tags/unknownTimeZone"),
-             .divergedWal = divergedWalOf(member)});
+             .divergedWal = divergedWalOf(member),
+             .login = base::textAt(member, "/tags/login"),
+             .stalled = base::boolAt(member, "/tags/stalled").value_or(false),
+             .noData = base::boolAt(member, "/tags/noData").value_or(false),
+             .waiting =
+                 base::oneLine(base::textAt(member, "/tags/waiting").substr(0, kLongestMessage))});
+        // Patroni reports `streaming` for a moment at each of its attempts to connect.
+        if (auto& added = out.members.back(); added.stalled && added.state == "streaming") {
+            added.state = "running";
+        }
     }
     return out;
 }

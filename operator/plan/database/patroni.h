@@ -53,6 +53,11 @@ struct DatabaseMember {
     bool diskFull = false;
     std::string unknownTimeZone = {};
     std::optional<DivergedWal> divergedWal = {};
+    // Tags of operator/patroni/agent.py, which an older bundle lacks.
+    std::string login = {};    // of a primary: "Checking", "Works", or why the binding does not
+    bool stalled = false;      // a standby that does not receive the primary's newer WAL
+    bool noData = false;       // its volume is empty, and there is no primary to clone
+    std::string waiting = {};  // Patroni's last message, while there is no leader
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }

@@ -109,7 +109,8 @@ Json postgresContainer(const ScalableApp& app) {
         {"volumeMounts",
          Json::array({mount("data", "/data"), mount("patroni", "/patroni", true),
                       mount("settings", "/etc/patroni", true), mount("tmp", "/tmp"),
-                      mount("run", "/var/run/postgresql"), mount("shared", "/dev/shm"), passwd})}};
+                      mount("run", "/var/run/postgresql"), mount("shared", "/dev/shm"), passwd,
+                      mount("binding", "/bindings/database", true)})}};
 }
 
 Json settingsVolume() {
@@ -119,14 +120,24 @@ Json settingsVolume() {
                                      annotationFile("passwd", kPasswdAnnotation)})}}}};
 }
 
-Json volumes() {
+// Unlike a variable it follows the Secret, so the login check uses what a new web pod would get.
+Json bindingVolume(const ScalableApp& app) {
+    auto items = Json::array();
+    for (const char* key : {"username", "password", "database"}) {
+        items.push_back({{"key", key}, {"path", key}});
+    }
+    return {{"name", "binding"},
+            {"secret", {{"secretName", databaseBindingName(app)}, {"items", std::move(items)}}}};
+}
+
+Json volumes(const ScalableApp& app) {
     auto empty = [](const char* name, bool inMemory) {
         return Json{{"name", name},
                     {"emptyDir", inMemory ? Json{{"medium", "Memory"}} : Json::object()}};
     };
     // Parallel queries share memory by files there, and the 64 MiB of a container are soon full.
     return Json::array({empty("patroni", false), empty("tmp", false), empty("run", true),
-                        empty("shared", true), settingsVolume()});
+                        empty("shared", true), settingsVolume(), bindingVolume(app)});
 }
 
 // With the server's resources it adds nothing to those of the pod, and `database.resources` is
@@ -272,7 +283,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
                spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, kDatabaseTier))},
               {"initContainers", Json::array({bringPatroni(app, observed)})},
               {"containers", Json::array({postgresContainer(app)})},
-              {"volumes", volumes()}};
+              {"volumes", volumes(app)}};
     if (auto zones = zonesOf(app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
     }

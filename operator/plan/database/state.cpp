@@ -77,10 +77,23 @@ bool takesWrites(const ScalableApp& app, const Database& database) {
             synchronousStandby(database) != nullptr);
 }
 
+// In Patroni's words; empty: there is a leader, or the members have an older bundle.
+std::string whyNoLeader(const DatabaseCluster& cluster) {
+    for (const auto& member : cluster.members) {
+        if (!member.waiting.empty() && !cluster.hasLeader()) {
+            return "Patroni of " + member.name + ": " + member.waiting;
+        }
+    }
+    return "";
+}
+
 std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, base::WallTime now) {
     // A full disk explains whatever else fails.
     if (auto full = fullDisk(app, database.cluster)) {
         return full;
+    }
+    if (auto lost = lostData(app, database.cluster, database.members)) {
+        return lost;
     }
     auto ofPods = rootCause(database.workload);
     auto waiting = noSafeStandby(app, database.cluster, now);
@@ -96,6 +109,9 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
     if (waiting) {
         return waiting;
     }
+    if (auto stalled = stalledStandby(app, database.cluster)) {
+        return stalled;
+    }
     if (auto stuck = stuckStandby(app, database.cluster, database.workload.readyPods, now)) {
         return stuck;
     }
@@ -106,6 +122,10 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
                                std::to_string(kPatroniPort) +
                                ": a NetworkPolicy has to let the operator's pods get there",
                      .since = ""};
+    }
+    if (auto waits = whyNoLeader(database.cluster); ofPods && !waits.empty()) {
+        ofPods->detail = waits;  // says more than the probe that fails because of it
+        ofPods->fix.clear();
     }
     return ofPods;
 }
@@ -124,7 +144,10 @@ std::string doingOf(const ScalableApp& app, const Database& database) {
     if (database.streaming < app.database->replicas) {
         return "WaitingForStandbys";
     }
-    return takesWrites(app, database) ? "" : "WaitingForSynchronousStandby";
+    if (!takesWrites(app, database)) {
+        return "WaitingForSynchronousStandby";
+    }
+    return database.cluster.primary()->login == "Checking" ? "CheckingLogin" : "";
 }
 
 std::string standbysOf(const ScalableApp& app, const Database& database) {
@@ -136,7 +159,13 @@ std::string progressOf(const ScalableApp& app, const Database& database) {
     const auto* primary = database.cluster.primary();
     std::string out = countOf(database.ready, database.members) + ", " +
                       (primary == nullptr ? "no primary" : "primary " + primary->name);
-    return app.database->replicas == 0 ? out : out + ", " + standbysOf(app, database);
+    if (app.database->replicas > 0) {
+        out += ", " + standbysOf(app, database);
+    }
+    if (auto waits = whyNoLeader(database.cluster); !waits.empty()) {
+        out += "; " + waits;
+    }
+    return out;
 }
 
 ExtraCondition replication(const ScalableApp& app, const Database& database) {
@@ -172,6 +201,9 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
              {"state", member.state.substr(0, kLongestState)}};
     if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
         out["zone"] = zone;
+    }
+    if (&member == database.cluster.primary()) {
+        out["login"] = member.login.empty() ? "NotChecked" : member.login.substr(0, kLongestState);
     }
     if (member.timeline > 0) {
         out["timeline"] = member.timeline;
@@ -282,6 +314,12 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
     out.settled = out.doing.empty();
+    if (auto problem = brokenLogin(app, database.cluster)) {
+        const bool fatal = problem->reason != kTooManyConnections;
+        out.cause = fatal || !out.cause ? problem : out.cause;
+        out.serving = out.serving && !fatal;
+        out.settled = out.settled && !fatal;
+    }
     out.summary = summaryOf(database);
     out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
     followTimeline(app, database, out);

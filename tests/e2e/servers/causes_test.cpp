@@ -151,24 +151,84 @@ TEST_F(ServerCauses, ABrokerThatBlocksPublishers) {
     EXPECT_TRUE(becomesReady("shop", 300s));
 }
 
-TEST_F(ServerCauses, AStandbyThatCannotFollow) {
+class DatabaseChecks : public ServerCauses {
+  protected:
+    // Runs the command that the message of `Ready` gives in its last pair of backticks.
+    void followAdvice(const std::string& input = "") const {
+        auto message = base::textAt(condition("shop", "Ready"), "/message");
+        message.erase(message.rfind('`'));
+        const auto command = message.substr(message.rfind('`') + 1);
+        auto done =
+            run({"/bin/sh", "-c",
+                 "PATH=" E2E_PLUGIN_FOLDER ":$PATH; $KUBECTL " + command.substr(command.find(' '))},
+                input);
+        ASSERT_TRUE(done.ok()) << command << ": " << done.err;
+    }
+};
+
+TEST_F(DatabaseChecks, ALostDatabaseAndLostDataAreNamedWithACommandThatWorks) {
+    apply(withDatabase("replicas: 0"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/database/members/0/login"), "Works");
+
+    ASSERT_TRUE(kubectl({"exec", "shop-pg-0", "-c", "postgres", "--", "dropdb", "app"}).ok());
+    ASSERT_TRUE(readySays("database: DatabaseMissing"));
+    EXPECT_TRUE(conditionIs("shop", "DatabaseReady", "False"));
+    ASSERT_NO_FATAL_FAILURE(followAdvice());
+    ASSERT_TRUE(becomesReady("shop"));
+
+    ASSERT_TRUE(kubectl({"delete", "pvc/data-shop-pg-0", "pod/shop-pg-0"}).ok());
+    ASSERT_TRUE(readySays("database: DataMissing"));
+    ASSERT_NO_FATAL_FAILURE(followAdvice());
+    ASSERT_TRUE(becomesReady("shop", 240s));
+}
+
+TEST_F(DatabaseChecks, AnEditedSecretAndAReadOnlyRoleAreNamed) {
+    apply(withDatabase("replicas: 0"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    ASSERT_TRUE(kubectl({"patch", "secret", "shop-database", "-p",
+                         R"({"stringData":{"password":"another"}})"})
+                    .ok());
+    ASSERT_TRUE(readySays("database: LoginFailed"));
+    ASSERT_NO_FATAL_FAILURE(followAdvice("another\nanother\n"));
+    ASSERT_TRUE(becomesReady("shop"));
+
+    ask(primary(), "alter role app set default_transaction_read_only = on");
+    ASSERT_TRUE(readySays("database: ReadOnly"));
+    ASSERT_NO_FATAL_FAILURE(followAdvice());
+    ask(primary(), "alter role app reset all; alter role app connection limit 0");
+    ASSERT_TRUE(readySays("database: TooManyConnections"));
+    EXPECT_TRUE(conditionIs("shop", "Ready", "True"));
+}
+
+TEST_F(DatabaseChecks, AStandbyThatCannotFollowServesNoReadsAndIsClonedAgain) {
     apply(withDatabase("replicas: 1") + "  deletionPolicy: Delete\n");
     ASSERT_TRUE(becomesReady("shop", 240s));
-    std::string standby = primary() == "shop-pg-0" ? "shop-pg-1" : "shop-pg-0";
+    const std::string leader = primary();
+    const std::string standby = leader == "shop-pg-0" ? "shop-pg-1" : "shop-pg-0";
     // While the standby is locked out, the primary writes more WAL than it keeps.
     auto alone = [&](const std::string& sql) {
-        ask(primary(), "set synchronous_commit = local; " + sql);
+        ask(leader, "set synchronous_commit = local; " + sql);
     };
     alone("alter role replicator nologin");
     alone("select pg_terminate_backend(pid) from pg_stat_replication");
+    alone("create table orders as select generate_series(1, 100)");
     alone(
         "select pg_logical_emit_message(false, '', ''), pg_switch_wal() from generate_series(1, "
         "24)");
     alone("checkpoint");
-    alone("alter role replicator login");
     ASSERT_TRUE(readySays("database: StandbyCannotFollow \"" + standby + "\""));
-    ASSERT_TRUE(kubectl({"delete", "pvc/data-" + standby, "pod/" + standby}).ok());
+    ASSERT_TRUE(eventually(60s, "only the primary serves reads", [&] {
+        return readyPods("shop", "database").size() == 1 &&
+               field("service", "shop-pg-ro", "/spec/selector/scalableapp.dev~1role").empty();
+    }));
+    EXPECT_EQ(ask(standby, "select pg_is_in_recovery()"), "t\n") << "wiped without evidence";
+
+    alone("alter role replicator login");
     ASSERT_TRUE(becomesReady("shop", 240s));
+    EXPECT_EQ(ask(standby, "select count(*) from orders"), "100\n");
+    EXPECT_NE(kubectl({"logs", standby, "-c", "postgres"}).out.find("cloning the primary again"),
+              std::string::npos);
 
     ASSERT_TRUE(kubectl({"delete", "scalableapp", "shop"}).ok());
     EXPECT_TRUE(eventually(120s, "its claims go with it",

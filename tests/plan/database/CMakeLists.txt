@@ -7,7 +7,8 @@ add_test(NAME unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne COMMAND pyth
 add_test(NAME unit.DatabaseMembers.StartOnWhatACrashLeft COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/data_directory_test.py)
 add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/handover_test.py)
 add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
+add_test(NAME unit.DatabaseMembers.CheckTheirLoginAndTheirProgress COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_test.py)
 set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne
                      unit.DatabaseMembers.StartOnWhatACrashLeft unit.DatabaseMembers.HandOverOnlyToACompleteStandby
-                     unit.DatabaseMembers.SaveTheirWalPastAFork
+                     unit.DatabaseMembers.SaveTheirWalPastAFork unit.DatabaseMembers.CheckTheirLoginAndTheirProgress
                      PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)

@@ -43,6 +43,52 @@ TEST(DatabaseCauses, AStandbyWithoutWalIsNamedOnceItHadTimeToConnect) {
     EXPECT_THAT(readyMessage(spec, seen), HasSubstr("delete pvc/data-shop-pg-1 pod/shop-pg-1"));
 }
 
+api::Condition conditionOf(const char* type, const std::vector<Member>& members) {
+    auto spec = app(R"({"replicas":)" + std::to_string(members.size() - 1) + "}");
+    auto status = plan::planApp(spec, running(spec, members)).status;
+    return *api::findCondition(api::parseConditions(base::arrayAt(status, "/conditions")), type);
+}
+
+std::vector<Member> primaryWithLogin(const std::string& result) {
+    return {{"leader", {.tags = R"({"login":")" + result + R"("})"}}};
+}
+
+TEST(DatabaseCauses, ABindingThatDoesNotWorkIsNotReady) {
+    for (const char* reason : {"DatabaseMissing", "LoginFailed", "ReadOnly"}) {
+        auto ready = conditionOf("DatabaseReady", primaryWithLogin(reason));
+        EXPECT_EQ(ready.status + " " + ready.reason, std::string("False ") + reason);
+        EXPECT_THAT(ready.message, HasSubstr("kubectl scalableapp psql shop -n ns -- "));
+    }
+    for (const char* harmless : {"Works", "NotChecked", "TooManyConnections", "Checking"}) {
+        EXPECT_EQ(conditionOf("DatabaseReady", primaryWithLogin(harmless)).status, "True");
+    }
+    EXPECT_EQ(conditionOf("Ready", primaryWithLogin("Checking")).reason, "CheckingLogin");
+}
+
+TEST(DatabaseCauses, AMemberWithAnOlderBundleIsReadyAndNotChecked) {
+    auto spec = app(R"({"replicas":0})");
+    auto status = plan::planApp(spec, running(spec, {{"leader"}})).status;
+    EXPECT_EQ(base::textAt(status, "/database/members/0/login"), "NotChecked");
+    EXPECT_EQ(conditionOf("DatabaseReady", {{"leader"}}).status, "True");
+}
+
+TEST(DatabaseCauses, AStalledStandbyDoesNotCountWhilePatroniCallsItStreaming) {
+    const std::vector<Member> members{{"leader"}, {"replica", {.tags = R"({"stalled":true})"}}};
+    EXPECT_EQ(conditionOf("ReplicationHealthy", members).status, "False");
+    EXPECT_EQ(conditionOf("Ready", members).reason, "StandbyCannotFollow");
+}
+
+TEST(DatabaseCauses, EmptyVolumesAreNamedOnlyWhenNoMemberHasData) {
+    const Member empty{"replica",
+                       {.ready = false,
+                        .state = "stopped",
+                        .tags = R"({"noData":true,"waiting":"waiting for leader to bootstrap"})"}};
+    EXPECT_EQ(conditionOf("Stalled", {empty, empty}).reason, "DataMissing");
+    auto ready = conditionOf("Ready", {empty, {"replica", {.ready = false, .state = "starting"}}});
+    EXPECT_THAT(ready.message, HasSubstr("Patroni of shop-pg-0: waiting for leader to bootstrap"));
+    EXPECT_THAT(ready.message, Not(HasSubstr("delete endpoints")));
+}
+
 TEST(DatabaseCauses, APendingClaimIsNamedWithWhatItsProvisionerSays) {
     auto spec = app(R"({"replicas":0})");
     auto seen = running(spec, {{"replica", {.ready = false, .state = "stopped"}}});

@@ -24,6 +24,9 @@ Json patroniSays(const std::vector<Member>& members) {
             one["pending_restart"] = true;
             one["pending_restart_reason"] = *base::parseJson(condition.pendingRestart);
         }
+        if (!condition.tags.empty()) {
+            one["tags"] = *base::parseJson(condition.tags);
+        }
         if (condition.diskFull) {
             one["tags"]["diskFull"] = true;
         }

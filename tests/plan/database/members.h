@@ -21,6 +21,7 @@ struct Condition {
     int64_t lagBytes = 0;
     bool diskFull = false;
     std::string unknownTimeZone = {};
+    std::string tags = {};  // further ones, as JSON
 };
 
 struct Member {

@@ -1,0 +1,117 @@
+"""Checks a member by its effect, on behalf of the operator, which runs no SQL. The results are Patroni tags, so they reach the
+operator with the answer that it polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
+import logging
+import threading
+import time
+from typing import Any
+
+import login_check
+import standby
+
+CHECKING = "Checking"  # the operator does not report Ready before the first result
+LOGIN_EVERY_SECONDS = 10
+# A clone that is outrun by the primary's WAL must not be repeated without a pause.
+CLONE_EVERY_SECONDS = 300
+
+logger = logging.getLogger(__name__)
+
+
+class Agent:
+    def __init__(self) -> None:
+        self.progress = standby.Progress()
+        self._login = CHECKING
+        self._last_login: str | None = None
+        self._next_login = 0.0
+        self._next_clone = 0.0
+        self._waiting: dict[str, Any] = {}
+
+    def tags(self) -> dict[str, Any]:
+        return {**self._waiting, "login": self._login, **({"stalled": True} if self.progress.stalled else {})}
+
+    def after_cycle(self, ha: Any, outcome: str) -> None:
+        """outcome: Patroni's words for what it has done, or what it waits for."""
+        server, cluster = ha.state_handler, ha.cluster
+        waiting: dict[str, Any] = {}
+        if cluster.is_unlocked():
+            waiting["waiting"] = outcome
+            if cluster.initialize and server.data_directory_empty():
+                waiting["noData"] = True
+        self._waiting = waiting
+        if server.state != "running":
+            if not server.pg_control_exists():
+                self.progress = standby.Progress()  # a new clone has to catch up too
+            return
+        timeline, position, _, _, replayed = server.timeline_wal_position()  # cached for this cycle
+        if timeline:
+            self.progress.promoted()
+            return
+        leader = None if cluster.is_unlocked() or ha.is_leader() else cluster.leader.member
+        runs = leader is not None and leader.state == "running" and leader.data.get("role") == "primary"
+        self.progress.update(time.monotonic(), position, replayed or 0, leader.lsn if leader and runs else None)
+
+    def check_login(self, now: float) -> None:
+        """A problem is published when two checks in a row find it: a framework's reset drops its database for a moment."""
+        if now < self._next_login:
+            return
+        result = login_check.check()
+        if result in (login_check.WORKS, self._last_login):
+            self._login = result
+        self._last_login = result
+        self._next_login = now + (LOGIN_EVERY_SECONDS if result == login_check.WORKS else LOGIN_EVERY_SECONDS / 3)
+
+    def clone_if_wal_is_gone(self, ha: Any, now: float) -> None:
+        server, cluster = ha.state_handler, ha.cluster
+        if now < self._next_clone or cluster.is_unlocked() or not standby.waits_for_wal(server):
+            return
+        timeline, position = server.get_replica_timeline(), self.progress.received
+        if timeline and standby.wal_is_removed(cluster.leader.conn_kwargs(server.config.replication), timeline, position):
+            logger.warning("the primary has removed WAL that this standby needs: cloning the primary again")
+            if refusal := ha.reinitialize(from_leader=True):
+                logger.warning("cannot clone the primary: %s", refusal)
+            else:
+                self._next_clone = now + CLONE_EVERY_SECONDS
+
+    def check(self, ha: Any, now: float) -> None:
+        server = ha.state_handler
+        if server.state == "running" and server.role == "primary" and not server.bootstrapping:
+            self.check_login(now)
+            return
+        self._login, self._last_login = CHECKING, None
+        self._next_login = now
+        if server.state == "running" and self.progress.stalled:
+            self.clone_if_wal_is_gone(ha, now)
+
+    def run(self, ha: Any) -> None:
+        while True:
+            time.sleep(1)
+            try:
+                self.check(ha, time.monotonic())
+            except Exception:
+                logger.exception("a check of this member failed")
+
+
+def install(ha_class: Any, api_class: Any) -> Agent:
+    """ha_class, api_class: Patroni's."""
+    agent = Agent()
+    initialize, run_cycle = ha_class.__init__, ha_class.run_cycle
+
+    def initialize_and_start(ha: Any, patroni: Any) -> None:
+        initialize(ha, patroni)
+        threading.Thread(target=agent.run, args=(ha,), name="agent", daemon=True).start()
+
+    def run_cycle_and_observe(ha: Any) -> Any:
+        outcome = run_cycle(ha)
+        try:
+            agent.after_cycle(ha, outcome)
+        except Exception as error:  # the server has stopped since the cycle looked
+            logger.debug("could not observe this member: %r", error)
+        return outcome
+
+    def readiness(request: Any) -> None:
+        status = request.get_postgresql_status()
+        ready = status.get("state") == "running" and (status.get("role") == "primary" or agent.progress.serves)
+        request._write_status_code_only(200 if ready else 503)
+
+    ha_class.__init__, ha_class.run_cycle = initialize_and_start, run_cycle_and_observe
+    api_class.do_GET_health = readiness  # the path of the readiness probe
+    return agent

@@ -1,0 +1,41 @@
+"""Logs in as the application does, with the values that its Secret has now, so that the status can report a binding that does
+not work. The result is one of a few fixed words: no error text, which might contain a secret, leaves the member."""
+import contextlib
+import os
+import re
+
+import psycopg2
+
+BINDING = "/bindings/database"
+WORKS = "Works"
+NOT_CHECKED = "NotChecked"
+# PostgreSQL's errors at connection time reach libpq's callers only as text.
+PROBLEMS = {"DatabaseMissing": r'database ".*" does not exist',
+            "LoginFailed": "password authentication failed|not permitted to log in|permission denied for database"
+                           "|not currently accepting connections|pg_hba.conf",
+            "TooManyConnections": "too many clients|too many connections|remaining connection slots"}
+
+
+def classify(error: str) -> str:
+    """Other errors, such as that of a server that is shutting down, say nothing about the binding."""
+    return next((problem for problem, pattern in PROBLEMS.items() if re.search(pattern, error)), NOT_CHECKED)
+
+
+def binding_value(key: str) -> str:
+    with open(os.path.join(BINDING, key), encoding="utf-8") as file:
+        return file.read()
+
+
+def check() -> str:
+    try:
+        login = {"user": binding_value("username"), "password": binding_value("password"), "dbname": binding_value("database")}
+        with contextlib.closing(psycopg2.connect(host="127.0.0.1", connect_timeout=5, application_name="scalableapp-check",
+                                                 **login)) as connection:
+            connection.autocommit = True
+            cursor = connection.cursor()
+            cursor.execute("SELECT current_setting('transaction_read_only')::bool AND NOT pg_is_in_recovery()")
+            return "ReadOnly" if cursor.fetchone()[0] else WORKS
+    except psycopg2.Error as error:
+        return classify(str(error))
+    except (OSError, ValueError):  # a patch has removed the volume, or the Secret is not text
+        return NOT_CHECKED

@@ -1,0 +1,77 @@
+"""When a standby serves reads, when it clones the primary again, and when a login problem is published."""
+import sys
+import unittest
+from types import SimpleNamespace
+from unittest import mock
+
+sys.modules["psycopg2"] = mock.MagicMock()  # only the bundle has it; the e2e tests cover the queries
+
+import agent  # noqa: E402
+import login_check  # noqa: E402
+import standby  # noqa: E402
+
+MIB = 1 << 20
+
+
+def after(*seconds: tuple[int, int | None]) -> standby.Progress:
+    """Each second: the MiB that the standby has received and replayed, and those of the primary."""
+    progress = standby.Progress()
+    for now, (received, primary) in enumerate(seconds):
+        progress.update(now, received * MIB, received * MIB, primary and primary * MIB)
+    return progress
+
+
+class Standby(unittest.TestCase):
+    def test_an_old_volume_never_serves_and_is_found_stalled(self) -> None:
+        self.assertFalse(after((1, 400)).serves)
+        self.assertTrue(after(*[(1, 400)] * 13).stalled)
+
+    def test_it_serves_once_it_has_caught_up_with_a_busy_primary(self) -> None:
+        self.assertFalse(after((1, 100), (50, 110), (99, 120)).serves)
+        self.assertTrue(after((1, 100), (50, 110), (101, 120)).serves)
+
+    def test_it_stops_serving_when_it_stalls_and_has_to_catch_up_again(self) -> None:
+        stall = [(5, 5), *[(5, 90)] * 13]
+        self.assertTrue(after(*stall[:-1]).serves)
+        self.assertFalse(after(*stall).serves)
+        self.assertFalse(after(*stall, (5, None)).serves)
+        self.assertFalse(after(*stall, (50, 90)).serves)
+        self.assertTrue(after(*stall, (50, 90), (90, 90)).serves)
+
+    def test_reads_go_on_with_an_idle_or_a_lost_primary(self) -> None:
+        self.assertTrue(after(*[(5, 5)] * 60).serves)
+        self.assertTrue(after((5, 5), *[(5, 6)] * 10, *[(5, None)] * 60).serves)
+        self.assertTrue(after((5, None)).serves)
+
+    def test_it_is_cloned_only_when_the_primary_says_that_the_wal_is_gone(self) -> None:
+        for waits, removed, clones in ((True, True, 1), (True, False, 0), (False, True, 0)):
+            ha = mock.MagicMock()
+            ha.state_handler.state, ha.state_handler.role = "running", "replica"
+            ha.cluster.is_unlocked.return_value = False
+            ha.reinitialize.return_value = None
+            member = agent.Agent()
+            member.progress = after(*[(1, 400)] * 13)
+            with mock.patch.multiple(standby, waits_for_wal=mock.Mock(return_value=waits),
+                                     wal_is_removed=mock.Mock(return_value=removed)):
+                member.check(ha, 1)
+                member.check(ha, 2)
+            self.assertEqual(ha.reinitialize.call_count, clones)
+
+
+class Login(unittest.TestCase):
+    def test_a_problem_is_published_when_it_lasts(self) -> None:
+        ha = SimpleNamespace(state_handler=SimpleNamespace(state="running", role="primary", bootstrapping=False))
+        member, published = agent.Agent(), []
+        results = ["LoginFailed", "Works", "DatabaseMissing", "DatabaseMissing", "Works"]
+        with mock.patch.object(login_check, "check", side_effect=results):
+            for turn in range(len(results)):
+                member.check(ha, turn * 10)
+                published.append(member.tags()["login"])
+        self.assertEqual(published, ["Checking", "Works", "Works", "DatabaseMissing", "Works"])
+
+    def test_an_error_becomes_a_fixed_word(self) -> None:
+        self.assertEqual(login_check.classify("FATAL:  sorry, too many clients already"), "TooManyConnections")
+        self.assertEqual(login_check.classify("FATAL:  the database system is shutting down"), "NotChecked")
+
+
+unittest.main(buffer=True)
