@@ -21,9 +21,11 @@ using Micros = std::chrono::microseconds;
 constexpr int kRest = 10;
 constexpr auto kLongestRest = 15s;
 constexpr auto kReading = 10s;
-// Who ends it waits for both of them.
+// The pod's grace period (probes/pod.cpp) has to cover kReading and these two.
 constexpr auto kLastReading = 5s;
-constexpr auto kRemoving = 5s;
+constexpr auto kRemoving = 20s;
+// After a fault the Service may still route a connection to a lost server, where it hangs.
+constexpr auto kOneRemoval = 3s;
 constexpr auto kAgain = 250ms;
 
 }  // namespace
@@ -136,7 +138,7 @@ void Ledger::Impl::becomeDue(Micros now) {
     }
 }
 
-// As who gets no connection out of a pool.
+// Queued writes fail at their timeout, like those of a client that waits for a pooled connection.
 void Ledger::Impl::giveUpWaiting(Micros now) {
     while (!due.empty() && now >= due.front().intended + options.timeout) {
         auto one = due.front();
@@ -243,10 +245,11 @@ void Ledger::Impl::readBack(std::chrono::seconds within) {
     say(writeReadBack(found, view));
 }
 
-// What cannot be removed now, the next ledger removes.
+// What cannot be removed now expires, or the next ledger removes it.
 void Ledger::Impl::remove() {
     auto until = Steady::now() + kRemoving;
-    while (!store.remove(until) && Steady::now() + kAgain < until) {
+    while (!store.remove(std::min(until, Steady::now() + kOneRemoval)) &&
+           Steady::now() + kAgain < until) {
         std::this_thread::sleep_for(kAgain);
     }
 }
@@ -259,6 +262,8 @@ Ledger::~Ledger() = default;
 base::Status Ledger::run() {
     auto& all = *impl_;
     if (auto ready = all.begin(); !ready) {
+        // An attempt that timed out may have succeeded at the server.
+        static_cast<void>(all.store.remove(Steady::now() + kOneRemoval));
         return ready;
     }
     all.start = Steady::now();

@@ -11,7 +11,7 @@ constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
 constexpr int64_t kUser = 65532;
 // Visits end at once; a ledger reads its records back, and removes them.
 constexpr int64_t kGrace = 5;
-constexpr int64_t kLedgerGrace = 20;
+constexpr int64_t kLedgerGrace = 40;
 // Above this rate the views' threads get a CPU of their own: a throttled probe sees nothing.
 constexpr int kRateOfOneCpu = 2000;
 

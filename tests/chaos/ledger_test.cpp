@@ -43,16 +43,24 @@ class Shelf final : public Store {
     std::function<bool(int64_t)> keeps = [](int64_t) { return true; };
     std::function<Outcome(int64_t)> answers = [](int64_t) { return Outcome::Ok; };
     std::atomic<bool> removed = false;
+    bool preparesInTime = true;
+    int hangingRemovals = 0;
 
     std::string target() const override { return "shelf"; }
-    base::Status prepare(base::SteadyTime) override { return {}; }
+    base::Status prepare(base::SteadyTime) override {
+        return preparesInTime ? base::Status() : base::fail("timed out");
+    }
     std::unique_ptr<Line> line(int) override { return std::make_unique<Reach>(*this); }
     base::Status readBack(Found& present, base::SteadyTime) override {
         std::lock_guard lock(mutex_);
         present.records = there_;
         return {};
     }
-    base::Status remove(base::SteadyTime) override {
+    base::Status remove(base::SteadyTime deadline) override {
+        if (hangingRemovals-- > 0) {
+            std::this_thread::sleep_until(deadline);
+            return base::fail("timed out");
+        }
         removed = true;
         return {};
     }
@@ -105,6 +113,22 @@ Series kept(Store& store, LedgerOptions options, const std::function<void()>& me
     EXPECT_EQ(all.malformed, 0) << lines;
     EXPECT_EQ(all.views.size(), 1U) << lines;
     return all.views.empty() ? Series() : all.views[0].series;
+}
+
+TEST(LedgerRemoval, IsTriedAgainWhenItsConnectionHangs) {
+    Shelf shelf;
+    shelf.hangingRemovals = 1;
+    kept(shelf, {.duration = 50ms});
+    EXPECT_TRUE(shelf.removed);
+}
+
+TEST(LedgerRemoval, AlsoFollowsAStartThatTimedOut) {
+    Shelf shelf;
+    shelf.preparesInTime = false;
+    Ledger ledger(
+        {.startWithin = 1ms}, shelf, "writes", [](const std::string&) {}, base::systemClock());
+    EXPECT_FALSE(ledger.run());
+    EXPECT_TRUE(shelf.removed);
 }
 
 struct Sum {

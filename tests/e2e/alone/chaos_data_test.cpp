@@ -36,6 +36,11 @@ TEST_F(DataChaos, TheQueueLosesItsLeaderAndAWorker) {
     EXPECT_EQ(base::textAt(run, "/status/targets/0/role"), "Primary");
     EXPECT_NE(primary(), base::textAt(run, "/status/targets/0/name"));
     EXPECT_GT(base::intAt(run, "/status/measurements/messages/acknowledged"), 0);
+    EXPECT_TRUE(eventually(60s, "the ledger's queue is gone", [&] {
+        auto queues = kubectl({"exec", primary(), "--", "rabbitmqctl", "list_queues", "name"}).out;
+        return queues.find("orders") != std::string::npos &&
+               queues.find("scalableapp-ledger") == std::string::npos;
+    }));
     survives("worker-kill");
 }
 
