@@ -56,7 +56,7 @@ plan::NginxModel staticEdge() {
     return out;
 }
 
-TEST_F(Balancing, OverheadBesideTheShopsThemselves) {
+TEST_F(Balancing, NoRequestFailsWhileItsOverheadIsPrinted) {
     Shop a;
     Shop b;
     Balancer balancer(model(), {}, {a.port(), b.port()});
@@ -72,7 +72,7 @@ TEST_F(Balancing, OverheadBesideTheShopsThemselves) {
 }
 
 // A retry that waits leads every request through the balancer twice.
-TEST_F(Balancing, OverheadOfTheRetryBesideABalancerWithout) {
+TEST_F(Balancing, NoRequestFailsWhileTheOverheadOfRetriesIsPrinted) {
     Shop a;
     Shop b;
     auto again = model();
