@@ -66,16 +66,27 @@ std::optional<Refusal> untimed(const api::ChaosExperimentSpec& spec) {
 constexpr int64_t kMostWrites = 5'000'000;
 
 // Expectations that are judged by what the run does itself, and what it has to do for them.
-std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
+// An expectation that is judged by the run's own records.
+struct LedgerExpectation {
+    const char* name;
+    bool isSet;
+    const char* tier;  // that stores the records
+    const char* load;  // the field that makes them
+    bool hasLoad;
+};
+
+std::array<LedgerExpectation, 3> ledgerExpectations(const api::ChaosExperimentSpec& spec) {
     const auto& asked = spec.expectations;
-    const std::tuple<const char*, bool, const char*, bool> all[] = {
-        {"maxWriteOutageSeconds", asked.maxWriteOutageSeconds.has_value(), "writesPerSecond",
-         spec.load.writesPerSecond.has_value()},
-        {"lostWrites", asked.lostWrites.has_value(), "writesPerSecond",
-         spec.load.writesPerSecond.has_value()},
-        {"queue", asked.queue.asks(), "messagesPerSecond",
-         spec.load.messagesPerSecond.has_value()}};
-    for (const auto& [expectation, asks, load, given] : all) {
+    const bool writes = spec.load.writesPerSecond.has_value();
+    return {{{"maxWriteOutageSeconds", asked.maxWriteOutageSeconds.has_value(), "Database",
+              "writesPerSecond", writes},
+             {"lostWrites", asked.lostWrites.has_value(), "Database", "writesPerSecond", writes},
+             {"queue", asked.queue.asks(), "Queue", "messagesPerSecond",
+              spec.load.messagesPerSecond.has_value()}}};
+}
+
+std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
+    for (const auto& [expectation, asks, tier, load, given] : ledgerExpectations(spec)) {
         if (asks && !given) {
             return Refusal{"Contradiction", std::string("spec.expectations.") + expectation +
                                                 " is judged by what the run writes itself: set "
@@ -93,12 +104,7 @@ std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
     if (type != "PodKill" && type != "ContainerKill") {
         return std::nullopt;
     }
-    const auto& asked = spec.expectations;
-    const std::tuple<const char*, bool, const char*> all[] = {
-        {"maxWriteOutageSeconds", asked.maxWriteOutageSeconds.has_value(), "Database"},
-        {"lostWrites", asked.lostWrites.has_value(), "Database"},
-        {"queue", asked.queue.asks(), "Queue"}};
-    for (const auto& [expectation, asks, tier] : all) {
+    for (const auto& [expectation, asks, tier, load, given] : ledgerExpectations(spec)) {
         if (asks && spec.target.tier != tier) {
             return Refusal{"Contradiction",
                            std::string("spec.expectations.") + expectation +

@@ -45,6 +45,9 @@ void join(Window& into, const Window& more) {
     for (size_t kind = 0; kind < probe::kOutcomes; ++kind) {
         into.outcomes[kind] += more.outcomes[kind];
     }
+    for (const auto& [code, count] : more.statusCodes) {
+        into.statusCodes[code] += count;
+    }
     into.reconnected += more.reconnected;
     into.latency.merge(more.latency);
     earliest(into.firstError, more.firstError);

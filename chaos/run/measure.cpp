@@ -147,14 +147,18 @@ struct Windows {
     Undecided undecided;  // of `during`
 };
 
+// A microsecond more: a moment that is a whole second does not belong to two phases.
+base::WallTime faultWindowStart(const Status& status) {
+    return *status.intentAt - kClocksApart - 1s + 1us;
+}
+
 Windows windowsOf(const Status& status, const probe::Series& series) {
     Windows out;
     auto intent = *status.intentAt;
     auto end = *status.observedUntil;
     out.before = beforeFault(status.steadySince.value_or(intent), series, intent);
     auto fault = over(status);
-    // A microsecond more: a moment that is a whole second does not belong to two phases.
-    out.during = probes::over(series, intent - kClocksApart - 1s + 1us,
+    out.during = probes::over(series, faultWindowStart(status),
                               fault ? fault->latest + kClocksApart + 1s : end);
     if (fault) {
         auto quiet = [&](base::WallTime from) {
@@ -179,7 +183,7 @@ probes::Window allOf(const probe::Series& series) {
 // The visitors of a load step count too; their series has its own clock and is all fault.
 ErrorMeasure errorsOf(const Status& status, const probe::Series& series,
                       const probe::Series& step) {
-    const auto from = *status.intentAt - kClocksApart - 1s + 1us;
+    const auto from = faultWindowStart(status);
     auto all = probes::over(series, from, *status.observedUntil);
     auto worst = probes::worstOver(series, from, *status.observedUntil);
     if (step.header && !step.seconds.empty()) {

@@ -135,14 +135,6 @@ IndexFunction labelIndex(std::string label) {
     };
 }
 
-IndexFunction ownerIndex() {
-    return [](const kube::Meta& object) {
-        auto it = std::find_if(object.owners.begin(), object.owners.end(),
-                               [](const auto& owner) { return owner.controller; });
-        return it == object.owners.end() ? "" : it->uid;
-    };
-}
-
 // A B-tree takes 11 bytes for an entry, where std::set takes 48.
 struct ObjectTable::Impl {
     using Rows = absl::btree_multiset<RowPtr, ByKeyHash>;

@@ -26,9 +26,6 @@ using IndexFunction = std::function<std::string(const kube::Meta&)>;
 
 // "<namespace>/<value of the label>", none without the label.
 IndexFunction labelIndex(std::string label);
-// The UID of the controlling owner, none without one. Not its name: an owner that was deleted and
-// made anew does not inherit what its predecessor left, which is about to go.
-IndexFunction ownerIndex();
 
 class ObjectTable {
   public:

@@ -104,30 +104,6 @@ TEST(Store, IndexesFollowEveryWayOfChanging) {
     EXPECT_THAT(store.byIndex("ns/blog"), IsEmpty());
 }
 
-kube::ObjectPtr ownedPod(const std::string& name, const std::string& version,
-                         const std::string& ownerUid) {
-    auto json = test::pod(name, version);
-    json["metadata"]["ownerReferences"] = {
-        {{"apiVersion", "v1"}, {"kind", "App"}, {"name", "other"}, {"uid", "no controller"}},
-        {{"apiVersion", "v1"},
-         {"kind", "App"},
-         {"name", "shop"},
-         {"uid", ownerUid},
-         {"controller", true}}};
-    return kube::Object::fromJson(json);
-}
-
-TEST(Store, AnOwnerMadeAnewDoesNotInheritItsPredecessorsChildren) {
-    Store store;
-    store.setIndex(runtime::ownerIndex());
-    store.upsert(ownedPod("left", "1", "first"));
-    store.upsert(ownedPod("made", "2", "second"));
-    store.upsert(test::podPtr("nobodys", "3"));
-    EXPECT_THAT(names(store.byIndex("first")), ElementsAre("left"));
-    EXPECT_THAT(names(store.byIndex("second")), ElementsAre("made"));
-    EXPECT_THAT(store.byIndex("no controller"), IsEmpty());
-}
-
 TEST(Store, ReplaceTellsOnlyWhatDiffers) {
     Store store;
     test::relist(store,

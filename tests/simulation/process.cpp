@@ -268,7 +268,12 @@ void Process::suspend(World::Duration time) {
 // --- relations: a parent's change and a child's change both mean the parent's key
 
 void Process::relate() {
-    children_.store().setIndex(runtime::ownerIndex());
+    // By UID: a parent that was re-created does not inherit its predecessor's children.
+    children_.store().setIndex([](const kube::Meta& child) {
+        auto owner =
+            std::ranges::find_if(child.owners, [](const auto& one) { return one.controller; });
+        return owner == child.owners.end() ? "" : owner->uid;
+    });
     relate(parents_, runtime::itself());
     relate(children_, runtime::controllingOwner(kParents.kind));
     auto health = std::make_shared<runtime::ServerHealth>();

@@ -26,8 +26,12 @@ std::optional<Span> spanIn(const std::string& history) {
     return out;
 }
 
+base::WallTime endOf(const api::WorkerScaling& scaling, const Span& span) {
+    return span.since + std::chrono::seconds(scaling.cooldownSeconds);
+}
+
 bool isOver(const api::WorkerScaling& scaling, const Span& span, base::WallTime now) {
-    return now >= span.since + std::chrono::seconds(scaling.cooldownSeconds);
+    return now >= endOf(scaling, span);
 }
 
 Count fewer(const api::WorkerScaling& scaling, int64_t wish, int64_t present,
@@ -80,8 +84,7 @@ Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backl
 std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
                                           const std::string& history) {
     auto span = spanIn(history);
-    return span ? std::optional(span->since + std::chrono::seconds(scaling.cooldownSeconds))
-                : std::nullopt;
+    return span ? std::optional(endOf(scaling, *span)) : std::nullopt;
 }
 
 bool spanIsOver(const api::WorkerScaling& scaling, const std::string& history, base::WallTime now) {
