@@ -137,14 +137,13 @@ api::Condition complete(const base::Json& experiment, const base::Json* last, si
     } else if (end) {
         condition.status = api::kTrue;
         condition.reason = end->reason;
-        condition.message =
-            end->why + "; " + std::to_string(open) +
-            " more runs of this generation are not started: kubectl scalableapp chaos "
-            "run, or another change of the spec, starts anew";
+        condition.message = end->why + "; " + std::to_string(open) +
+                            " more runs of this generation are not started: kubectl scalableapp "
+                            "chaos run, or another change of the spec, starts again";
     } else if (open > 0 && isPaused(experiment)) {
         condition.reason = "Paused";
         condition.message = std::string("no run is started while it is annotated ") +
-                            kPauseAnnotation + ": remove the annotation to go on";
+                            kPauseAnnotation + ": remove the annotation to continue";
     }
     return condition;
 }

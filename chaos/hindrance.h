@@ -22,10 +22,10 @@ class Hindrance {
     static constexpr std::string_view kNotLeader =
         "this process does not lead: chaos runs are the leader's";
     static constexpr std::string_view kUnreachable =
-        "the API server does not answer; chaos runs go on when it does";
+        "the API server does not answer; chaos runs resume when it does";
     static constexpr std::string_view kRefused =
-        "the API server refuses what chaos runs need; they go on when it does not";
-    static constexpr std::string_view kOver = "chaos runs go on again";
+        "the API server refuses what chaos runs need; they resume when it allows it";
+    static constexpr std::string_view kOver = "chaos runs resume";
 
     // The line for the log; empty: that is known already, or nobody's trouble (a cancelled call).
     std::optional<std::string_view> met(const kube::ApiError& error);

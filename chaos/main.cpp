@@ -12,7 +12,7 @@ namespace {
 constexpr const char* kAbout =
     "Runs ChaosExperiments: predicts, injects a fault into an application that allows it, "
     "measures\n"
-    "what visitors met and judges it. Runs in a cluster (no flag needed) or beside one\n"
+    "the effect on clients and judges it. Runs in a cluster (no flag needed) or beside one\n"
     "(--kubeconfig).\n";
 
 constexpr const char* kMore =
@@ -88,8 +88,8 @@ int main(int argc, char** argv) {
                 ->type_name("IMAGE")
                 ->required();
             app.add_flag("--abort-all", abortAll,
-                         "end every run, take back what its fault holds, and exit: before the "
-                         "chaos controller is removed; with --leader-elect=false");
+                         "end every run, revert its fault, and exit: before the chaos controller "
+                         "is removed; with --leader-elect=false");
         },
         [&](runtime::Manager& manager,
             const runtime::ProcessOptions& options) -> std::shared_ptr<void> {

@@ -31,10 +31,8 @@ void pauseKind(kube::Client& client, const kube::ResourceType& type, Paused& out
         auto patched = client.patch(type, key, kube::PatchType::MergePatch, patch, stop);
         if (patched) {
             out.done.push_back(type.plural + "/" + key.name +
-                               " is paused; to go on: kubectl "
-                               "annotate -n " +
-                               key.namespace_ + " " + type.plural + "/" + key.name + " " +
-                               kPauseAnnotation + "-");
+                               " is paused; to continue: kubectl annotate -n " + key.namespace_ +
+                               " " + type.plural + "/" + key.name + " " + kPauseAnnotation + "-");
         } else if (!patched.error().is(kube::ErrorKind::NotFound)) {
             out.problems.push_back(type.plural + " " + key.str() + ": " + patched.error().str());
         }

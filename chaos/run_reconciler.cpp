@@ -141,7 +141,7 @@ RunReconciler::RunReconciler(kube::Client& client, RunOptions options, EventSink
     metrics_.define("scalableapp_chaos_faults_total", Counter,
                     "Steps of faults (deletes, evictions, marks, switches), by result");
     metrics_.define("scalableapp_chaos_recovery_seconds", Histogram,
-                    "Time from the first delete until the tier was whole again",
+                    "Time from the first delete until the tier had recovered",
                     {0.5, 1, 2, 3, 5, 7.5, 10, 15, 20, 30, 45, 60, 120, 300});
 }
 

@@ -81,7 +81,7 @@ api::Condition scheduled(const base::Json& object, const std::string& waiting) {
         out.status = api::kFalse;
         out.reason = "Paused";
         out.message = std::string("no run is started while it is annotated ") + kPauseAnnotation +
-                      ": remove the annotation to go on";
+                      ": remove the annotation to continue";
     } else if (suspended) {
         out.status = api::kFalse;
         out.reason = "Suspended";
@@ -214,7 +214,7 @@ std::optional<runtime::Outcome> ScheduleReconciler::start(const base::Json& obje
     if (there && ownedBy(**there, textAt(object, "/metadata/uid"))) {
         return std::nullopt;
     }
-    return runtime::Outcome::retry("ChaosRun " + key.name + " of somebody else is in the way");
+    return runtime::Outcome::retry("ChaosRun " + key.name + " has another owner and is in the way");
 }
 
 std::optional<runtime::Outcome> ScheduleReconciler::carryOut(const base::Json& object,

@@ -9,9 +9,9 @@ namespace chaos {
 
 SweepLoop::SweepLoop(runtime::Manager& manager, SweepLoopOptions options, Drivers drivers)
     : options_(std::move(options)), sweep_(manager.client(), manager.clock(), drivers) {
-    manager.metrics().define("scalableapp_chaos_leftovers_total", runtime::Metrics::Kind::Counter,
-                             "Remains of faults found by the sweep, by whether they could be "
-                             "taken back");
+    manager.metrics().define(
+        "scalableapp_chaos_leftovers_total", runtime::Metrics::Kind::Counter,
+        "Remains of faults found by the sweep, by whether they could be reverted");
     for (const char* result : {"Reverted", "Left"}) {
         manager.metrics().count("scalableapp_chaos_leftovers_total", {{"result", result}}, 0);
     }
@@ -32,14 +32,14 @@ void SweepLoop::run(runtime::Metrics& metrics, const std::stop_token& stop) {
             auto swept = sweep_.once(options, stop);
             options.nodes = false;  // they have no namespace: once is enough
             for (const auto& what : swept.reverted) {
-                base::logWarning("chaos: taken back by the sweep", {{"what", what}});
+                base::logWarning("chaos: reverted by the sweep", {{"what", what}});
                 metrics.count("scalableapp_chaos_leftovers_total", {{"result", "Reverted"}});
             }
             if (stop.stop_requested()) {
                 break;  // what was broken off is no trouble: whoever leads next does it
             }
             for (const auto& what : swept.problems) {
-                base::logWarning("chaos: cannot be taken back", {{"what", what}});
+                base::logWarning("chaos: cannot be reverted", {{"what", what}});
                 metrics.count("scalableapp_chaos_leftovers_total", {{"result", "Left"}});
             }
         }

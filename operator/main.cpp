@@ -31,19 +31,20 @@ std::string checkPeers(const std::string& text) {
                 std::all_of(peers->begin(), peers->end(),
                             [](const base::Json& peer) { return peer.is_object(); });
     return good ? ""
-                : "\"" + text + "\" is no list of peers as a NetworkPolicy has them: [] or " +
+                : "\"" + text + "\" is not a JSON list of NetworkPolicy peers, such as [] or " +
                       R"([{"namespaceSelector": {}}])";
 }
 
 void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
     app.add_option("--ingress-class", exposure.ingressClass,
-                   "class of the Ingresses that are made; default: the cluster's")
+                   "class of the Ingresses that the operator creates; default: the cluster's")
         ->type_name("NAME");
-    app.add_option("--gateway-class", exposure.gatewayClass,
-                   "class of the Gateways that are made; default: the cluster's only one")
+    app.add_option(
+           "--gateway-class", exposure.gatewayClass,
+           "class of the Gateways that the operator creates; default: the cluster's only one")
         ->type_name("NAME");
     app.add_option("--gateway", exposure.sharedGateway,
-                   "a Gateway that all applications share, none is made; default: each has its own")
+                   "an existing Gateway that all applications share; default: each has its own")
         ->check([](const std::string& text) {
             size_t slash = text.find('/');
             bool good = slash != std::string::npos && slash > 0 && slash + 1 < text.size() &&
@@ -56,8 +57,8 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
                    "operator's version")
         ->type_name("IMAGE");
     app.add_option("--image-registry", exposure.imageRegistry,
-                   "where images come from that no application names (proxies, databases, ...); "
-                   "default: the registry that the nodes take for names without one")
+                   "registry of the default images (proxies, databases, ...); default: the nodes' "
+                   "default registry")
         ->check([](const std::string& text) {
             bool good =
                 !text.empty() && text.back() != '/' && text.find("://") == std::string::npos;
@@ -79,13 +80,13 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
            [&exposure](const std::string& peers) {
                exposure.metricsReaders = *base::parseJson(peers);
            },
-           "give load balancers and edges NetworkPolicies, by which these peers may read metrics; "
-           "default: none, whoever reaches a port is answered")
+           "create NetworkPolicies for load balancers and edges, and let these peers read their "
+           "metrics; default: no policies")
         ->check(checkPeers)
         ->type_name("JSON");
-    app.add_option("--replicas", exposure.operatorReplicas,
-                   "how many of this process there are: with one it is told as a single point of "
-                   "failure")
+    app.add_option(
+           "--replicas", exposure.operatorReplicas,
+           "number of operator replicas; a single one is reported as a single point of failure")
         ->check(CLI::Range(0, 100))
         ->type_name("N");
 }
@@ -102,8 +103,8 @@ struct WatchFlags {
 
 void declare(CLI::App& app, WatchFlags& flags) {
     app.add_flag("--watch-secrets", flags.secrets,
-                 "let changed Secrets reach the pods that use them by a rollout, as ConfigMaps do; "
-                 "needs the right to watch them");
+                 "roll the pods that use a Secret when it changes, as for ConfigMaps; needs "
+                 "permission to watch Secrets");
     app.add_flag("--watch-node-leases", flags.nodeLeases,
                  "mark the unreachable pods of a lost node as not ready before Kubernetes does; "
                  "needs permission to watch Leases in kube-node-lease and to patch pods/status");
@@ -117,9 +118,9 @@ struct ChaosFlags {
 
 void declare(CLI::App& app, ChaosFlags& flags) {
     app.add_flag("--watch-chaos-runs", flags.watch,
-                 "tell by condition ChaosRunning of an application that it is put to the test");
+                 "set the condition ChaosRunning on an application during a chaos run");
     app.add_flag("--sweep-nodes", flags.nodes,
-                 "give back nodes that a chaos fault holds past its deadline");
+                 "restore nodes that a chaos fault holds past its deadline");
     app.add_flag("--sweep-network-policies", flags.policies,
                  "remove NetworkPolicies that a chaos fault left past its deadline");
 }

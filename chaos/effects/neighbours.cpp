@@ -112,7 +112,7 @@ std::optional<Objection> objection(const std::vector<run::Effect>& effects, cons
     }
     if (scene.seen.tenantsRefused) {
         return Objection{"OthersUnknown",
-                         "who else is on node \"" + *nodes.begin() +
+                         "which other pods are on node \"" + *nodes.begin() +
                              "\" is not known: let the chaos controller's account list the pods "
                              "of all namespaces (the chart does, with chaos.powerCommand or "
                              "chaos.networkCommand)"};
@@ -121,9 +121,9 @@ std::optional<Objection> objection(const std::vector<run::Effect>& effects, cons
         return Objection{kOthersAffected,
                          "node \"" + node + "\" carries this chaos process (" +
                              scene.seen.site.podName +
-                             "), and no other is ready on a node that stays, so that nobody could "
-                             "give it back: run another replica (chaos.replicas), or keep it off "
-                             "the nodes of the application"};
+                             "), and no other is ready on a node that stays, so the fault could "
+                             "not be reverted: run another replica (chaos.replicas), or keep it "
+                             "off the nodes of the application"};
     }
     auto others = neighbours(effects, scene);
     // Whoever makes an experiment speaks for his own application; for others an administrator does.
@@ -132,7 +132,7 @@ std::optional<Objection> objection(const std::vector<run::Effect>& effects, cons
         return std::nullopt;
     }
     return Objection{kOthersAffected,
-                     "others are on the nodes of the fault: " + firstOf(others) +
+                     "other workloads run on the affected nodes: " + firstOf(others) +
                          "; give the application nodes of its own, or accept it with "
                          "spec.safety.allowSharedNodes: true" +
                          (mayAccept ? ""

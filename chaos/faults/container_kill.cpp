@@ -86,7 +86,7 @@ class ContainerKill final : public Fault {
             return Look::Wait;
         }
         if (pod == nullptr || pod->deletedAt) {
-            return miss("the whole pod went, and not by this run");
+            return miss("the pod was deleted, and not by this run");
         }
         bool struck = pod->struckBy == scene.run.uid;
         if (evidence.hit == run::Hit::Pending && !struck) {
@@ -99,7 +99,7 @@ class ContainerKill final : public Fault {
         if (struck && (pod->ended || pod->container.restarts > pod->restartsWhenStruck)) {
             evidence.hit = run::Hit::Dead;
             evidence.deadAt = scene.seen.now;
-            evidence.message = "its container ended, to be started anew in the same pod";
+            evidence.message = "its container ended, to be restarted in the same pod";
         }
         return Look::Wait;
     }

@@ -31,7 +31,7 @@ Look lookPending(run::Evidence& evidence, const topology::Pod* pod, base::WallTi
         evidence.hit = run::Hit::Deleting;
         evidence.deletedAt = now;
     } else {
-        miss(evidence, "somebody else deleted it before the intent");
+        miss(evidence, "another client deleted it before the fault began");
     }
     return Look::Wait;
 }

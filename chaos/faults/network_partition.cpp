@@ -68,8 +68,8 @@ class NetworkPartition final : public Fault {
             return std::nullopt;
         }
         return Refusal{"FaultNotSupported",
-                       "spec.fault.type NetworkPartition: nobody says that this cluster's "
-                       "network enforces NetworkPolicies; where it does, install with "
+                       "spec.fault.type NetworkPartition: this cluster's network is not declared "
+                       "to enforce NetworkPolicies; if it does, install with "
                        "chaos.networkPolicies=true (--network-policies), or give a command that "
                        "cuts nodes off (--network-command, with --node-faults)"};
     }

@@ -55,7 +55,7 @@ class OperatorKill final : public Fault {
         out.targets.push_back(plan.targets[0].name);
         --out.readyAfter;
         out.message = "operator " + std::to_string(out.readyBefore) + " -> " +
-                      std::to_string(out.readyAfter) + " ready: the application goes on";
+                      std::to_string(out.readyAfter) + " ready: the application keeps serving";
         return plan;
     }
 

@@ -63,7 +63,7 @@ std::string consequence(const Plan& plan, bool expectOutage) {
         none = none || tier.after <= 0;
     }
     if (enough) {
-        return numbers + ": the service goes on";
+        return numbers + ": the service stays available";
     }
     numbers += none ? ": an outage until a pod is back" : ": below what it needs";
     return numbers + (expectOutage ? ", as spec.safety.expectOutage allows" : "");
@@ -116,7 +116,7 @@ std::string unfelt(const run::Run& run, const std::string& what) {
                 std::any_of(met->views.begin(), met->views.end(),
                             [](const run::ViewMeasure& view) { return view.failed > 0; });
     }
-    return felt ? "" : what + ", and neither visitors nor readiness noticed";
+    return felt ? "" : what + ", and neither clients nor readiness probes noticed";
 }
 
 std::string quoted(const std::string& text) {

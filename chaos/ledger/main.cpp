@@ -32,7 +32,7 @@ struct Flags {
 std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     CLI::App app(
         "Writes records into the database at $DATABASE_URL (a libpq URI) and through the queue at "
-        "$QUEUE_URL (amqp://...), and tells as JSON lines which of the acknowledged ones are "
+        "$QUEUE_URL (amqp://...), and reports as JSON lines which of the acknowledged ones are "
         "there.",
         "scalableapp-ledger");
     app.set_version_flag("--version", "scalableapp-ledger " + std::string(base::version()));

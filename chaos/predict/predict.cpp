@@ -154,10 +154,9 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
         for (const auto& one : verdict::expectations()) {
             names += (names.empty() ? "" : ", ") + std::string(one.field);
         }
-        return Refusal{"NothingExpected",
-                       "spec.expectations asks for nothing, so nothing could be proved: set one "
-                       "of " +
-                           names};
+        return Refusal{
+            "NothingExpected",
+            "spec.expectations is empty, so nothing could be proved: set one of " + names};
     }
     if (auto refusal = withoutPrimary(spec)) {
         return refusal;

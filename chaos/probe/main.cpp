@@ -25,7 +25,7 @@ struct Flags {
 
 // The process's exit code when it is to end now.
 std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
-    CLI::App app("Loads a URL at a steady rate and writes what it met as JSON lines.",
+    CLI::App app("Loads a URL at a steady rate and writes the results as JSON lines.",
                  "scalableapp-probe");
     app.set_version_flag("--version", "scalableapp-probe " + std::string(base::version()));
     app.add_option("--url", flags.url, "http://HOST[:PORT][/PATH] to load")->required();
@@ -42,7 +42,7 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
         ->capture_default_str();
     app.add_option(
         "--view", flags.views,
-        "NAME=URL: another place to look at meanwhile, told of by that name; repeatable");
+        "NAME=URL: another URL to probe meanwhile, reported under that name; repeatable");
     app.add_option("--view-requests-per-second", flags.viewRequestsPerSecond, "at each of them")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();

@@ -109,7 +109,7 @@ std::string reasons(const base::Json& document) {
     for (const auto& item : base::arrayAt(document, "/reasons")) {
         auto reason = item.is_string() ? item.get<std::string>() : "";
         bool broken = reason.find(" is broken") != std::string::npos ||
-                      reason.find("was not whole") != std::string::npos ||
+                      reason.find("was degraded") != std::string::npos ||
                       reason.find("ended early") != std::string::npos;
         out += std::string("<li class=\"") + (open ? "open" : (broken ? "broken" : "holds")) +
                "\">" + escaped(reason) + "</li>";
@@ -170,7 +170,7 @@ std::string phases(const base::Json& document) {
         return "";
     }
     std::string out =
-        "<h2>What visitors met</h2><table><tr><th></th><th class=\"n\">seconds</th><th "
+        "<h2>What clients saw</h2><table><tr><th></th><th class=\"n\">seconds</th><th "
         "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">errors</th><th "
         "class=\"n\">median</th><th class=\"n\">99 %</th><th class=\"n\">longest gap</th></tr>";
     for (const char* phase : {"before", "during", "after"}) {
@@ -226,10 +226,10 @@ std::string views(const base::Json& document) {
         return "";
     }
     std::string out =
-        "<h2>The request's way, during the fault</h2><table><tr><th>asked</th><th "
-        "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">failed "
-        "before</th><th class=\"n\">after</th><th class=\"n\">median</th><th class=\"n\">99 "
-        "%</th><th class=\"n\">longest gap</th></tr>";
+        "<h2>The request path during the fault</h2><table><tr><th>asked</th><th "
+        "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">failed before</th><th "
+        "class=\"n\">after</th><th class=\"n\">median</th><th class=\"n\">99 %</th><th "
+        "class=\"n\">longest gap</th></tr>";
     auto row = [&](const std::string& name, const base::Json& view, int64_t before, int64_t after) {
         auto count = [&](const char* pointer) { return base::intAt(view, pointer).value_or(0); };
         out += "<tr>" + cell(name) + cell(std::to_string(count("/requests")), "n") +
@@ -293,14 +293,14 @@ std::string scaling(const base::Json& document) {
                "</tr>";
     };
     row("a metric was over its target", "/scaling/metricAt");
-    row("more replicas were asked for", "/scaling/desiredAt");
+    row("a scale-up was requested", "/scaling/desiredAt");
     row("all of them were ready", "/scaling/readyAt");
     row("answers were fast again", "/scaling/calmAt");
-    row("fewer were asked for again", "/scaling/scaledInAt");
+    row("a scale-down was requested", "/scaling/scaledInAt");
     auto count = [&](const char* pointer) {
         return std::to_string(base::intAt(document, pointer).value_or(0));
     };
-    out += "<tr>" + cell("replicas asked for: before, at most, at the end") +
+    out += "<tr>" + cell("desired replicas: before, at most, at the end") +
            cell(count("/scaling/before") + ", " + count("/scaling/peak") + ", " +
                     count("/scaling/last"),
                 "n") +

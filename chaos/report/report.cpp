@@ -30,7 +30,7 @@ std::string xmlCase(const std::string& suite, const std::string& reason, bool br
 
 bool isBroken(const std::string& reason) {
     return reason.find(" is broken") != std::string::npos ||
-           reason.find("was not whole") != std::string::npos ||
+           reason.find("was degraded") != std::string::npos ||
            reason.find("ended early") != std::string::npos;
 }
 

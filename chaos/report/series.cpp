@@ -44,7 +44,7 @@ std::string proved(const Statistics& all) {
         out += std::to_string(all.inconclusive) + " proved nothing\n";
     }
     if (all.recovered > 0) {
-        out += "whole again after " + inSeconds(all.p50Milliseconds) + " in the median, " +
+        out += "recovered after " + inSeconds(all.p50Milliseconds) + " in the median, " +
                inSeconds(all.p95Milliseconds) + " at the 95th percentile, " +
                inSeconds(all.maxMilliseconds) + " at most";
         if (all.recovered < all.judged) {

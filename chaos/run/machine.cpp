@@ -24,13 +24,13 @@ constexpr auto kSlack = 30s;
 // Who takes over knows no look that is not written down: what happened since is in a gap.
 constexpr auto kWriteLook = 5s;
 
-constexpr const char* kAnew = "the steady state begins anew: ";
+constexpr const char* kAnew = "the steady state starts over: ";
 
 // What kept it from holding for long enough, the last time; empty: nothing did.
 std::string lastSetback(const Status& status) {
     for (auto entry = status.timeline.rbegin(); entry != status.timeline.rend(); ++entry) {
         if (entry->what.starts_with(kAnew)) {
-            return "; it began anew: " + entry->what.substr(std::string(kAnew).size());
+            return "; it started over: " + entry->what.substr(std::string(kAnew).size());
         }
     }
     return "";
@@ -43,7 +43,7 @@ std::string whyLost(const ProbeSeen& pod, const std::string& known,
         return "its pod was deleted, or its node is lost";
     }
     if (pod.uid != known) {
-        return "another pod is in its place";
+        return "another pod has replaced it";
     }
     // It says itself what it could not do, unless it was ended.
     bool plain = pod.problem.empty() || pod.problem == "Error" || pod.problem == "Completed";
@@ -306,7 +306,7 @@ void Turn::steady() {
     // It may have been unwell while nobody watched.
     if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
         if (status().steadySince) {
-            tell(kAnew + std::string("nobody looked for a while"));
+            tell(kAnew + std::string("the controller missed part of the observation"));
         }
         status().steadySince.reset();
     }
@@ -407,7 +407,7 @@ void Turn::cleanUp() {
 
 void Turn::unseen() {
     auto why = "the API server refuses to show what the run needs (" + seen_.refused +
-               "): give the chaos controller's account that right";
+               "): give the chaos controller's account that permission";
     waiting_ = why;
     again(kUnseen);
     bool over = late() || !run_.abort.empty() || !status().aborted.empty();

@@ -29,7 +29,7 @@ void addGap(Status& status, base::WallTime from, base::WallTime to) {
     } else {
         status.gaps.back().to = to;  // wider than it was: nothing is known better than it is
     }
-    status.tell(to, "nobody watched for " + tenths(millis(from, to)));
+    status.tell(to, "no observation for " + tenths(millis(from, to)));
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ std::string unwatched(const Status& status) {
     if (longest == status.gaps.end()) {
         return "";
     }
-    return "nobody watched for " + tenths(millis(longest->from, longest->to)) + " from " +
+    return "no observation for " + tenths(millis(longest->from, longest->to)) + " from " +
            clockOf(longest->from) +
            " on (the controller was away, or the API server did not answer, or a switch took its "
            "time)";

@@ -331,7 +331,7 @@ void Turn::giveBack() {
     }
     status().revertedAt = now();
     if (status().effects.empty()) {
-        tell("nothing to take back");
+        tell("nothing to revert");
     }
     enter(Phase::Verifying);
 }
@@ -360,7 +360,7 @@ void Turn::takeBack() {
     }
     for (const auto& result : seen_.results) {
         if (isEffect(result.action) && !result.error.empty()) {
-            waiting_ = "cannot take it back: " + result.error;
+            waiting_ = "cannot revert it: " + result.error;
         }
     }
 }
@@ -383,10 +383,10 @@ void Turn::leaveBehind() {
         byHand |= std::none_of(seen_.nodes.begin(), seen_.nodes.end(),
                                [&](const auto& node) { return node.uid == effect.uid; });
     }
-    auto text = "the run was deleted and goes without having given back " + what +
-                (byHand ? ": a node's object is gone too, so that nobody else knows of it; switch "
+    auto text = "the run was deleted and ends without having restored " + what +
+                (byHand ? ": a node's object is gone too, so no other record of it exists; switch "
                           "the machine on, or connect it, by hand"
-                        : ": the sweep goes on by the marks of the nodes");
+                        : ": the sweep continues from the nodes' annotations");
     if (!what.empty() && (status().timeline.empty() || status().timeline.back().what != text)) {
         tell(text);
         step_.notes.push_back({true, "ChaosLeftBehind", text});

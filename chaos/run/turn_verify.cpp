@@ -139,11 +139,11 @@ void Turn::watchCapacity() {
         std::min(status().readyBefore, fault_->wanted(scene()).value_or(status().readyBefore));
     if (serving < wanted && status().wholeAt) {
         status().wholeAt.reset();
-        tell("the tier is not whole any more: " + to_string(serving) + " of " + to_string(wanted) +
-             " ready");
+        tell("the tier has lost its redundancy again: " + to_string(serving) + " of " +
+             to_string(wanted) + " ready");
     } else if (serving >= wanted && !status().wholeAt) {
         status().wholeAt = now();
-        tell("the tier is whole: " + to_string(serving) + " of " + to_string(wanted) +
+        tell("the tier has recovered: " + to_string(serving) + " of " + to_string(wanted) +
              " ready without the targets");
     }
 }

@@ -53,7 +53,7 @@ std::string tooEarly(const api::ChaosScheduleSpec& spec, const Seen& seen) {
     auto cooldown = seconds(spec.cooldownSeconds);
     const auto* last = lastEnded(seen.children);
     if (last != nullptr && last->verdict == run::Verdict::Failed) {
-        return "run " + last->name + " Failed: look at it, then delete it to go on";
+        return "run " + last->name + " Failed: inspect it, then delete it to continue";
     }
     if (last != nullptr && seen.now - *last->completedAt < cooldown) {
         return "run " + last->name + " ended less than " + to_string(spec.cooldownSeconds) +

@@ -80,7 +80,7 @@ Assertion errors(const run::Status& status, bool during, int64_t limit) {
 
 std::string recoveryText(const run::Measurements& all) {
     auto [measure, most] = recovery(all);
-    std::string numbers = "the tier was whole again " + took(all, measure, *most);
+    std::string numbers = "the tier had recovered " + took(all, measure, *most);
     if (all.wholeAfterEndMilliseconds) {
         return numbers + " after the end of the fault";
     }
@@ -122,7 +122,7 @@ std::optional<run::Moment> settled(const run::Status& status, const run::Scaling
 Assertion scalingAsked(const run::Status& status, const run::Scaling& scaling, bool required) {
     bool moved =
         scaling.peak > scaling.before || scaling.reversals > 0 || scaling.last < scaling.before;
-    std::string numbers = "replicas asked for: " + to_string(scaling.before) + " before, at most " +
+    std::string numbers = "desired replicas: " + to_string(scaling.before) + " before, at most " +
                           to_string(scaling.peak) + ", " + to_string(scaling.last) + " at the end";
     bool up = scaling.peak > scaling.before;
     // Nobody saw it move: in a gap it may have, and have come back.
@@ -167,7 +167,7 @@ std::pair<const char*, std::optional<int64_t>> recovery(const run::Measurements&
 
 std::string since(const char* measure) {
     bool lasted = std::string_view(measure) == run::kWholeAfterEnd;
-    return lasted ? "whole again, after the fault's end" : "whole again, after the fault began";
+    return lasted ? "recovered, after the fault's end" : "recovered, after the fault began";
 }
 
 std::string took(const run::Measurements& all, const char* measure, int64_t most) {
@@ -315,7 +315,7 @@ bool asksLostWrites(const api::ChaosExperimentSpec& spec) {
 std::vector<Assertion> judgeLostWrites(const Case& of) {
     const auto& writes = *of.status.measurements->writes;
     return {counted("lostWrites", *of.spec.expectations.lostWrites, writes, writes.lost,
-                    "LostWrites", "acknowledged writes are not there any more")};
+                    "LostWrites", "acknowledged writes were lost")};
 }
 
 bool asksQueue(const api::ChaosExperimentSpec& spec) {
@@ -369,7 +369,7 @@ Assertion wholeAgain(const run::Status& status) {
     const auto& all = *status.measurements;
     if (!all.wholeAfterDeleteMilliseconds) {
         return {Grade::Broken, "NotRestored",
-                "the tier was not whole again by the end: " + to_string(all.readyAtEnd) + " of " +
+                "the tier had not recovered by the end: " + to_string(all.readyAtEnd) + " of " +
                     to_string(all.readyBefore) + " pods ready"};
     }
     return {Grade::Holds, "Restored", recoveryText(all)};

@@ -28,7 +28,7 @@ std::optional<Gate> blindGate(const run::Status& status) {
         return Gate{"ClockSkew", status.clockProblem};
     }
     if (!status.probeProblem.empty()) {
-        return Gate{"ProbeFailed", "the probe's word is not complete: " + status.probeProblem};
+        return Gate{"ProbeFailed", "the probe's log is incomplete: " + status.probeProblem};
     }
     const auto& all = *status.measurements;
     for (const auto& [name, phase] :
@@ -192,7 +192,7 @@ std::optional<Gate> trafficGate(const api::ChaosExperimentSpec& spec, const Phas
 Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
                 const std::string& unproved) {
     if (!asksAnything(spec)) {
-        return inconclusive({"NothingExpected", "spec.expectations asks for nothing"});
+        return inconclusive({"NothingExpected", "spec.expectations is empty"});
     }
     if (!status.measurements) {
         return inconclusive({"NothingMeasured", "nothing was measured"});

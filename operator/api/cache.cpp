@@ -142,7 +142,7 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
             from.rule(cache.purpose != CachePurpose::Session || cache.evictionPolicy.empty() ||
                           cache.evictionPolicy == "NoEviction",
                       "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: "
-                      "Session`: any other logs visitors out when memory is short",
+                      "Session`: any other policy logs users out when memory is short",
                       {"self.purpose != 'Session' || !has(self.evictionPolicy) || "
                        "self.evictionPolicy == 'NoEviction'"});
         });

@@ -72,7 +72,7 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
                       "`match` must begin with '/' and consist of letters, digits and /_.~+@:,=- ; "
                       "'*' stands for any characters",
                       {"self.matches('^/[A-Za-z0-9/_.~*+@:,=-]*$')", "match"});
-            item.require("ttlSeconds", "say for how long the edges may keep an answer");
+            item.require("ttlSeconds", "say for how long the edges may cache a response");
             item.integer("ttlSeconds", path.ttlSeconds, 0, kYear,
                          "How long an edge caches a response, in seconds, regardless of the "
                          "origin's max-age. 0 disables caching and passes requests through "
@@ -165,7 +165,8 @@ void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
                            [](const CdnProvider& provider) { return provider.weight > 0; });
     cdn.rule(
         out.empty() || any,
-        "at least one of `providers` must have a `weight` above 0: nobody would be sent anywhere",
+        "at least one of `providers` must have a `weight` above 0: otherwise none would receive "
+        "traffic",
         {"size(self) == 0 || self.exists(provider, !has(provider.weight) || provider.weight > 0)",
          "providers"});
 }

@@ -288,7 +288,7 @@ base::Result<ChaosExperimentSpec> parseChaosSpec(const base::Json& object) {
 base::Json describeChaosExperiment(Problem& problem) {
     return describe(
         [](Fields& root) {
-            root.require("spec", "say what is tried");
+            root.require("spec", "describe the experiment");
             root.object("spec", "Specification of the experiment. A change starts a new run.",
                         [](Fields& spec) {
                             ChaosExperimentSpec out;
@@ -301,7 +301,7 @@ base::Json describeChaosExperiment(Problem& problem) {
                                 "runs of the current generation are retained for the statistics.");
                         });
             root.serverRule(
-                "metadata.name must be at most 40 characters: other names are made from it",
+                "metadata.name must be at most 40 characters: other names are derived from it",
                 {"self.metadata.name.size() <= 40"});
         },
         problem);
@@ -310,7 +310,7 @@ base::Json describeChaosExperiment(Problem& problem) {
 base::Json describeChaosRun(Problem& problem) {
     return describe(
         [](Fields& root) {
-            root.require("spec", "say what is tried");
+            root.require("spec", "describe the experiment");
             root.object("spec", "Specification of the experiment at the time the run was created.",
                         [](Fields& spec) {
                             ChaosExperimentSpec out;
@@ -322,7 +322,7 @@ base::Json describeChaosRun(Problem& problem) {
                                 {"self == oldSelf"});
                         });
             root.serverRule(
-                "metadata.name must be at most 63 characters: other names are made from it",
+                "metadata.name must be at most 63 characters: other names are derived from it",
                 {"self.metadata.name.size() <= 63"});
         },
         problem);

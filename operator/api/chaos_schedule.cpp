@@ -67,7 +67,7 @@ void readSchedule(Fields& spec, ChaosScheduleSpec& out, ChaosExperimentSpec& exp
         "schedule", out.schedule, {1, 200}, "give a cron line",
         "Cron expression with five fields (minute, hour, day of month, month, day of week), such "
         "as `0 11 * * MON-FRI`, or one of @yearly, @monthly, @weekly, @daily and @hourly.");
-    spec.serverRule("a time zone does not belong into `schedule`: use `timeZone`",
+    spec.serverRule("a time zone does not belong in `schedule`: use `timeZone`",
                     {"!self.contains('TZ=')", "schedule"});
     spec.text(
         "timeZone", out.timeZone, {1, 64},
@@ -143,7 +143,7 @@ base::Json describeChaosSchedule(Problem& problem) {
                             readSchedule(spec, out, experiment);
                         });
             root.serverRule(
-                "metadata.name must be at most 40 characters: other names are made from it",
+                "metadata.name must be at most 40 characters: other names are derived from it",
                 {"self.metadata.name.size() <= 40"});
         },
         problem);

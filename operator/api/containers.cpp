@@ -95,8 +95,7 @@ void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {
                    "`initContainers`, and stop after it.",
                    out.sidecars, bounds);
     pod.rule(differentNames(out),
-             "`name` of each of `initContainers` and `sidecars` must be another one: rename one of "
-             "them",
+             "names of `initContainers` and `sidecars` must be unique: rename one of them",
              {"!has(self.initContainers) || !has(self.sidecars) || self.initContainers.all(one, "
               "!self.sidecars.exists(other, other.name == one.name))"});
     pod.rule(mountsWhatThereIs(out.initContainers, out.volumes), kUnknownVolume,
@@ -130,7 +129,7 @@ void readPorts(Fields& web, std::vector<Port>& out) {
     std::set<int64_t> numbers;
     web.rule(std::all_of(out.begin(), out.end(),
                          [&](const Port& one) { return numbers.insert(one.port).second; }),
-             "`port` of each of `ports` must be another one: remove one of them",
+             "`ports[].port` must be unique: remove one of them",
              {"!has(self.ports) || self.ports.all(one, self.ports.exists_one(other, other.port == "
               "one.port))"});
 }

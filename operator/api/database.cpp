@@ -85,8 +85,8 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
             from.rule(
                 database.replicas > 0 || database.durability != Durability::Synchronous,
-                "`durability: Synchronous` needs `replicas` of 1 or more: without a standby there "
-                "is nobody to wait for",
+                "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait "
+                "forever without a standby",
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
             readParameters(from, database.parameters);
             readOverrides(from, database.overrides,

@@ -203,12 +203,11 @@ void readSpec(Fields& spec, ScalableApp& out) {
                "has(self.resilience.bulkhead) || has(self.resilience.retry) || "
                "(has(self.resilience.degradation) && "
                "has(self.resilience.degradation.staticResponse))))"});
-    spec.rule(
-        out.loadBalancer.algorithm != Algorithm::WeightedRoundRobin || !out.zones.empty(),
-        "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it goes by their weights",
-        {"!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || "
-         "self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && "
-         "size(self.zones) > 0)"});
+    spec.rule(out.loadBalancer.algorithm != Algorithm::WeightedRoundRobin || !out.zones.empty(),
+              "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights",
+              {"!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || "
+               "self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && "
+               "size(self.zones) > 0)"});
     spec.rule(fitsZones(out),
               "`web.autoscaling.maxReplicas` must not be less than the number of `zones` with a "
               "`weight` above 0: raise it or drain zones",
@@ -218,7 +217,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
 
 constexpr const char* kNameRule =
     "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and "
-    "end with a letter or digit: names of Services are made from it";
+    "end with a letter or digit: names of Services are derived from it";
 
 void readMetadata(const base::Json& object, Problem& problem, ScalableApp& out) {
     out.namespace_ = base::stringAt(object, "/metadata/namespace").value_or(out.namespace_);
@@ -231,7 +230,7 @@ void readMetadata(const base::Json& object, Problem& problem, ScalableApp& out) 
 }
 
 void readRoot(Fields& root, ScalableApp& out) {
-    root.require("spec", "say what is wanted, at least `web.image`");
+    root.require("spec", "describe the application, at least `web.image`");
     root.object("spec", "Desired state of the application.",
                 [&](Fields& spec) { readSpec(spec, out); });
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});

@@ -49,8 +49,7 @@ void readMigration(Fields& spec, std::optional<Migration>& out);
 inline constexpr size_t kLongestJobNames = 47;
 inline constexpr const char* kLongJobNames =
     "metadata.name and the name of a job must have at most 47 characters together: names of "
-    "CronJobs "
-    "are made from them";
+    "CronJobs are derived from them";
 void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out);
 
 }  // namespace api

@@ -127,8 +127,8 @@ void readAnswer(Fields& from, StaticResponse& out) {
     from.integer("statusCode", out.statusCode, 200, 599, "HTTP status code of the response.");
     from.text("body", out.body, {0, 4096}, "Body of the response.");
     from.rule(out.body.size() <= kMostAnswerBytes,
-              "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not give "
-              "it out; shorten it",
+              "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not send "
+              "it; shorten it",
               {"size(bytes(self)) <= 12288", "body"});
     from.integer("retryAfterSeconds", out.retryAfterSeconds, 0, 86400,
                  "Value of the Retry-After header, in seconds. 0 omits the header.");

@@ -27,7 +27,7 @@ struct Zone {
 
 inline constexpr const char* kLongZoneNames =
     "metadata.name and the name of a zone must have at most 58 characters together: names of "
-    "Services are made from them";
+    "Services are derived from them";
 
 // Names in `zones` are part of the names of Services: both together must fit into one.
 void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out);

@@ -15,7 +15,7 @@ constexpr size_t kLongestPath = 1024;
 constexpr const char* kPathRule = "`mountPath` must begin with '/' and may not have a ':'";
 constexpr const char* kPathCel = "self.matches('^/[^:]*$')";
 constexpr const char* kTwiceRule =
-    "`mountPath` must be another one for each volume: choose a folder of its own, or use `subPath`";
+    "`mountPath` must be unique: choose another directory, or use `subPath`";
 
 bool isMountPath(const std::string& path) {
     return path.starts_with('/') && path.find(':') == std::string::npos;

@@ -61,8 +61,8 @@ std::string commentsOf(const adopt::Adoption& adoption) {
     }
     if (base::at(adoption.manifest, "/spec/web/overrides/podTemplatePatch") != nullptr) {
         out +=
-            "# `podTemplatePatch` keeps today's rights and habits where the operator has others: "
-            "take out what the program does not need\n";
+            "# `podTemplatePatch` keeps the current settings where the operator's defaults differ: "
+            "remove what the program does not need\n";
     }
     return out;
 }
@@ -77,7 +77,7 @@ base::Json stepsJson(const std::vector<adopt::Step>& steps) {
 
 // Beside what may be piped into a file.
 void tellSteps(const std::vector<adopt::Step>& steps) {
-    std::cerr << "Nothing is changed yet. To go over without a lost request:\n";
+    std::cerr << "Nothing is changed yet. To migrate without a lost request:\n";
     int number = 0;
     for (const auto& step : steps) {
         std::cerr << '\n' << ++number << ". " << step.what << '\n';
@@ -96,7 +96,7 @@ int adoptCommand(const Globals& globals, const AdoptFlags& flags) {
     auto name = deploymentNamed(flags.workload);
     if (!name) {
         return complain("\"" + base::oneLine(flags.workload) +
-                        "\" is no Deployment: name one as deployment/NAME");
+                        "\" is not a Deployment: name one as deployment/NAME");
     }
     auto session = connect(globals);
     if (!session) {

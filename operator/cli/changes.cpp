@@ -136,7 +136,7 @@ std::string movesTo(const Change& change) {
     for (const auto& field : change.fields) {
         if (field.path.starts_with("spec.selector") && field.path.ends_with("/tier")) {
             return field.from.empty()
-                       ? "takes it over, and leads requests to tier " + field.to
+                       ? "adopts it, and routes requests to tier " + field.to
                        : "moves requests from tier " + field.from + " to tier " + field.to;
         }
     }
@@ -149,7 +149,7 @@ std::string effectOfMaking(const Change& change, const base::Json& object) {
         return zone.empty() ? "starts pods" : "starts pods in zone " + zone;
     }
     if (change.kind == "Ingress" || change.kind == "HTTPRoute") {
-        return "opens the way in from outside";
+        return "exposes the application outside the cluster";
     }
     return "";
 }
@@ -160,7 +160,7 @@ std::string effectOf(const Change& change, const base::Json& live) {
     }
     if (change.action == Action::Remove &&
         (change.kind == "Ingress" || change.kind == "HTTPRoute")) {
-        return "closes the way in from outside";
+        return "stops exposing the application outside the cluster";
     }
     // A template that the operator keeps is the live one, so it is no change.
     if (change.kind == "StatefulSet" && touches(change, "spec.template")) {

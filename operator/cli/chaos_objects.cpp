@@ -80,7 +80,7 @@ chaos::Swept takeEverythingBack(const ChaosCluster& cluster) {
     auto out = sweep.once(everything, {});
     if (!out.problems.empty()) {
         std::cerr << "waiting for the chaos controller: " << out.problems.size()
-                  << " left that cannot be taken back from here\n";
+                  << " left that cannot be reverted from here\n";
     }
     for (int turn = 0; turn < kControllersTurns && !out.problems.empty(); ++turn) {
         cluster.pause();

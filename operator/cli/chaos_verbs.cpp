@@ -28,10 +28,11 @@ void addRun(CLI::App& command, const Flags& flags) {
 
 void declareChaos(CLI::App& app, CommandLine& line) {
     auto flags = std::make_shared<ChaosFlags>();
-    auto* chaos = app.add_subcommand("chaos", "break it on purpose, and see whether it holds");
+    auto* chaos =
+        app.add_subcommand("chaos", "inject faults and verify that the application survives");
     chaos->require_subcommand(1);
     auto* run = verb(*chaos, line, flags, "run",
-                     "run an experiment, again each time, tell what happens, and judge", chaosRun);
+                     "run an experiment, show its progress, and print the verdict", chaosRun);
     run->add_option("-f,--filename", flags->file, "YAML file with a ChaosExperiment")
         ->required()
         ->type_name("FILE");
@@ -39,12 +40,12 @@ void declareChaos(CLI::App& app, CommandLine& line) {
     addOutput(*run, line.globals);
     addOutput(*verb(*chaos, line, flags, "list", "the runs, the oldest first", chaosList),
               line.globals);
-    auto* watch = verb(*chaos, line, flags, "watch", "tell what happens in a run until it is over",
-                       chaosWatch);
+    auto* watch =
+        verb(*chaos, line, flags, "watch", "show the progress of a run until it ends", chaosWatch);
     addRun(*watch, flags);
     addOutput(*watch, line.globals);
     auto* report = verb(*chaos, line, flags, "report",
-                        "all that is known of a run, or of all runs of an experiment", chaosReport);
+                        "the full report of a run, or of all runs of an experiment", chaosReport);
     report->add_option("name", flags->name, "the ChaosRun")->type_name("RUN");
     report
         ->add_option("--experiment", flags->experiment,
@@ -56,16 +57,17 @@ void declareChaos(CLI::App& app, CommandLine& line) {
         ->capture_default_str();
     auto* accept =
         verb(*chaos, line, flags, "accept",
-             "hold later runs of an experiment or schedule against those of now", chaosAccept);
+             "make the current runs of an experiment or schedule the baseline for later ones",
+             chaosAccept);
     accept->add_option("name", flags->name, "the ChaosExperiment")->required()->type_name("NAME");
     accept->add_flag("--schedule", flags->schedule, "NAME is a ChaosSchedule");
     addOutput(*accept, line.globals);
     auto* abort =
-        verb(*chaos, line, flags, "abort", "take the fault of a run back and end it", chaosAbort);
+        verb(*chaos, line, flags, "abort", "revert the fault of a run and end it", chaosAbort);
     abort->add_option("name", flags->name, "the ChaosRun")->type_name("RUN");
     abort->add_flag("--all", flags->all,
                     "every run in every namespace, and whatever faults left behind; schedules and "
-                    "experiments are paused, so that nothing begins anew");
+                    "experiments are paused, so that no new run starts");
     abort->add_option("--reason", flags->why, "why, for the run's record")->type_name("TEXT");
     addOutput(*abort, line.globals);
 }

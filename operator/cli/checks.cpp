@@ -118,9 +118,9 @@ Check nodesCheck(const std::vector<Json>& nodes) {
 
 Check rightsCheck(bool allowed) {
     if (allowed) {
-        return good("may make definitions and cluster roles");
+        return good("may create CRDs and ClusterRoles");
     }
-    return {Verdict::Bad, "may not make definitions and cluster roles",
+    return {Verdict::Bad, "may not create CRDs and ClusterRoles",
             "install as a cluster administrator"};
 }
 

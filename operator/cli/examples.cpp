@@ -12,7 +12,7 @@ constexpr const char* kCommand = "  kubectl scalableapp ";
 constexpr size_t kColumn = 50;  // where what it does begins, on the next line if need be
 
 constexpr const char* kExitCodes =
-    "Exit codes: 0 done, 1 the cluster or the input said no, 2 wrong usage or unreadable file.";
+    "Exit codes: 0 done, 1 failed or rejected, 2 wrong usage or unreadable file.";
 constexpr const char* kGlobals = "Every command also takes -n, --context and --kubeconfig.\n";
 
 // `chaos run -f x` is an example of `chaos` and of `chaos run`, not of `chao`.
@@ -47,22 +47,22 @@ void teach(CLI::App& verb, const std::string& name) {
 
 const std::vector<Example>& examples() {
     static const std::vector<Example> kExamples{
-        {"status shop", "how is it, and what is the root cause", true},
+        {"status shop", "its health, and the root cause of a problem", true},
         {"status shop -w", "the same, kept up to date", true},
         {"status shop -o json", "the same for a program"},
-        {"tree shop", "every object of it, under what made it", true},
+        {"tree shop", "all of its objects, by owner", true},
         {"plan -f shop.yaml", "the objects it becomes; needs no cluster", true},
         {"plan -f shop.yaml --diff", "what would change, and what that restarts", true},
         {"adopt deployment/shop > shop.yaml", "from a Deployment that runs, and the steps", true},
-        {"pause shop", "the operator only looks on", true},
-        {"resume shop", "the operator takes care of it again"},
+        {"pause shop", "the operator only observes", true},
+        {"resume shop", "the operator manages it again"},
         {"restart shop", "new pods of the same release", true},
         {"restart shop --tier database", "its servers, one at a time, with pending changes"},
-        {"rollback shop", "the release before runs again", true},
+        {"rollback shop", "the previous release runs again", true},
         {"rollback shop --to 3", "that of a revision, as `kubectl rollout history` counts them"},
         {"zone drain shop z2", "its pods and traffic go to the other zones", true},
         {"zone undrain shop z2", "they come back"},
-        {"purge shop", "no edge gives out what it kept before", true},
+        {"purge shop", "purge the cache of every edge", true},
         {"switchover shop", "another member of the database takes the writes", true},
         {"run shop -- python manage.py shell", "a command in a new pod of the application", true},
         {"run shop -- bin/import < data.csv", "with standard input, and its exit code"},
@@ -81,17 +81,17 @@ const std::vector<Example>& examples() {
         {"export cdn shop --host shop.example", "what a commercial CDN needs", true},
         {"export cdn -f shop.yaml --host shop.example", "the same without a cluster"},
         {"export dns shop --target 203.0.113.7", "weighted records that lead here"},
-        {"check --pre", "has this cluster what an installation needs?", true},
-        {"check", "is the operator as it needs to be?"},
-        {"chaos run -f pod-kill.yaml", "break it on purpose, and judge", true},
+        {"check --pre", "does this cluster meet the requirements?", true},
+        {"check", "is the operator healthy?"},
+        {"chaos run -f pod-kill.yaml", "inject a fault, and print the verdict", true},
         {"chaos run -f pod-kill.yaml --no-wait", "only begin; prints the run's name"},
         {"chaos list", "all runs, with their verdicts"},
-        {"chaos watch pod-kill-1", "what happens in one until it is over"},
-        {"chaos report pod-kill-1 -o html > report.html", "with a picture of what visitors met"},
+        {"chaos watch pod-kill-1", "the progress of a run until it ends"},
+        {"chaos report pod-kill-1 -o html > report.html", "with a chart of errors and latency"},
         {"chaos report --experiment pod-kill -o junit", "all of its runs, for a pipeline"},
-        {"chaos abort pod-kill-1 --reason release", "take its fault back, and end it"},
-        {"chaos abort --all", "whatever any run holds; nothing begins anew", true},
-        {"chaos accept pod-kill", "hold later runs against those of now"},
+        {"chaos abort pod-kill-1 --reason release", "revert its fault, and end it"},
+        {"chaos abort --all", "revert every fault; no new run starts", true},
+        {"chaos accept pod-kill", "make the current runs the baseline"},
         {"completion bash > /etc/bash_completion.d/scalableapp", "for kubectl-scalableapp"},
         {"completion kubectl > /usr/local/bin/kubectl_complete-scalableapp",
          "for kubectl scalableapp; make it executable"},

@@ -70,15 +70,15 @@ bool keptForAll(const api::CdnPath& path);
 
 // What several of them lack.
 inline constexpr const char* kNoKeyOfCookies =
-    "cacheKey Cookie: answers cannot be kept apart by it, so such a path goes through";
+    "cacheKey Cookie: responses cannot be cached by it, so such a path bypasses the cache";
 inline constexpr const char* kNoKeyOfAuthorization =
-    "cacheKey Authorization: requests that have it go through all the same";
+    "cacheKey Authorization: requests that have it still bypass the cache";
 inline constexpr const char* kOriginSeesNoCookie =
-    "Cookie: does not reach the origin on paths that are kept, so even private answers are those "
-    "for a visitor who is not logged in; name such a path with ttlSeconds 0";
+    "Cookie: does not reach the origin on cached paths, so even private responses are those for an "
+    "anonymous client; name such a path with ttlSeconds 0";
 inline constexpr const char* kOriginSeesWholeQuery =
-    "cacheKey.query: the origin sees the other parameters too; an answer that depends on one of "
-    "them is kept for all";
+    "cacheKey.query: the origin sees the other parameters too; a response that depends on one of "
+    "them is cached for all clients";
 
 struct DnsExport {
     base::Json object;

@@ -140,10 +140,10 @@ std::vector<std::string> cloudflareNotes(const api::Cdn& cdn) {
     auto out = applying({
         {kept > 0,
          "ttlSeconds, negativeTTLSeconds, staleIfErrorSeconds, staleWhileRevalidateSeconds: in the "
-         "second ruleset, which --answers prints; without it an answer is kept as long as the "
+         "second ruleset, which --answers prints; without it a response is cached as long as the "
          "origin's Cache-Control says, and not at all where it says nothing"},
         {kept > 0,
-         "Cookie: the origin sees it on every path; what it answers then is kept only where its "
+         "Cookie: the origin sees it on every path; its response is then cached only where its "
          "Cache-Control allows it"},
         {anyKept(cdn, [](const api::CdnPath& path) { return path.cacheKey.query.has_value(); }),
          kOriginSeesWholeQuery},

@@ -126,12 +126,12 @@ std::vector<std::string> cloudFrontNotes(const api::Cdn& cdn) {
          "clientTTLSeconds: needs a response headers policy"},
         {kept, "ttlSeconds: a shorter max-age of the origin counts"},
         {kept,
-         "Set-Cookie: taken out of answers on paths that are kept, and the answer is kept; name a "
-         "path where visitors get a session with ttlSeconds 0"},
+         "Set-Cookie: removed from responses on cached paths, and the response is cached; name a "
+         "path where clients get a session with ttlSeconds 0"},
         {kept, kOriginSeesNoCookie},
         {kept,
-         "Authorization: answers are kept for who sends the same one, unless they say private or "
-         "no-store"},
+         "Authorization: responses are cached for clients that send the same one, unless they say "
+         "private or no-store"},
         {anyKeyHas(cdn, "Cookie"), kNoKeyOfCookies},
         {anyKept(cdn,
                  [](const api::CdnPath& path) {
@@ -146,7 +146,7 @@ std::vector<std::string> cloudFrontNotes(const api::Cdn& cdn) {
         {cdn.origins.size() > 2, "origins: in-order has the first two"},
         {std::any_of(cdn.origins.begin(), cdn.origins.end(),
                      [](const api::CdnOrigin& origin) { return !origin.isWeb(); }),
-         "origins: each is asked for the host name that visitors ask for, not for its own"},
+         "origins: each receives the client's Host header, not its own name"},
         {true, "ViewerCertificate: add the certificate of your host name"},
     });
 }

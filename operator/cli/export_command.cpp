@@ -31,7 +31,7 @@ Source named(api::ScalableApp app, const base::Json& object, const ExportFlags& 
                          ? base::stringAt(object, "/spec/loadBalancer/host").value_or("")
                          : flags.host;
     if (out.names.host.empty()) {
-        return failed(complain("the name that visitors ask for is not known: give it with --host"));
+        return failed(complain("the public host name is not known: give it with --host"));
     }
     out.names.origin = flags.origin.empty() ? "origin." + out.names.host : flags.origin;
     out.names.target = flags.target;

@@ -148,7 +148,7 @@ std::string fastlyVcl(const api::ScalableApp& app, const ExportNames& names) {
 
 std::vector<std::string> fastlyNotes(const api::Cdn& cdn) {
     return applying({
-        {true, "share_key: put the ID of your service in the place of SERVICE_ID"},
+        {true, "share_key: replace SERVICE_ID with the ID of your service"},
         {anyKept(cdn, keptForAll), kOriginSeesNoCookie},
         {anyKeyHas(cdn, "Authorization"), kNoKeyOfAuthorization},
     });

@@ -132,7 +132,7 @@ std::vector<std::string> googleCloudNotes(const api::Cdn& cdn) {
     for (auto& note : applying({
              {true,
               "ttlSeconds: for static types (images, media, CSS, JavaScript); HTML, JSON and the "
-              "like are kept where the origin's Cache-Control says so"},
+              "like are cached where the origin's Cache-Control says so"},
              {true,
               "staleWhileRevalidateSeconds: the same as staleIfErrorSeconds (7 days at most)"},
              {anyKept(cdn,

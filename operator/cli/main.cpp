@@ -17,7 +17,7 @@
 namespace {
 
 constexpr const char* kAbout =
-    "Looks at ScalableApps: how they do and why, and what a change would do to them.";
+    "Inspects and operates ScalableApps: their health, its causes, and the effect of a change.";
 
 void addGlobals(CLI::App& app, cli::Globals& globals) {
     app.add_option("-n,--namespace", globals.namespace_,

@@ -55,7 +55,7 @@ int awaitPurge(const Globals& globals, const PurgeFlags& flags, const NamedApp& 
         std::this_thread::sleep_for(kPoll);
     }
     return complain("not purged within " + std::to_string(flags.timeoutSeconds) +
-                        " s: " + progress.text + " (it goes on; see status " + flags.name + ")",
+                        " s: " + progress.text + " (it continues; see status " + flags.name + ")",
                     kFailed);
 }
 
@@ -64,12 +64,11 @@ int awaitPurge(const Globals& globals, const PurgeFlags& flags, const NamedApp& 
 base::Result<Json> purgePatch(const Json& app, const std::string& token) {
     auto name = base::stringAt(app, "/metadata/name").value_or("");
     if (base::at(app, "/spec/cdn") == nullptr) {
-        return base::fail("ScalableApp \"" + name +
-                          "\" has no `cdn`: there is nothing that keeps answers");
+        return base::fail("ScalableApp \"" + name + "\" has no `cdn`: there is no cache to purge");
     }
     if (base::stringAt(app, "/spec/management") == "Observe") {
         return base::fail("ScalableApp \"" + name +
-                          "\" is paused, nobody would tell the edges: resume it first");
+                          "\" is paused, so the edges would not be purged: resume it first");
     }
     return Json{{"spec", {{"cdn", {{"purgeToken", token}}}}}};
 }

@@ -92,7 +92,7 @@ Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
     if (direct && isInDigits(entry) &&
         std::find(found.begin(), found.end(), entry) == found.end()) {
         hop.works = false;
-        hop.detail += ", the way in is " + entry;
+        hop.detail += ", the entry point is " + entry;
     }
     return hop;
 }
@@ -132,10 +132,10 @@ std::string remedyOfName(const AppView& view, const base::Json& app) {
         !base::arrayAt(app, "/spec/cdn/providers").empty() ||
         (base::at(app, "/spec/geo") != nullptr && base::textAt(app, "/spec/geo/dns") != "None");
     if (exported) {
-        return "let the name's records lead to the way in: kubectl scalableapp export dns " +
+        return "point the name's DNS records to the entry point: kubectl scalableapp export dns " +
                view.name + " -n " + view.namespace_;
     }
-    return "make a DNS record of " + publicName(app) + " that leads to " +
+    return "create a DNS record for " + publicName(app) + " that leads to " +
            base::stringAt(app, "/status/exposure/address").value_or("the way in");
 }
 
@@ -406,10 +406,10 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
         out += paint.bad("✖ root cause: " + view.rootCause) + "\n";
     }
     if (!view.progress.empty()) {
-        out += "on its way: " + view.progress + "\n";
+        out += "in progress: " + view.progress + "\n";
     }
     if (!view.lastWords.empty()) {
-        out += "  its last words: " + view.lastWords + "\n";
+        out += "  its last log line: " + view.lastWords + "\n";
     }
     if (!view.whatToDo.empty()) {
         out += "  what to do: " + view.whatToDo + "\n";

@@ -41,7 +41,7 @@ std::string whyNot(const Json& app, const std::string& pod) {
         standbys += (standbys.empty() ? "" : " or ") + textAt(member, "/name");
     }
     return members.empty() ? ""
-                           : "--to " + pod + " is no standby that follows the primary: " +
+                           : "--to " + pod + " is not a standby that follows the primary: " +
                                  (standbys.empty() ? "wait until one does" : "name " + standbys);
 }
 

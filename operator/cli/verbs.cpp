@@ -30,7 +30,8 @@ namespace {
 
 void declareStatus(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<StatusFlags>(
-        app, line, "status", "one screen: how the application does, and why", statusCommand);
+        app, line, "status", "a one-screen summary of the application's health and its causes",
+        statusCommand);
     addName(*command, flags->name);
     command->add_flag("-w,--watch", flags->watch, "keep it up to date until Ctrl-C");
     addOutput(*command, line.globals);
@@ -38,7 +39,7 @@ void declareStatus(CLI::App& app, CommandLine& line) {
 
 void declareTree(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<TreeFlags>(
-        app, line, "tree", "every object of the application, under what made it", treeCommand);
+        app, line, "tree", "all objects of the application, by owner", treeCommand);
     addName(*command, flags->name);
     addOutput(*command, line.globals);
 }
@@ -57,8 +58,8 @@ void declarePlan(CLI::App& app, CommandLine& line) {
 
 void declareAdopt(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<AdoptFlags>(
-        app, line, "adopt", "a ScalableApp in place of a Deployment that runs, and the way there",
-        adoptCommand);
+        app, line, "adopt",
+        "convert a running Deployment to a ScalableApp, with the steps to migrate", adoptCommand);
     command->add_option("workload", flags->workload, "the Deployment")
         ->required()
         ->type_name("deployment/NAME");
@@ -69,18 +70,19 @@ void declareAdopt(CLI::App& app, CommandLine& line) {
 
 void declarePause(CLI::App& app, CommandLine& line) {
     auto [pause, pauseFlags] = declareVerb<PauseFlags>(
-        app, line, "pause", "the operator looks on and changes nothing of it", pauseCommand);
+        app, line, "pause", "the operator observes the application and changes nothing",
+        pauseCommand);
     addName(*pause, pauseFlags->name);
     addOutput(*pause, line.globals);
     auto [resume, resumeFlags] = declareVerb<PauseFlags>(
-        app, line, "resume", "the operator takes care of it again", resumeCommand);
+        app, line, "resume", "the operator manages it again", resumeCommand);
     addName(*resume, resumeFlags->name);
     addOutput(*resume, line.globals);
 }
 
 void declareReleases(CLI::App& app, CommandLine& line) {
     auto [restart, restartFlags] = declareVerb<RestartFlags>(
-        app, line, "restart", "new pods of the same release, some at a time", restartCommand);
+        app, line, "restart", "a rolling restart of the application's pods", restartCommand);
     addName(*restart, restartFlags->name);
     addChoice(*restart, "--tier", restartFlags->tier,
               {"web", "workers", "database", "cache", "queue"},
@@ -110,8 +112,8 @@ void declareZone(CLI::App& app, CommandLine& line) {
 }
 
 void declarePurge(CLI::App& app, CommandLine& line) {
-    auto [command, flags] = declareVerb<PurgeFlags>(
-        app, line, "purge", "no edge gives out what it kept before", purgeCommand);
+    auto [command, flags] =
+        declareVerb<PurgeFlags>(app, line, "purge", "purge the cache of every edge", purgeCommand);
     addName(*command, flags->name);
     command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for all edges")
         ->check(CLI::Range(1, 3600))
@@ -145,8 +147,7 @@ void declareExport(CLI::App& app, CommandLine& line) {
         command->add_option("name", flags->name, "the ScalableApp")->type_name("NAME");
         command->add_option("-f,--filename", flags->file, "YAML or JSON file in place of a cluster")
             ->type_name("FILE");
-        command->add_option("--host", flags->host, "the name that visitors ask for")
-            ->type_name("HOST");
+        command->add_option("--host", flags->host, "the public host name")->type_name("HOST");
         command->add_option("--origin", flags->origin, "where the application is found behind it")
             ->type_name("HOST");
         addOutput(*command, line.globals);
@@ -156,7 +157,7 @@ void declareExport(CLI::App& app, CommandLine& line) {
         declare("cdn", "what a commercial CDN needs to be an edge of it", exportCdnCommand);
     cdn->add_option("--provider", cdnFlags->provider, "one of cdn.providers")->type_name("NAME");
     cdn->add_flag("--answers", cdnFlags->answers,
-                  "Cloudflare's second ruleset: how long which answers are kept");
+                  "Cloudflare's second ruleset: how long responses are cached");
     auto [dns, dnsFlags] =
         declare("dns", "weighted records for its providers and regions", exportDnsCommand);
     dns->add_option("--target", dnsFlags->target, "address or host name of this cluster")
@@ -168,7 +169,7 @@ void declareExport(CLI::App& app, CommandLine& line) {
 
 void declareCheck(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<CheckFlags>(
-        app, line, "check", "whether the cluster and the operator are as they need to be",
+        app, line, "check", "check the cluster's requirements and the operator's health",
         checkCommand);
     command->add_flag("--pre", flags->pre, "only what an installation needs");
     addOutput(*command, line.globals);

@@ -18,8 +18,8 @@ constexpr const char* kSecrets = "kubectl -n $NS get secrets";
 constexpr const char* kConfigMaps = "kubectl -n $NS get configmaps";
 
 constexpr const char* kNumericUser = "set $USER, or build the image with a numeric USER";
-constexpr const char* kOtherProcessor = "build the image for the nodes' processors";
-constexpr const char* kTakeOut = "take it out of `$TIER.overrides.podTemplatePatch`";
+constexpr const char* kOtherProcessor = "build the image for the nodes' CPU architecture";
+constexpr const char* kTakeOut = "remove it from `$TIER.overrides.podTemplatePatch`";
 constexpr const char* kCorrectImage = "correct `$TIER.image` or push it";
 constexpr const char* kPullSecret =
     "name the Secret of that registry in `$TIER.overrides.imagePullSecrets`, or correct "
@@ -35,29 +35,29 @@ std::vector<Failure> refused() {
          "bring that webhook back, or remove it", ""},
         {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in $QUOTA", kQuota,
          true},
-        {Creation, "", "exceeded quota", "QuotaExceeded", "", "raise the quota, or ask for less",
+        {Creation, "", "exceeded quota", "QuotaExceeded", "", "raise the quota, or request less",
          kQuota, true},
         {Creation, "", "violates podsecurity", "PodSecurityViolation", "",
-         "take what it names out of `$TIER.overrides.podTemplatePatch`, or relax the namespace's "
+         "remove what it names from `$TIER.overrides.podTemplatePatch`, or relax the namespace's "
          "label pod-security.kubernetes.io/enforce",
          "", true},
         {Creation, "", "serviceaccount", "ServiceAccountMissing", "",
-         "make that account, or correct `$TIER.overrides.serviceAccountName`",
+         "create that ServiceAccount, or correct `$TIER.overrides.serviceAccountName`",
          "kubectl -n $NS get serviceaccounts", true},
         {Creation, "", " usage per ", "LimitRangeViolation", "", "keep `$RESOURCES` within it",
          kLimits, true},
         {Creation, "", " ratio per ", "LimitRangeViolation", "", "keep `$RESOURCES` within it",
          kLimits, true},
         {Creation, "", "no priorityclass with name", "PodCreationFailed", "",
-         "make that class, or take it out of `$TIER.overrides.podTemplatePatch`",
+         "create that class, or remove it from `$TIER.overrides.podTemplatePatch`",
          "kubectl get priorityclasses", true},
         {Creation, "", "runtimeclass", "PodCreationFailed", "",
-         "make that class, or take it out of `$TIER.overrides.podTemplatePatch`",
+         "create that class, or remove it from `$TIER.overrides.podTemplatePatch`",
          "kubectl get runtimeclasses", true},
         {Creation, "", "denied the request", "AdmissionDenied", "",
-         "meet that policy, or ask whoever keeps it", "", true},
+         "comply with that policy, or ask its owner", "", true},
         {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
-         "meet that policy, or ask whoever keeps it", "", true},
+         "comply with that policy, or ask its owner", "", true},
         {Creation, "", "is forbidden", "PodCreationFailed", "", "",
          "kubectl -n $NS get events --field-selector=reason=FailedCreate", true},
         {Creation, "", "", "PodCreationFailed", "", "",
@@ -74,9 +74,9 @@ std::vector<Failure> unconfigured() {
         {Config, kReason, "non-numeric user", kReason, "", kNumericUser, "", true},
         {Config, kReason, "find key", kReason, "", "add that key, or correct `$ENV`", kDescribe,
          true},
-        {Config, kReason, "secret \"", kReason, "", "make that Secret, or correct `$ENV`", kSecrets,
-         true},
-        {Config, kReason, "configmap \"", kReason, "", "make that ConfigMap, or correct `$ENV`",
+        {Config, kReason, "secret \"", kReason, "", "create that Secret, or correct `$ENV`",
+         kSecrets, true},
+        {Config, kReason, "configmap \"", kReason, "", "create that ConfigMap, or correct `$ENV`",
          kConfigMaps, true},
         {Config, kReason, "subpath", kReason, "",
          "correct `subPath` in `$TIER.overrides.podTemplatePatch`", kDescribe, true},
@@ -91,9 +91,9 @@ std::vector<Failure> withoutImage() {
     using enum Source;
     constexpr const char* kReason = "ImagePullBackOff";
     return {
-        {Image, kReason, "no match for platform", kReason, "it has none for this node's processor",
-         kOtherProcessor, ""},
-        {Image, kReason, "toomanyrequests", kReason, "the registry asks for fewer requests",
+        {Image, kReason, "no match for platform", kReason,
+         "the image has no variant for this node's CPU architecture", kOtherProcessor, ""},
+        {Image, kReason, "toomanyrequests", kReason, "the registry's rate limit was reached",
          "log in to it by `$TIER.overrides.imagePullSecrets`, or wait", kDescribe},
         {Image, kReason, "no space left", kReason, "the node's disk is full",
          "free the disk, or add a node", kNodes},
@@ -130,19 +130,20 @@ std::vector<Failure> warned() {
     constexpr const char* kAttach = "FailedAttachVolume";
     constexpr const char* kSandbox = "FailedCreatePodSandBox";
     return {
-        {Event, kMount, "configmap \"", kMount, "", "make that ConfigMap, or correct the volume",
+        {Event, kMount, "configmap \"", kMount, "", "create that ConfigMap, or correct the volume",
          kConfigMaps, true},
-        {Event, kMount, "secret \"", kMount, "", "make that Secret, or correct the volume",
+        {Event, kMount, "secret \"", kMount, "", "create that Secret, or correct the volume",
          kSecrets, true},
         {Event, kMount, "non-existent", kMount, "", "add that key, or correct the volume",
          kDescribe, true},
         {Event, kMount, "hostpath type check failed", kMount, "",
-         "make that path on the nodes, or correct the volume", kDescribe},
+         "create that path on the nodes, or correct the volume", kDescribe},
         {Event, kMount, "no space left", kMount, "",
          "raise `$MEMORY`, which bounds such volumes, or free the node's disk", kDescribe},
         {Event, kMount, "", kMount, "", "", kDescribe},
         {Event, kAttach, "multi-attach", kAttach, "",
-         "end the pod that has the volume on another node, or wait until it is let go", kClaims},
+         "delete the pod that has the volume on another node, or wait until it is detached",
+         kClaims},
         {Event, kAttach, "", kAttach, "", "", kDescribe},
         {Event, kSandbox, "memory", kSandbox, "", "raise `$MEMORY`, for example to 128Mi",
          kDescribe},
@@ -169,7 +170,7 @@ std::vector<Failure> notStarted() {
         {Start, "", "not a directory", kReason, "",
          "name one file by `subPath` in `$TIER.overrides.podTemplatePatch`", kDescribe},
         {Start, "", "read-only file system", kReason, "",
-         "make the folder in the image, or mount a volume above it", kDescribe},
+         "create the directory in the image, or mount a volume above it", kDescribe},
         {Start, "", "permission denied", kReason, "",
          "let the image's user run that program (chmod +x)", kDescribe},
         {Start, "", "no such file", kReason, "", "name a program that the image has", kDescribe},
@@ -188,9 +189,10 @@ std::vector<Failure> ended() {
          "more memory was used than `resources.limits.memory` allows",
          "raise `$MEMORY`, or let the program use less", ""},
         {End, "", "exit code 0", kReason, "",
-         "let the program go on in the foreground: this one is done", kLogs},
+         "keep the program running in the foreground: it has exited", kLogs},
         {End, "", "exit code 126", kReason, "",
-         "let the image's user run the program (chmod +x), built for the nodes' processors", kLogs},
+         "let the image's user run the program (chmod +x), built for the nodes' CPU architecture",
+         kLogs},
         {End, "", "exit code 127", kReason, "", "name a program that the image has", kLogs},
         {End, "", "exit code 132", kReason, "", kOtherProcessor, kLogs},
         {End, "", "", kReason, "", "", kLogs},
@@ -201,16 +203,16 @@ std::vector<Failure> givenUp() {
     using enum Source;
     return {
         {Node, "Evicted", "ephemeral-storage", "Evicted", "",
-         "free the node's disk, or write less into the pod's own", kNodes},
+         "free the node's disk, or write less to the pod's ephemeral storage", kNodes},
         {Node, "Evicted", "memory", "Evicted", "",
-         "ask for the memory that the program uses in `$RESOURCES`, or add nodes", kNodes},
+         "request the memory that the program uses in `$RESOURCES`, or add nodes", kNodes},
         {Node, "Evicted", "diskpressure", "Evicted", "", "free the node's disk, or add nodes",
          kNodes},
         {Node, "Evicted", "", "Evicted", "", "", kNodes},
-        {Node, "OutOfcpu", "", "Evicted", "", "ask for less cpu in `$RESOURCES`, or add nodes",
+        {Node, "OutOfcpu", "", "Evicted", "", "request less CPU in `$RESOURCES`, or add nodes",
          kNodes},
         {Node, "OutOfmemory", "", "Evicted", "",
-         "ask for less memory in `$RESOURCES`, or add nodes", kNodes},
+         "request less memory in `$RESOURCES`, or add nodes", kNodes},
         {Node, "NodeNotReady", "", "NodeNotReady", "the node does not answer", "",
          "kubectl describe node $NODE"},
     };
@@ -221,29 +223,30 @@ std::vector<Failure> unplaced() {
     constexpr const char* kReason = "Unschedulable";
     return {
         {Placement, "", "persistentvolumeclaim \"", kReason, "",
-         "make that claim, or correct the volume", "kubectl -n $NS get pvc"},
+         "create that PVC, or correct the volume", "kubectl -n $NS get pvc"},
         {Placement, "", "unbound immediate", kReason, "",
-         "let a StorageClass provide the volume that the claim asks for", kClaims},
+         "provide a StorageClass that can provision the PVC", kClaims},
         {Placement, "", "persistent volumes to bind", kReason, "",
-         "let a StorageClass provide the volume that the claim asks for", kClaims},
-        {Placement, "", "scheduling gates", kReason, "", "let whoever set the gate lift it",
-         kDescribe},
+         "provide a StorageClass that can provision the PVC", kClaims},
+        {Placement, "", "scheduling gates", kReason, "",
+         "ask the owner of the scheduling gate to remove it", kDescribe},
         {Placement, "", "insufficient memory", kReason, "",
-         "add nodes, or ask for less memory in `$RESOURCES`", kNodes},
+         "add nodes, or request less memory in `$RESOURCES`", kNodes},
         {Placement, "", "insufficient cpu", kReason, "",
-         "add nodes, or ask for less cpu in `$RESOURCES`", kNodes},
-        {Placement, "", "too many pods", kReason, "", "add nodes: each takes so many pods only",
-         kNodes},
-        {Placement, "", "insufficient ", kReason, "", "add nodes that have it, or ask for less",
+         "add nodes, or request less CPU in `$RESOURCES`", kNodes},
+        {Placement, "", "too many pods", kReason, "",
+         "add nodes: these have reached their pod limit", kNodes},
+        {Placement, "", "insufficient ", kReason, "", "add nodes that have it, or request less",
          kNodes},
         {Placement, "", "volume node affinity", kReason, "",
          "let the pod run where its volume is: add room there", kClaims},
         {Placement, "", "free ports", kReason, "",
-         "take `hostPort` out of `$TIER.overrides.podTemplatePatch`, or add nodes", kDescribe},
+         "remove `hostPort` from `$TIER.overrides.podTemplatePatch`, or add nodes", kDescribe},
         {Placement, "", "node affinity/selector", kReason, "",
-         "label nodes so, or correct `$TIER.overrides.nodeSelector`",
+         "add these labels to nodes, or correct `$TIER.overrides.nodeSelector`",
          "kubectl get nodes --show-labels"},
-        {Placement, "", "anti-affinity", kReason, "", "add nodes: such pods share none", kNodes},
+        {Placement, "", "anti-affinity", kReason, "", "add nodes: these pods may not share one",
+         kNodes},
         {Placement, "", "topology spread", kReason, "",
          "add nodes where there are fewest of its pods", kNodes},
         {Placement, "", "were unschedulable", kReason, "",
@@ -251,7 +254,7 @@ std::vector<Failure> unplaced() {
         {Placement, "", "taint", kReason, "",
          "tolerate that taint by `$TIER.overrides.tolerations`, or add nodes without it", kNodes},
         {Placement, "", "no nodes available", kReason, "", "add nodes", "kubectl get nodes"},
-        {Placement, "", "", kReason, "", "add nodes, or ask for less in `$RESOURCES`", kDescribe},
+        {Placement, "", "", kReason, "", "add nodes, or request less in `$RESOURCES`", kDescribe},
     };
 }
 
@@ -265,10 +268,10 @@ std::vector<Failure> unanswered() {
          kLogs},
         {Probe, "", "statuscode: 404", kReason, "there is no such path: 404",
          "correct `web.health.path`", kLogs},
-        {Probe, "", "statuscode: 401", kReason, "it asks for a log-in: 401",
-         "let the path of `web.health` answer without one", kLogs},
+        {Probe, "", "statuscode: 401", kReason, "it requires authentication: 401",
+         "serve the path of `web.health` without authentication", kLogs},
         {Probe, "", "statuscode: 403", kReason, "it refuses: 403",
-         "let the path of `web.health` answer without a log-in, or set a Host header that the "
+         "serve the path of `web.health` without authentication, or set a Host header that the "
          "program accepts in `web.health.headers`",
          kLogs},
         {Probe, "", "statuscode: 5", kReason, "it answers with an error of its own",
@@ -278,10 +281,10 @@ std::vector<Failure> unanswered() {
         {Probe, "Starting", "connection refused", kReason,
          "it is still starting, nothing listens there yet",
          "wait for `web.health.startupSeconds`, and only if it stays so correct `web.port`, or let "
-         "the program listen at every address (0.0.0.0)",
+         "the program listen on all addresses (0.0.0.0)",
          kLogs},
         {Probe, "", "connection refused", kReason, "nothing listens there",
-         "correct `web.port`, or let the program listen at every address (0.0.0.0)", kLogs},
+         "correct `web.port`, or let the program listen on all addresses (0.0.0.0)", kLogs},
         {Probe, "", "deadline exceeded", kReason, "no answer comes in time", kCorrectProbe, kLogs},
         {Probe, "", "timeout", kReason, "no answer comes in time", kCorrectProbe, kLogs},
         {Probe, "", "", kReason, "", kCorrectProbe, kLogs},
@@ -299,24 +302,24 @@ std::vector<Failure> unmade() {
         {Spec, "", "", "InvalidSpec", "", "correct the field that the message names", ""},
         {Spec, "", "", "InvalidPatch", "", "correct `$TIER.overrides.podTemplatePatch`", ""},
         {Spec, "", "", "ObjectConflict", "",
-         "delete or rename the object that the message names: it is somebody else's", ""},
+         "delete or rename the object that the message names: it has another owner", ""},
         {Spec, "", "", "Forbidden", "",
-         "give the operator the right that the message names: upgrade its chart", ""},
+         "grant the operator the permission that the message names: upgrade its chart", ""},
         {Spec, "", "", "ApplyFailed", "",
-         "mend what the API server names in the message, or wait: the operator tries again", ""},
+         "fix what the API server reports in the message, or wait for the operator to retry", ""},
         {Spec, "", "", "VolumeCannotGrow", "",
          "set `allowVolumeExpansion: true` in the StorageClass, where its driver can grow volumes",
          "kubectl get storageclasses"},
         {Spec, "", "", "ClaimPending", "",
-         "make or mend that StorageClass, or for another one remove the tier, delete its pending "
-         "claims and add it again",
+         "create or fix that StorageClass; to use another one, remove the tier, delete its pending "
+         "PVCs and add it again",
          kClaims},
         {Spec, "", "", "ImageLacksPrograms", "",
          "set `$TIER.image` to an image with the server's programs, or leave it out", "", true},
         {Spec, "", "", "MemoryTooSmall", "", "raise `$MEMORY` as the message says", ""},
         {Spec, "", "", "ProgressDeadlineExceeded", "", "see what its pods wait for",
          "kubectl scalableapp tree $APP -n $NS"},
-        {Spec, "", "", "Paused", "", "let the operator go on",
+        {Spec, "", "", "Paused", "", "resume reconciliation",
          "kubectl scalableapp resume $APP -n $NS"},
     };
 }
@@ -325,7 +328,7 @@ std::vector<Failure> unmade() {
 std::vector<Failure> written() {
     using enum Source;
     constexpr const char* kReason = "CrashLoopBackOff";
-    constexpr const char* kUnknownName = "correct that name, or make the Service that it means";
+    constexpr const char* kUnknownName = "correct that name, or create the Service";
     constexpr const char* kSilent =
         "bring back what it connects to, or correct the address in `$ENV`";
     constexpr const char* kReadOnly = "let the program write into a volume only";
@@ -344,7 +347,7 @@ std::vector<Failure> written() {
         {Log, "", "enotfound", kReason, "", kUnknownName, ""},
         {Log, "", "connection refused", kReason, "", kSilent, ""},
         {Log, "", "econnrefused", kReason, "", kSilent, ""},
-        {Log, "", "authentication failed", kReason, "", "correct the log-in that `$ENV` gives", ""},
+        {Log, "", "authentication failed", kReason, "", "correct the credentials in `$ENV`", ""},
         {Log, "", "permission denied", kReason, "",
          "let the image's user, who is not root, do that: write into a volume, listen above port "
          "1024",

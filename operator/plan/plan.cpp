@@ -79,15 +79,15 @@ std::string notApplied(const TierIntents& wanted, const Observed& observed,
             return nameOf(object) + " is missing";
         }
         if (differs(object, *there)) {
-            return nameOf(object) + " is not as the spec asks for it";
+            return nameOf(object) + " differs from the spec";
         }
     }
     for (const auto& scale : wanted.scales) {
         const auto* there = find(observed, identityOf(scale));
         if (there == nullptr ||
             (!hasLoadCount(*there) && base::intAt(*there, "/spec/replicas") != scale.replicas)) {
-            return nameOf(identityOf(scale)) + " has not the " + std::to_string(scale.replicas) +
-                   " replicas that the spec asks for";
+            return nameOf(identityOf(scale)) + " does not have the " +
+                   std::to_string(scale.replicas) + " replicas of the spec";
         }
     }
     return "";
@@ -223,7 +223,7 @@ class Planner {
     void letBe() {
         if (!plan_.removals.empty()) {
             const auto& removal = plan_.removals.front();
-            leaveUndone(removal.kind + " \"" + removal.name + "\" is asked for no longer");
+            leaveUndone(removal.kind + " \"" + removal.name + "\" is no longer in the spec");
         }
         auto pollEvery = std::move(plan_.pollEvery);
         plan_ = Plan{};

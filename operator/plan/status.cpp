@@ -192,7 +192,7 @@ class Judge {
 
     std::string pausedMessage(const std::optional<Trouble>& trouble) const {
         std::string out = "the operator only observes: " + undone_ +
-                          "; to go on: kubectl scalableapp resume " + app_.name + " -n " +
+                          "; to continue: kubectl scalableapp resume " + app_.name + " -n " +
                           app_.namespace_ + " (or `management: Manage`)";
         bool more = trouble && trouble->known && trouble->message != undone_;
         return more ? out + "; meanwhile " + trouble->message : out;
@@ -201,7 +201,7 @@ class Judge {
     void setPaused() {
         if (app_.management == api::Management::Observe) {
             set(kPaused, true, "Observing",
-                "`management` is `Observe`: what becomes different is told and not mended");
+                "`management` is `Observe`: differences are reported and not repaired");
         } else {
             api::removeCondition(conditions_, kPaused);
         }
@@ -324,8 +324,7 @@ void tellOfChaos(api::Conditions& conditions, const ScalableApp& app,
                        .status = api::kTrue,
                        .reason = chaos->fault,
                        .message = "ChaosRun " + chaos->name +
-                                  " puts it to the test; to end it: kubectl scalableapp chaos "
-                                  "abort " +
+                                  " is testing it; to abort: kubectl scalableapp chaos abort " +
                                   chaos->name + " -n " + app.namespace_,
                        .observedGeneration = app.generation,
                        .lastTransitionTime = ""},

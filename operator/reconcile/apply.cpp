@@ -28,7 +28,7 @@ std::string holderOf(const kube::Meta& object) {
             return "belongs to " + owner.kind + " \"" + owner.name + "\"";
         }
     }
-    return "was not made by this ScalableApp";
+    return "was not created by this ScalableApp";
 }
 
 // Of what clients and visitors know by name: the rest can be made anew.

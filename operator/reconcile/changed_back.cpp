@@ -31,8 +31,8 @@ void ChangedBackBook::forget(const kube::ObjectKey& app) {
 std::string changedBackText(const std::string& object, const kube::ObjectKey& app) {
     std::string end = app.name + " -n " + app.namespace_;
     return object +
-           " was changed by somebody else and is as the ScalableApp says again: change that "
-           "instead; for an earlier release: kubectl scalableapp rollback " +
+           " was changed directly and has been reverted: change the ScalableApp instead; for an "
+           "earlier release: kubectl scalableapp rollback " +
            end + ", for new pods: kubectl scalableapp restart " + end;
 }
 

@@ -46,7 +46,7 @@ bool isChanging(const api::ScalableApp& app, const base::Json& object) {
 }
 
 kube::ApiError asking(const std::string& what, kube::ApiError error) {
-    error.message = what + " cannot be told: " + error.message;
+    error.message = what + " cannot be determined: " + error.message;
     return error;
 }
 

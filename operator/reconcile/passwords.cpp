@@ -35,7 +35,8 @@ kube::ApiResult<std::string> keyIn(const base::Json& secret) {
     auto encoded = base::textAt(secret, std::string("/data/") + kField);
     if (encoded.empty()) {
         return base::failWith(trouble(std::string("Secret \"") + kKeySecret + "\" has no `" +
-                                      kField + "`: restore it, or delete it to begin anew"));
+                                      kField +
+                                      "`: restore it, or delete it to generate a new one"));
     }
     return encoded;
 }

@@ -67,7 +67,7 @@ std::optional<Json> PodEvents::ask(const std::string& namespace_, const std::str
         kEvents, {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid}, stop);
     if (!found) {
         if (!complained_.exchange(true)) {
-            base::logWarning("events cannot be read: some causes stay untold",
+            base::logWarning("events cannot be read: some causes are not reported",
                              {{"error", found.error().str()}});
         }
         return std::nullopt;

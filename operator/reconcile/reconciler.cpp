@@ -51,7 +51,7 @@ plan::EventIntent loginRefused(const plan::PodRequest& command) {
             .action = "Apply",
             .note = command.tier +
                     ": its pods refuse the operator's password: restore the Secret `" + kKeySecret +
-                    "` that they were made with, and restart the operator"};
+                    "` that they were created with, and restart the operator"};
 }
 
 // Within the first minute of a pod's silence, tiers report it or poll another pod instead. No answer

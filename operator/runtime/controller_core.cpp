@@ -337,8 +337,7 @@ void ControllerCore::again(const kube::ObjectKey& key, int priority, const Outco
     count_.retries.add();
     if (outcome.kind() == Outcome::Kind::Requeue) {
         count_.requeue.add();
-        base::logDebug("somebody was faster, it will be tried again",
-                       {{"conflict", outcome.message()}});
+        base::logDebug("conflict with another writer, retrying", {{"conflict", outcome.message()}});
     } else {
         count_.error.add();
         count_.errors.add();

@@ -241,8 +241,7 @@ std::string Manager::Impl::hungReconcile() {
         if (auto key = controller->hung()) {
             if (!saidHung.exchange(true)) {
                 base::logError(
-                    "a reconcile does not end although it was asked to; "
-                    "this process has to be started anew",
+                    "a reconcile does not end after it was cancelled; this process has to restart",
                     {{"key", key->str()}});
             }
             return "hung: the reconcile of " + key->str();

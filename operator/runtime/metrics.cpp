@@ -133,7 +133,7 @@ const std::vector<double> kDefaultBuckets{0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0
                                           1,     2.5,  5,     10,   30,  60};
 
 void unknown(const std::string& name) {
-    base::logError("a metric that nobody defined", {{"name", name}});
+    base::logError("an undefined metric", {{"name", name}});
 #ifndef NDEBUG
     std::abort();
 #endif

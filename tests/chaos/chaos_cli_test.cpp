@@ -110,7 +110,7 @@ TEST_F(ChaosCli, WhoeverIsOvertakenIsTold) {
     on.pause = [&] {
         if (++looks == 5) {
             cluster.server->edit(chaos::kChaosExperiments, {"ns", "kill"}, [](Json& one) {
-                one["spec"]["runToken"] = "of somebody else";
+                one["spec"]["runToken"] = "has another owner";
                 one["metadata"]["generation"] = 2;
             });
         }

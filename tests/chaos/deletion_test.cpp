@@ -113,7 +113,7 @@ TEST(DeletedRun, SaysWhatItLeavesBehindAndWhoIsLeftToMendIt) {
         }
         ASSERT_EQ(told.size(), 2U) << "on the run and on the application, once";
         EXPECT_NE(told[1].find("NodePower of node-2"), std::string::npos) << told[1];
-        EXPECT_NE(told[1].find(nodeGoes ? "by hand" : "by the marks of the nodes"),
+        EXPECT_NE(told[1].find(nodeGoes ? "by hand" : "from the nodes' annotations"),
                   std::string::npos)
             << told[1];
     }

@@ -89,7 +89,8 @@ TEST(Neighbours, OfAnyNamespaceAreNotTakenAlong) {
         prepare(cluster, faultCase(name));
         everywhere(cluster, named("kube-system", "coredns"));
         auto run = runOf(cluster);
-        expectRefused(cluster, run, "others are on the nodes of the fault: kube-system/", name);
+        expectRefused(cluster, run, "other workloads run on the affected nodes: kube-system/",
+                      name);
         EXPECT_NE(says(run).find("spec.safety.allowSharedNodes: true"), std::string::npos);
         EXPECT_EQ(base::intAt(run, "/status/prediction/neighboursCount"), 1) << name;
     }
@@ -111,7 +112,7 @@ TEST(Neighbours, AreNamedUpToThreeAndCounted) {
     }
     auto run = runOf(cluster);
     expectRefused(cluster, run,
-                  "others are on the nodes of the fault: mail/queue-00, mail/queue-01, "
+                  "other workloads run on the affected nodes: mail/queue-00, mail/queue-01, "
                   "mail/queue-02 and 9 more; give the application nodes of its own",
                   "twelve");
     EXPECT_EQ(base::arrayAt(run, "/status/prediction/neighbours").size(), 10U);
@@ -304,7 +305,9 @@ TEST(PlantedFault, ANeighbourThatComesAtTheLastMomentIsNotTakenAlong) {
         auto run = runOf(cluster);
         EXPECT_TRUE(came) << name;
         EXPECT_EQ(stringAt(run, "/status/verdict"), "Inconclusive") << name;
-        EXPECT_NE(stringAt(run, "/status/aborted").value_or("").find("others are on the nodes"),
+        EXPECT_NE(stringAt(run, "/status/aborted")
+                      .value_or("")
+                      .find("other workloads run on the affected nodes"),
                   std::string::npos)
             << name << base::dumpJsonPretty(run);
         for (const auto* driver : {&cluster.power, &cluster.cable}) {

@@ -37,7 +37,8 @@ TEST(Prediction, SaysWhoIsHitAndWhatIsLeft) {
     EXPECT_EQ(outcome.prediction.readyBefore, 6);
     EXPECT_EQ(outcome.prediction.readyAfter, 5);
     EXPECT_EQ(outcome.prediction.minimum, 2);
-    EXPECT_EQ(outcome.prediction.message, "web 6 -> 5 ready, minimum 2: the service goes on");
+    EXPECT_EQ(outcome.prediction.message,
+              "web 6 -> 5 ready, minimum 2: the service stays available");
 }
 
 TEST(Prediction, TheDisruptionBudgetIsTheMinimumWhereThereIsOne) {
@@ -66,7 +67,7 @@ TEST(Prediction, OtherTiersThanWebAreHitAndCountedByThemselves) {
     EXPECT_EQ(outcome.prediction.readyBefore, 3);
     EXPECT_EQ(outcome.prediction.readyAfter, 2);
     EXPECT_EQ(outcome.prediction.message,
-              "loadBalancer 3 -> 2 ready, minimum 2: the service goes on");
+              "loadBalancer 3 -> 2 ready, minimum 2: the service stays available");
     // What is watched is the tier that is hit, in each zone of it.
     EXPECT_EQ(outcome.prediction.zones,
               (std::vector<run::Remains>{{.name = "z1", .before = 3, .after = 2, .minimum = 0}}));

@@ -191,7 +191,7 @@ TEST(MissingRight, OfALookEndsTheRunBeforeItsFaultWithTheReason) {
         cluster.driveUntil([&] { return phaseOf(cluster) == "Done"; });
         auto run = cluster.runs()[0];
         EXPECT_EQ(stringAt(run, "/status/reason"), "ReadRefused") << base::dumpJsonPretty(run);
-        EXPECT_NE(base::dumpJson(run).find("give the chaos controller's account that right"),
+        EXPECT_NE(base::dumpJson(run).find("give the chaos controller's account that permission"),
                   std::string::npos);
         EXPECT_EQ(cluster.podDeletes(), 0U);
     }
@@ -275,7 +275,7 @@ TEST(LoadStep, WhosePodMayNotBeReadAnyMoreSaysSoAndIsNotCalledGone) {
     cluster.driveUntil([&] { return phaseOf(cluster) == "Reverting"; });
     cluster.drive(5);
     EXPECT_EQ(phaseOf(cluster), "Reverting");
-    EXPECT_NE(waitsFor(cluster).find("give the chaos controller's account that right"),
+    EXPECT_NE(waitsFor(cluster).find("give the chaos controller's account that permission"),
               std::string::npos)
         << waitsFor(cluster);
     EXPECT_EQ(stringAt(cluster.runs()[0], "/status/effects/0/state"), "Applied");

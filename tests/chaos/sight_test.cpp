@@ -29,7 +29,7 @@ TEST(Sight, LooksThatAreFarApartLeaveAGap) {
     EXPECT_TRUE(status.gaps.empty()) << "this process knows of a later look than is written down";
     run::noteLook(status, {}, kStart + 3001ms);
     EXPECT_EQ(status.gaps, (std::vector{run::Gap{kStart, kStart + 3001ms}}));
-    EXPECT_NE(run::unwatched(status).find("nobody watched for 3.0 s"), std::string::npos);
+    EXPECT_NE(run::unwatched(status).find("no observation for 3.0 s"), std::string::npos);
 }
 
 TEST(Sight, TooManyGapsBecomeOneThatIsWider) {
@@ -112,11 +112,11 @@ TEST(Sight, AnExpectationIsJudgedByBothBounds) {
     auto open = judged(recoveredInAGap(), restoredWithin(10));
     EXPECT_EQ(open.verdict, Verdict::Inconclusive);
     EXPECT_EQ(open.reason, "NotWatched");
-    EXPECT_NE(open.reasons[0].find("redundancyRestoredSeconds 10 is not known: the tier was whole "
-                                   "again 3.5 to 13.5 s after the delete"),
+    EXPECT_NE(open.reasons[0].find("redundancyRestoredSeconds 10 is not known: the tier had "
+                                   "recovered 3.5 to 13.5 s after the delete"),
               std::string::npos)
         << open.reasons[0];
-    EXPECT_NE(open.reasons[0].find("nobody watched for 10.0 s from"), std::string::npos);
+    EXPECT_NE(open.reasons[0].find("no observation for 10.0 s from"), std::string::npos);
 }
 
 TEST(Sight, WhatIsBrokenIsWhateverElseNobodySaw) {
@@ -173,7 +173,7 @@ TEST(Sight, ThePredictionIsComparedOnlyWithWhatWasSeen) {
     };
     EXPECT_EQ(lineOf("fewest ready pods"),
               (run::Comparison{"fewest ready pods", "2", "at most 2", std::nullopt}));
-    constexpr const char* kWhole = "whole again, after the fault began";
+    constexpr const char* kWhole = "recovered, after the fault began";
     EXPECT_EQ(lineOf(kWhole),
               (run::Comparison{kWhole, "within 10 s", "3.5 to 13.5 s", std::nullopt}));
     // Nothing is as predicted where nothing is.

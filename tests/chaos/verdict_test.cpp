@@ -62,10 +62,9 @@ TEST(Verdict, AllWellIsResilientWithANumberForEachExpectation) {
     ASSERT_EQ(judged.reasons.size(), 3U);
     EXPECT_EQ(judged.reasons[0],
               "webErrorPercent 1 holds during the fault: 0.00 % errors (0 of 500 requests)");
-    EXPECT_EQ(
-        judged.reasons[2],
-        "redundancyRestoredSeconds 60 holds: the tier was whole again 4.2 s after the delete, "
-        "3.1 s after the last death");
+    EXPECT_EQ(judged.reasons[2],
+              "redundancyRestoredSeconds 60 holds: the tier had recovered 4.2 s after the delete, "
+              "3.1 s after the last death");
 }
 
 TEST(Verdict, BoundsHowLongErrorsLastAndTheirPeak) {

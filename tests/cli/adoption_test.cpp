@@ -249,7 +249,7 @@ TEST(Adopt, TheVerbPrintsAManifestAndTheStepsBesideIt) {
     auto result = cluster.run({"adopt", "deployment/shop"});
     ASSERT_TRUE(result.ok()) << result.err;
     EXPECT_THAT(result.out, HasSubstr("kind: ScalableApp"));
-    EXPECT_THAT(result.out, HasSubstr("# `podTemplatePatch` keeps today's rights"));
+    EXPECT_THAT(result.out, HasSubstr("# `podTemplatePatch` keeps the current settings"));
     EXPECT_THAT(result.err, HasSubstr("     kubectl -n ns annotate service/shop"));
     auto checked = cluster.run({"plan", "-f", "-"}, result.out);
     EXPECT_TRUE(checked.ok()) << checked.err;

@@ -142,9 +142,9 @@ TEST(Change, WhatIsMadeOrGoesIsToldByWhatItMeans) {
     EXPECT_EQ(cli::changeOf(zoned, nullptr, Action::Make).effect, "starts pods in zone z2");
     Json ingress{{"kind", "Ingress"}, {"metadata", {{"name", "shop"}}}};
     EXPECT_EQ(cli::changeOf(ingress, nullptr, Action::Make).effect,
-              "opens the way in from outside");
+              "exposes the application outside the cluster");
     EXPECT_EQ(cli::changeOf(ingress, &ingress, Action::Remove).effect,
-              "closes the way in from outside");
+              "stops exposing the application outside the cluster");
 }
 
 TEST(Change, IsToldInALineAndItsFields) {

@@ -106,9 +106,9 @@ TEST(Checks, OnlyBadOnesFailTheCommandAndEveryLineHasItsRemedy) {
     EXPECT_TRUE(cli::allWell(checks));
     checks.push_back(cli::rightsCheck(false));
     EXPECT_FALSE(cli::allWell(checks));
-    EXPECT_EQ(
-        cli::text({checks[2]}),
-        "✖ may not make definitions and cluster roles\n    install as a cluster administrator\n");
+    EXPECT_EQ(cli::text({checks[2]}),
+              "✖ may not create CRDs and ClusterRoles\n"
+              "    install as a cluster administrator\n");
     EXPECT_EQ(base::stringAt(cli::json(checks), "/1/verdict"), "warning");
 }
 

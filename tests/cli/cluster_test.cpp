@@ -184,7 +184,7 @@ TEST(Cluster, StatusShowsTheLastWordsOfAProgramThatEnded) {
                    {{200, "listen tcp :8080: bind: address already in use"}});
     auto status = cluster.run({"status", "shop"});
     EXPECT_THAT(status.out,
-                HasSubstr("  its last words: listen tcp :8080: bind: address already in use\n"));
+                HasSubstr("  its last log line: listen tcp :8080: bind: address already in use\n"));
     EXPECT_THAT(status.out, HasSubstr("what to do: let one program only listen at that port\n"));
 }
 

@@ -203,7 +203,7 @@ TEST(ExportedRules, CloudFrontLetsThroughWhatTheOriginNeeds) {
     }
     auto notes = cli::cloudFrontNotes(*app.cdn);
     for (const char* lost :
-         {"Set-Cookie: taken out", "Cookie: does not reach", "origins: the first"}) {
+         {"Set-Cookie: removed", "Cookie: does not reach", "origins: the first"}) {
         EXPECT_THAT(notes, testing::Contains(testing::StartsWith(lost)));
     }
 }

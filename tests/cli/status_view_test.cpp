@@ -171,7 +171,7 @@ TEST(StatusView, WhatIsOnItsWayIsNoRootCause) {
         {condition("Ready", "False", "RollingOut", "web: 3 of 3 pods ready, 2 more for now"),
          condition("Reconciling", "True", "RollingOut", "web: 3 of 3 pods ready, 2 more for now"),
          condition("ZonesSatisfied", "False", "ZoneShort", "z1: 1 of 2")}));
-    EXPECT_THAT(screen(object), HasSubstr("on its way: web: 3 of 3 pods ready, 2 more for now\n"));
+    EXPECT_THAT(screen(object), HasSubstr("in progress: web: 3 of 3 pods ready, 2 more for now\n"));
     EXPECT_THAT(screen(object),
                 testing::AllOf(Not(HasSubstr("root cause")), Not(HasSubstr("what to do"))));
     for (size_t i : {0U, 1U}) {
@@ -249,7 +249,7 @@ TEST(StatusView, BeginsOutsideWhereThereIsAWayIn) {
     auto shown = screen(object);
     EXPECT_THAT(shown, HasSubstr("  ✖ outside  https://shop.example, Ingress at no address yet  <- "
                                  "broken from here on\n"));
-    EXPECT_THAT(shown, HasSubstr("what to do: see whether a controller takes care of it"));
+    EXPECT_THAT(shown, HasSubstr("what to do: see whether a controller handles it"));
     object["status"]["conditions"][0]["status"] = "True";
     object["status"]["exposure"]["address"] = "203.0.113.7";
     shown = screen(object);
@@ -325,14 +325,14 @@ TEST(StatusView, TheNameThatVisitorsAskForIsLookedUp) {
     };
     EXPECT_THAT(screen(object, found({"203.0.113.7"})),
                 HasSubstr("  ✔ dns  shop.example is 203.0.113.7\n"));
-    EXPECT_THAT(
-        screen(object, found({"192.0.2.1"})),
-        HasSubstr("  ✖ dns  shop.example is 192.0.2.1, the way in is 203.0.113.7  <- broken "
-                  "from here on\n"));
+    EXPECT_THAT(screen(object, found({"192.0.2.1"})),
+                HasSubstr("  ✖ dns  shop.example is 192.0.2.1, the entry point is 203.0.113.7  <- "
+                          "broken from here on\n"));
     auto none = screen(object, found({}, "name shop.example cannot be looked up: not known"));
     EXPECT_THAT(none, HasSubstr("  ✖ dns  name shop.example cannot be looked up: not known"));
-    EXPECT_THAT(none, HasSubstr("what to do: make a DNS record of shop.example that leads to "
-                                "203.0.113.7\n"));
+    EXPECT_THAT(
+        none,
+        HasSubstr("what to do: create a DNS record for shop.example that leads to 203.0.113.7\n"));
     // Nobody to ask is no verdict about the name.
     EXPECT_THAT(screen(object, found({})), HasSubstr("  ✔ dns  shop.example, no name server"));
     // A commercial CDN before it has other addresses.

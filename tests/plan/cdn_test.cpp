@@ -174,7 +174,7 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     EXPECT_EQ(cluster.last.annotations[0].value, epoch);
     EXPECT_EQ(condition(cluster.last, "CDNReady")->reason, "Purging");
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
-                HasSubstr("b is silent: let the operator's pods reach its port 8405"));
+                HasSubstr("b does not answer: allow the operator's pods to reach its port 8405"));
     saysEdge(cluster.seen, "a", "older");
     saysEdge(cluster.seen, "b", epoch);
     cluster.step();

@@ -78,7 +78,7 @@ void expectPaused(const plan::Plan& plan, const std::string& what) {
     EXPECT_EQ(condition(plan, "Ready")->reason, "Paused");
     EXPECT_THAT(condition(plan, "Ready")->message,
                 HasSubstr("the operator only observes: " + what +
-                          "; to go on: kubectl scalableapp resume shop -n ns"));
+                          "; to continue: kubectl scalableapp resume shop -n ns"));
     EXPECT_EQ(condition(plan, "Paused")->status, "True");
     EXPECT_EQ(condition(plan, "Reconciling"), nullptr) << "nothing is under way";
     EXPECT_EQ(condition(plan, "Stalled"), nullptr) << "and nothing is wrong";
@@ -91,16 +91,16 @@ TEST(Plan, ObserveTouchesNothingAndSaysWhatItWouldDo) {
                  "Service \"shop\" is missing");
     auto seen = seenAfter(app());
     auto plan = plan::planApp(spec, seen);
-    expectPaused(plan, "Deployment \"shop-web\" has not the 1 replicas that the spec asks for");
+    expectPaused(plan, "Deployment \"shop-web\" does not have the 1 replicas of the spec");
     EXPECT_EQ(condition(plan, "WebReady")->status, "True");
     expectPaused(plan::planApp(app(R"({"image":"shop:2"})", R"({"management":"Observe"})"), seen),
-                 "Deployment \"shop-web\" is not as the spec asks for it");
+                 "Deployment \"shop-web\" differs from the spec");
     constexpr const char* kFixed =
         R"({"image":"shop:1","replicas":2,"resources":{"requests":{"cpu":"1"}}})";
     constexpr const char* kScaled =
         R"({"image":"shop:1","autoscaling":{"minReplicas":2,"maxReplicas":4},"resources":{"requests":{"cpu":"1"}}})";
     expectPaused(plan::planApp(app(kFixed, R"({"management":"Observe"})"), seenAfter(app(kScaled))),
-                 "HorizontalPodAutoscaler \"shop-web\" is asked for no longer");
+                 "HorizontalPodAutoscaler \"shop-web\" is no longer in the spec");
 }
 
 TEST(Plan, ObserveLeavesReadyAsItIsWhereNothingIsToBeDone) {
@@ -131,7 +131,7 @@ TEST(Plan, ObserveTellsOfTroubleToo) {
             {{"reason", "CreateContainerConfigError"}, {"message", "secret \"a\" not found"}}}}}});
     auto watched = R"({"management":"Observe"})";
     auto plan = plan::planApp(app(R"({"image":"shop:2"})", watched), seen);
-    expectPaused(plan, "Deployment \"shop-web\" is not as the spec asks for it");
+    expectPaused(plan, "Deployment \"shop-web\" differs from the spec");
     EXPECT_THAT(condition(plan, "Ready")->message,
                 HasSubstr("; meanwhile web: CreateContainerConfigError"));
     EXPECT_TRUE(plan.events.empty());

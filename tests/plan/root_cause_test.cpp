@@ -125,7 +125,7 @@ TEST(RootCause, QuotaIsNamedWithoutTheNameOfThePod) {
     auto plan = plan::planApp(spec, seen);
     EXPECT_EQ(condition(plan, "Ready")->message,
               "web: QuotaExceeded: exceeded quota: tight, requested: pods=1; raise the quota, or "
-              "ask for less");
+              "request less");
     EXPECT_NE(condition(plan, "Stalled"), nullptr);
     ASSERT_FALSE(plan.events.empty());
     EXPECT_TRUE(plan.events[0].warning);
@@ -234,7 +234,7 @@ TEST(RootCause, PullErrorsAreToldInFewWords) {
              {"pull access denied, repository does not exist", "access denied"},
              {"dial tcp: lookup registry.example: no such host", "the registry cannot be found"},
              {"dial tcp 10.0.0.1:443: i/o timeout", "the registry does not answer"},
-             {"toomanyrequests: slow down", "the registry asks for fewer requests"},
+             {"toomanyrequests: slow down", "the registry's rate limit was reached"},
              {"write layer: no space left on device", "the node's disk is full"}}) {
         auto seen = seenAfter(app(), 0);
         setStates(seen,

@@ -372,7 +372,7 @@ TEST_F(WebResize, SomebodysPauseIsRespected) {
     cluster.app = withCpu("200m");
     cluster.operate();
     EXPECT_TRUE(cluster.last.patches.empty());
-    EXPECT_NE(fallback(cluster).find("somebody has paused"), std::string::npos);
+    EXPECT_NE(fallback(cluster).find("rollouts were paused"), std::string::npos);
 }
 
 TEST(WebResizeZones, EachZoneForItself) {
@@ -428,7 +428,7 @@ TEST(PodResources, WhatNeedsARestart) {
          R"({"requests":{"cpu":"1","memory":"1Gi"},"limits":{"cpu":"1","memory":"1Gi"}})",
          "from Burstable to Guaranteed"},
         {R"({"requests":{"cpu":"1","ephemeral-storage":"1Gi"}})",
-         R"({"requests":{"cpu":"1","ephemeral-storage":"2Gi"}})", "only cpu and memory"},
+         R"({"requests":{"cpu":"1","ephemeral-storage":"2Gi"}})", "only CPU and memory"},
     };
     for (const auto& change : changes) {
         auto problem = plan::resizeProblem(templateWith(change.from), templateWith(change.to));

@@ -21,7 +21,7 @@ std::string masterOf(const Json& object) {
         if (base::boolAt(owner, "/controller") == true) {
             return base::textAt(object, "/kind") + " \"" + nameOf(object) + "\" belongs to " +
                    base::textAt(owner, "/kind") + " \"" + base::textAt(owner, "/name") +
-                   "\", which would make it anew: take it out of that first";
+                   "\", which would recreate it: remove it from there first";
         }
     }
     return "";
@@ -57,7 +57,7 @@ void tellOfRollouts(const Json& deployment, Draft& draft) {
     if (base::textAt(deployment, "/spec/strategy/type") == "Recreate") {
         draft.note(
             "`strategy: Recreate`: old and new pods run at the same time, now and at each release; "
-            "go on only if the program and its volumes bear that");
+            "continue only if the program and its volumes allow that");
     }
     if (auto seconds = base::intAt(deployment, "/spec/minReadySeconds").value_or(0)) {
         draft.note("`minReadySeconds: " + std::to_string(seconds) +
@@ -105,7 +105,7 @@ void tellOfServices(const Running& running, const Json* taken, Draft& draft) {
             auto target = base::stringAt(port, "/targetPort");
             if (target && !ports.contains(*target)) {
                 draft.note(name + " leads to port \"" + *target +
-                           "\", which the new pods do not have: lead it to \"" + plan::kWebPort +
+                           "\", which the new pods do not have: point it to \"" + plan::kWebPort +
                            "\" if that is meant");
             }
         }

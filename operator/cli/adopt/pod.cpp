@@ -150,7 +150,7 @@ void settleLabels(const Json& ours, Json& pod, Draft& draft) {
         if (had != labels.end() && *had != value) {
             draft.note("label " + label + "=" + had->get<std::string>() + " of the pods is \"" +
                        value.get<std::string>() +
-                       "\" then: see which NetworkPolicies, Services and monitors ask for it");
+                       "\" then: see which NetworkPolicies, Services and monitors select it");
         }
         labels[label] = value;
     }

@@ -93,8 +93,8 @@ class Path {
         }
         commands.push_back(kubectl_ + "delete " + old_ + " --cascade=orphan");
         steps_.push_back(
-            {"The new Deployment gets the name of the old one: take that away without "
-             "its pods, which serve on.",
+            {"The new Deployment gets the name of the old one: delete it without its pods, which "
+             "keep serving.",
              std::move(commands), std::move(back)});
     }
 
@@ -122,11 +122,13 @@ class Path {
         const auto& name = change_.app.name;
         std::string objects = "service/" + name + (change_.ingress ? " ingress/" + name : "");
         std::string notes = std::string(plan::kAdoptAnnotation) + "=" + name;
-        std::string what = "Give the Service to the application, which leads it to the new pods.";
+        std::string what =
+            "Hand the Service over to the application, which points it to the new pods.";
         if (auto tool = toolOf(*change_.service)) {
             notes += " " + tool->keep;
-            what += " " + tool->name +
-                    " holds it too: take it out of its source then, or each sync leads it back.";
+            what +=
+                " " + tool->name +
+                " holds it too: remove it from its source then, or each sync reverts the change.";
         }
         Json selector = change_.service->at("spec").at("selector");
         for (const char* label : {api::kAppLabel, api::kTierLabel}) {
@@ -163,11 +165,10 @@ class Path {
     }
 
     void stop() {
-        std::string what =
-            change_.service == nullptr
-                ? "Lead your clients to the Service " + change_.app.name +
-                      ", then end the old pods."
-                : "Once every node has led its traffic away from them, end the old pods.";
+        std::string what = change_.service == nullptr
+                               ? "Point your clients to the Service " + change_.app.name +
+                                     ", then delete the old pods."
+                               : "Once no node routes traffic to them, delete the old pods.";
         std::vector<std::string> commands{"sleep 10"};
         std::string back;
         if (change_.keepsAutoscaler && !sameName()) {

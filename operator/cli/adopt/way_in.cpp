@@ -98,7 +98,7 @@ const Json* putWayIn(const Running& running, const Json& service, Draft& draft) 
             putAnnotations(*ingress, draft);
         } else {
             draft.note("Ingress \"" + nameOf(*ingress) +
-                       "\": it goes on leading to the Service and stays yours");
+                       "\": it keeps routing to the Service and stays yours");
         }
     }
     if (taken == nullptr && base::textAt(service, "/spec/type") == "LoadBalancer" &&
@@ -128,8 +128,8 @@ bool putCount(const Running& running, Draft& draft) {
     }
     draft.put("/spec/web/replicas", now);
     draft.note("HorizontalPodAutoscaler \"" + nameOf(*autoscaler) +
-               "\" goes by more than the use of cpu: it stays yours and scales the ScalableApp; "
-               "each apply of this manifest sets the number of pods back to `web.replicas`");
+               "\" uses metrics other than CPU: it stays yours and scales the ScalableApp; each "
+               "apply of this manifest sets the number of pods back to `web.replicas`");
     return false;
 }
 

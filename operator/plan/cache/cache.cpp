@@ -51,7 +51,7 @@ std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& obs
     return Cause{.reason = "PersistenceFixed",
                  .subject = "",
                  .detail = "`cache.persistence` cannot change while " + set.name +
-                           " exists; put it back, or remove `cache`, apply, and add it again",
+                           " exists; revert it, or remove `cache`, apply, and add it again",
                  .since = "",
                  .needsHelp = true};
 }
@@ -165,7 +165,7 @@ Tier cacheTier() {
                 {"CacheFull", "delete keys, give them a TTL, or raise `cache.memoryMiB`"},
                 {"CannotPersist", "raise `cache.storage.sizeGiB`"},
                 {"PersistenceFixed",
-                 "put `cache.persistence` back, or remove `cache`, apply, and add it again"},
+                 "revert `cache.persistence`, or remove `cache`, apply, and add it again"},
                 {"StorageClassFixed",
                  "set `cache.storage.storageClassName` back; or, to start empty, remove `cache`, "
                  "apply, run kubectl -n $NS delete pvc -l $PODS, and add `cache` again"}}};

@@ -49,9 +49,7 @@ std::optional<Cause> withoutPrimary(const ScalableApp& app, base::WallTime now) 
     }
     return Cause{.reason = "NoPrimary",
                  .subject = "",
-                 .detail =
-                     "the sentinels have not agreed on a member that takes writes; "
-                     "see what they log",
+                 .detail = "the sentinels have not elected a primary; see their logs",
                  .since = base::formatTime(*deadline - kLongWithout)};
 }
 

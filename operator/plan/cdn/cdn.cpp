@@ -178,7 +178,7 @@ std::optional<Cause> shadowedPath(const api::Cdn& cdn) {
         if (first != path) {
             return Cause{.reason = "PathShadowed",
                          .subject = path->match,
-                         .detail = "`cdn.paths`: it never counts, because \"" + first->match +
+                         .detail = "`cdn.paths`: it never applies, because \"" + first->match +
                                    "\" before it matches all of it: put it before that one, or "
                                    "remove it",
                          .since = "",
@@ -295,19 +295,18 @@ Tier cdnTier() {
         .counts = edgeCounts,
         .countMetrics =
             {{.name = "scalableapp_cdn_responses_total",
-              .help = "Answers that the edges of a ScalableApp gave, by where they came from: hit "
-                      "and stale from what is kept, miss from an origin, pass without a look at it",
+              .help = "Responses of a ScalableApp's edges, by cache result: hit, stale, miss, or "
+                      "pass for requests that bypass the cache",
               .label = "cache",
               .series = {{"hit", "hit"}, {"stale", "stale"}, {"miss", "miss"}, {"pass", "pass"}}},
              {.name = "scalableapp_cdn_fetches_total",
-              .help = "Requests of the edges of a ScalableApp to its origins for what may be kept, "
+              .help = "Requests of the edges of a ScalableApp to its origins for cacheable paths, "
                       "by result: ok or failed",
               .label = "result",
               .series = {{"ok", "fetched", "failed"}, {"failed", "failed"}}}},
         .conditionMetrics = {{kStaleCondition, "scalableapp_serving_stale",
-                              "1 while edges of the ScalableApp give out what they kept beyond its "
-                              "time because no origin answers, else 0; absent where there is no "
-                              "edge"}},
+                              "1 while edges of the ScalableApp serve expired cached responses "
+                              "because no origin answers, else 0; absent where there is no edge"}},
         .remedies = {
             {"OriginDown", "bring an origin back: the web tier, or one of `cdn.origins`"},
             {"OriginFails", "see why the origin answers with errors: kubectl -n $NS logs -l $WEB"},

@@ -87,14 +87,15 @@ Purge purgeOf(const ScalableApp& app, const Observed& observed, const std::vecto
 
 // It serves, so that it runs: the operator is kept from asking it.
 std::string silence(const std::string& pod) {
-    return pod.empty() ? ""
-                       : ", " + pod + " is silent: let the operator's pods reach its port " +
-                             std::to_string(kEdgeAdminPort) + " (NetworkPolicy)";
+    return pod.empty()
+               ? ""
+               : ", " + pod + " does not answer: allow the operator's pods to reach its port " +
+                     std::to_string(kEdgeAdminPort) + " (NetworkPolicy)";
 }
 
 std::string purgeProgress(const Purge& purge) {
     if (!purge.epoch.settled) {
-        return "what is kept is let go of once the last web pod of another revision is gone";
+        return "the cache is purged when the last web pod of another revision is gone";
     }
     return std::to_string(purge.onEpoch) + " of " + edges(purge.all) + " on epoch " +
            purge.epoch.value + silence(purge.silent);
@@ -134,9 +135,9 @@ ExtraCondition staleCondition(const ScalableApp& app, const std::vector<Edge>& a
     out.reason = none ? "OriginDown" : "OriginFails";
     out.message = std::to_string(stale) + " of " + edges(asked.size()) +
                   (none ? " reach no origin" : " get errors from their origin") +
-                  "; what they keep is given out for " +
+                  "; cached responses are served for " +
                   std::to_string(app.cdn->staleIfErrorSeconds) +
-                  " s beyond its time, everything else fails";
+                  " s after they expire, and other requests fail";
     return out;
 }
 
@@ -334,8 +335,8 @@ std::optional<Hop> cdnHop(const HopEvidence& seen) {
     return Hop{.name = "cdn",
                .detail = text("/status/cdn/summary") + " ready, " +
                          text("/status/cdn/edgesOnEpoch") + " on epoch " +
-                         text("/status/cdn/epoch") + (entry ? "" : ", requests go past it") +
-                         (old ? ", gives out stale answers" : ""),
+                         text("/status/cdn/epoch") + (entry ? "" : ", requests bypass it") +
+                         (old ? ", serves stale responses" : ""),
                .works = base::intAt(seen.app, "/status/cdn/ready").value_or(0) > 0 && entry &&
                         !(old && seen.restWorks),
                .condition = old && seen.restWorks ? kStaleCondition : ""};

@@ -166,7 +166,7 @@ Tier databaseTier() {
         .remedies = {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},
             {"StandbyBehind",
-             "see what it waits for, its disk as a rule: kubectl -n $NS logs -l $PODS --tail=20"},
+             "see what it waits for, usually its disk: kubectl -n $NS logs -l $PODS --tail=20"},
             {"StandbyCannotFollow", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
             {"DataMissing", "restore a PVC, or run the command in the message to start empty"},
             {"DatabaseMissing", "run the command in the message to create an empty database"},

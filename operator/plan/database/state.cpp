@@ -120,7 +120,7 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
                      .subject = "",
                      .detail = "no member answers the operator on port " +
                                std::to_string(kPatroniPort) +
-                               ": a NetworkPolicy has to let the operator's pods get there",
+                               ": allow that in your NetworkPolicies",
                      .since = ""};
     }
     if (auto waits = whyNoLeader(database.cluster); ofPods && !waits.empty()) {

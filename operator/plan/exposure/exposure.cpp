@@ -188,7 +188,7 @@ std::optional<Cause> obstacle(const ScalableApp& app, const Observed& observed) 
         cause.reason = "GatewayAPIMissing";
         cause.subject = gatewayApiVersion();
         cause.detail =
-            "the cluster does not know Gateway and HTTPRoute: install the Gateway API, or set "
+            "the cluster has no Gateway and HTTPRoute CRDs: install the Gateway API, or set "
             "`loadBalancer.exposure` to Ingress";
         return cause;
     }
@@ -318,7 +318,7 @@ std::optional<Cause> missingSecret(const ScalableApp& app, const Environment& en
                  .subject = name,
                  .detail = "`loadBalancer.tlsSecretName` names no Secret in namespace " +
                            app.namespace_ + ": kubectl create secret tls " + name +
-                           " --cert=FILE --key=FILE, or let an issuer of certificates make it",
+                           " --cert=FILE --key=FILE, or have a certificate issuer create it",
                  .since = ""};
 }
 
@@ -333,7 +333,7 @@ std::vector<std::string> unenforced(const ScalableApp& app, const Environment& e
     }
     if (app.resilience.timeoutSeconds) {
         out.push_back(
-            "`resilience.timeoutSeconds`: kept by the load balancer; the controller of the " +
+            "`resilience.timeoutSeconds`: enforced by the load balancer; the controller of the " +
             target + " has a timeout of its own and may give up sooner");
     }
     if (app.loadBalancer.exposure == Exposure::Gateway && !environment.sharedGateway.empty() &&
@@ -379,7 +379,7 @@ std::string progressOf(const ScalableApp& app, const Environment& environment,
     if (!app.loadBalancer.tlsSecretName.empty() && environment.tlsSecret == Presence::Unknown &&
         app.loadBalancer.exposure == Exposure::Ingress) {
         out += "; whether Secret \"" + app.loadBalancer.tlsSecretName +
-               "\" is there is not known: the operator may not look "
+               "\" is there is not known: the operator has no permission to check "
                "(`exposure.tlsSecretNames` in its chart)";
     }
     return out;
@@ -466,13 +466,12 @@ Tier exposureTier() {
             .outside = true,
             .remedies = {
                 {"WaitingForAddress",
-                 "see whether a controller takes care of it: kubectl -n $NS describe "
-                 "services,ingresses"},
+                 "see whether a controller handles it: kubectl -n $NS describe services,ingresses"},
                 {"GatewayAPIMissing",
                  "install the Gateway API, or set `loadBalancer.exposure` to Ingress"},
                 {"GatewayClassUnknown", "set `exposure.gatewayClassName` in the operator's chart"},
                 {"SecretMissing",
-                 "make the Secret that `loadBalancer.tlsSecretName` names: kubectl -n $NS create "
+                 "create the Secret that `loadBalancer.tlsSecretName` names: kubectl -n $NS create "
                  "secret tls NAME --cert=FILE --key=FILE"}}};
 }
 

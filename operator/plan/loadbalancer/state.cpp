@@ -22,7 +22,7 @@ std::string balancers(size_t count, size_t all) {
 std::string silenceOf(size_t silent, size_t all) {
     return balancers(silent, all) + (silent == 1 ? " does" : " do") +
            " not answer the operator on port " + std::to_string(kBalancerAdminPort) +
-           ": a NetworkPolicy has to let the operator's pods get there";
+           ": allow that in your NetworkPolicies";
 }
 
 ExtraCondition circuitCondition(const ScalableApp& app, const Circuits& circuits) {
@@ -33,7 +33,7 @@ ExtraCondition circuitCondition(const ScalableApp& app, const Circuits& circuits
     if (circuits.open > 0) {
         out.reason = "Open";
         out.message = balancers(circuits.open, circuits.known()) +
-                      " answer in the web tier's place: " +
+                      " respond instead of the web tier: " +
                       std::to_string(app.resilience.circuitBreaker->errorRatePercent) +
                       " % or more of its answers were errors; see what its pods log";
     } else if (circuits.halfOpen > 0) {
@@ -126,7 +126,7 @@ std::optional<Hop> balancerHop(const HopEvidence& seen) {
         .detail = base::stringAt(seen.app, "/status/loadBalancer/summary").value_or("0") +
                   " ready, " +
                   base::stringAt(seen.app, "/spec/loadBalancer/algorithm").value_or("RoundRobin") +
-                  (entry ? "" : ", requests go past it"),
+                  (entry ? "" : ", requests bypass it"),
         .works = ready > 0 && entry};
     const auto* circuit = api::findCondition(seen.conditions, kCircuitCondition);
     if (circuit != nullptr) {

@@ -118,7 +118,7 @@ Tier migrationTier() {
             .state = migrationState,
             .lingering = underWay,
             .remedies = {{"MigrationFailed",
-                          "mend what its log tells; to run it again as it is: kubectl -n $NS "
+                          "fix the error in its log; to run it again unchanged: kubectl -n $NS "
                           "delete jobs -l $PODS"}}};
 }
 

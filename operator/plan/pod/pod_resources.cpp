@@ -132,10 +132,10 @@ std::string changeProblem(const Json& container, const char* part, const std::st
     bool resizable =
         std::find(std::begin(kResizable), std::end(kResizable), name) != std::end(kResizable);
     if (!resizable) {
-        return field + " changes, and only cpu and memory can in place";
+        return field + " changes, and only CPU and memory can be resized in place";
     }
     if (to == nullptr) {
-        return field + " goes, and in place none can";
+        return field + " is removed, which a resize in place cannot do";
     }
     if (from != nullptr && std::string(part) == "limits" && name == "memory" &&
         isLower(*to, *from)) {

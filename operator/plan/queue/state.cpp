@@ -27,8 +27,8 @@ std::vector<SinglePoint> singlePoints(const ScalableApp& app,
                                       const std::vector<const base::Json*>& children) {
     if (app.queue->replicas == 1) {
         return {{kQueueTier, "the only broker",
-                 "no message comes or goes while it restarts or moves, and its disk has the only "
-                 "copy; `replicas` of 3 removes it"}};
+                 "no message is published or delivered while it restarts or moves, and its disk "
+                 "has the only copy; `replicas` of 3 removes it"}};
     }
     return sharedPlaces(kQueueTier, readyPodsOf(children));
 }

@@ -282,10 +282,10 @@ Topology topologyOf(const ScalableApp& app, const Observed& observed) {
         return out;
     }
     if (answer->second.status == kUnauthorized) {
-        out.problem = problemOf("LoginRefused", "",
-                                "the brokers have another password for the operator than its key "
-                                "gives: restore the Secret `scalableapp-key` that they were made "
-                                "with");
+        out.problem =
+            problemOf("LoginRefused", "",
+                      "the brokers have another password for the operator than its key gives: "
+                      "restore the Secret `scalableapp-key` that they were created with");
         return out;
     }
     if (answer->second.tooLong) {

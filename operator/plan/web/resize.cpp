@@ -194,11 +194,11 @@ class Resizer {
     std::string rolloutProblem() const {
         bool paused = base::boolAt(live_, "/spec/paused").value_or(false);
         if (!begun_ && paused) {
-            return "somebody has paused its rollouts";
+            return "its rollouts were paused";
         }
         if (begun_ && !templateDiffers_ && !paused &&
             !sameResources(template_, templateOf(*set_))) {
-            return "somebody has resumed its rollouts meanwhile";
+            return "its rollouts were resumed meanwhile";
         }
         if (liveSets_ > 1 || (!begun_ && isSeen(live_) && currentSet() != set_)) {
             return "a rollout is under way";
@@ -293,13 +293,13 @@ class Resizer {
             note(kAbandoned);
         }
         if (!reason.empty()) {
-            out_.events.push_back(
-                {.warning = false,
-                 .reason = "ResizeRolls",
-                 .action = "Resize",
-                 .note =
-                     "Deployment " + textAt(live_, "/metadata/name") +
-                     " rolls to its new resources, its pods cannot get them in place: " + reason});
+            out_.events.push_back({.warning = false,
+                                   .reason = "ResizeRolls",
+                                   .action = "Resize",
+                                   .note = "Deployment " + textAt(live_, "/metadata/name") +
+                                           " gets its new resources by a rollout, because its pods "
+                                           "cannot be resized in place: " +
+                                           reason});
         }
     }
 

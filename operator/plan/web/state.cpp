@@ -283,7 +283,7 @@ void putScaling(const ScalableApp& app, const Observed& observed, TierState& out
     ExtraCondition told{.type = kScalingCondition,
                         .value = true,
                         .reason = "Active",
-                        .message = "the use of cpu is known"};
+                        .message = "CPU metrics are available"};
     bool seen = false;
     for (const auto* child : childrenOf(observed, kWebTier)) {
         const auto* scaling = scalingOf(*child);
@@ -294,7 +294,7 @@ void putScaling(const ScalableApp& app, const Observed& observed, TierState& out
             told.value = false;
             told.reason = base::textAt(*scaling, "/reason", "Unknown");
             told.message =
-                "the number of pods stays as it is: " + base::textAt(*scaling, "/message");
+                "the replica count does not change: " + base::textAt(*scaling, "/message");
         }
     }
     if (seen) {
@@ -330,7 +330,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     out.cause = worstCause(web.parts);
     if (least == 0) {
         out.doing = kScaledToZero;
-        out.progress = "no pod is asked for, nothing answers; raise `replicas` to serve";
+        out.progress = "scaled to zero, so nothing serves; raise `replicas` to serve";
         out.cause.reset();
     }
     out.settled = out.doing.empty();

@@ -218,8 +218,8 @@ Tier webTier() {
             .hop = webHop,
             .probePort = kWebPort,
             .conditionMetrics = {{kScalingCondition, "scalableapp_autoscaling_active",
-                                  "1 while the ScalableApp's autoscaler knows how busy its pods "
-                                  "are, else 0; absent where none is asked for"}},
+                                  "1 while the ScalableApp's autoscaler has CPU metrics, else 0; "
+                                  "absent without autoscaling"}},
             .remedies = {{"ZoneShort",
                           "see the zone's nodes: kubectl get nodes -L topology.kubernetes.io/zone"},
                          {"ZoneLost",

@@ -184,10 +184,10 @@ bool follows(const ScalableApp& app) {
 }
 
 std::string progressOf(int64_t ready, int64_t wanted, bool blind) {
-    std::string out = wanted == 0 ? "none runs, nothing waits" : countOf(ready, wanted);
+    std::string out = wanted == 0 ? "no worker runs, no backlog" : countOf(ready, wanted);
     return blind ? out +
-                       "; their number stays: no broker tells what waits, a NetworkPolicy has to "
-                       "let the operator's pods get to port " +
+                       "; not scaling: no broker reports the backlog; allow the operator's pods to "
+                       "reach port " +
                        std::to_string(kBrokerMetricsPort)
                  : out;
 }
