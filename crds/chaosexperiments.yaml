@@ -666,4 +666,4 @@ spec:
         - spec
         x-kubernetes-validations:
         - rule: "self.metadata.name.size() <= 40"
-          message: "metadata.name must be at most 40 characters: other names are made from it"
+          message: "metadata.name must be at most 40 characters: other names are derived from it"

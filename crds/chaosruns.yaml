@@ -1645,4 +1645,4 @@ spec:
         - spec
         x-kubernetes-validations:
         - rule: "self.metadata.name.size() <= 63"
-          message: "metadata.name must be at most 63 characters: other names are made from it"
+          message: "metadata.name must be at most 63 characters: other names are derived from it"

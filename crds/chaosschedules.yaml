@@ -65,7 +65,7 @@ spec:
                 maxLength: 200
                 x-kubernetes-validations:
                 - rule: "!self.contains('TZ=')"
-                  message: "a time zone does not belong into `schedule`: use `timeZone`"
+                  message: "a time zone does not belong in `schedule`: use `timeZone`"
               timeZone:
                 description: "IANA time zone of `schedule` and `quietHours`, such as `Europe/Berlin`. Defaults to UTC."
                 type: string
@@ -732,4 +732,4 @@ spec:
         - spec
         x-kubernetes-validations:
         - rule: "self.metadata.name.size() <= 40"
-          message: "metadata.name must be at most 40 characters: other names are made from it"
+          message: "metadata.name must be at most 40 characters: other names are derived from it"

@@ -81,7 +81,7 @@ spec:
             - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
-              message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it goes by their weights"
+              message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights"
             - rule: "!has(self.zones) || !has(self.web.autoscaling) || self.web.autoscaling.maxReplicas >= self.zones.filter(zone, !has(zone.weight) || zone.weight > 0).size()"
               message: "`web.autoscaling.maxReplicas` must not be less than the number of `zones` with a `weight` above 0: raise it or drain zones"
             properties:
@@ -258,11 +258,11 @@ spec:
                 - image
                 x-kubernetes-validations:
                 - rule: "!has(self.ports) || self.ports.all(one, self.ports.exists_one(other, other.port == one.port))"
-                  message: "`port` of each of `ports` must be another one: remove one of them"
+                  message: "`ports[].port` must be unique: remove one of them"
                 - rule: "!has(self.volumes) || self.volumes.all(one, !has(one.mountPath) || self.volumes.exists_one(other, has(other.mountPath) && other.mountPath == one.mountPath))"
-                  message: "`mountPath` must be another one for each volume: choose a folder of its own, or use `subPath`"
+                  message: "`mountPath` must be unique: choose another directory, or use `subPath`"
                 - rule: "!has(self.initContainers) || !has(self.sidecars) || self.initContainers.all(one, !self.sidecars.exists(other, other.name == one.name))"
-                  message: "`name` of each of `initContainers` and `sidecars` must be another one: rename one of them"
+                  message: "names of `initContainers` and `sidecars` must be unique: rename one of them"
                 - rule: "!has(self.initContainers) || self.initContainers.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
                   message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
                 - rule: "!has(self.sidecars) || self.sidecars.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
@@ -1790,7 +1790,7 @@ spec:
                             default: The service is not available at the moment.
                             x-kubernetes-validations:
                             - rule: "size(bytes(self)) <= 12288"
-                              message: "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not give it out; shorten it"
+                              message: "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not send it; shorten it"
                           retryAfterSeconds:
                             description: Value of the Retry-After header, in seconds. 0 omits the header.
                             type: integer
@@ -2166,7 +2166,7 @@ spec:
                     - name
                     x-kubernetes-validations:
                     - rule: "size(self) == 0 || self.exists(provider, !has(provider.weight) || provider.weight > 0)"
-                      message: "at least one of `providers` must have a `weight` above 0: nobody would be sent anywhere"
+                      message: "at least one of `providers` must have a `weight` above 0: otherwise none would receive traffic"
               geo:
                 description: "Role of this cluster among several that run the same application. Used only for exports; the clusters do not communicate."
                 type: object
@@ -2201,7 +2201,7 @@ spec:
                 minProperties: 0
                 x-kubernetes-validations:
                 - rule: "self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"
-                  message: "`durability: Synchronous` needs `replicas` of 1 or more: without a standby there is nobody to wait for"
+                  message: "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait forever without a standby"
                 - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
                   message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
@@ -2519,7 +2519,7 @@ spec:
                 minProperties: 0
                 x-kubernetes-validations:
                 - rule: "self.purpose != 'Session' || !has(self.evictionPolicy) || self.evictionPolicy == 'NoEviction'"
-                  message: "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: Session`: any other logs visitors out when memory is short"
+                  message: "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: Session`: any other policy logs users out when memory is short"
                 properties:
                   engine:
                     description: Cache engine.
@@ -3130,9 +3130,9 @@ spec:
                   - name
                   x-kubernetes-validations:
                   - rule: "!has(self.volumes) || self.volumes.all(one, !has(one.mountPath) || self.volumes.exists_one(other, has(other.mountPath) && other.mountPath == one.mountPath))"
-                    message: "`mountPath` must be another one for each volume: choose a folder of its own, or use `subPath`"
+                    message: "`mountPath` must be unique: choose another directory, or use `subPath`"
                   - rule: "!has(self.initContainers) || !has(self.sidecars) || self.initContainers.all(one, !self.sidecars.exists(other, other.name == one.name))"
-                    message: "`name` of each of `initContainers` and `sidecars` must be another one: rename one of them"
+                    message: "names of `initContainers` and `sidecars` must be unique: rename one of them"
                   - rule: "!has(self.initContainers) || self.initContainers.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
                     message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
                   - rule: "!has(self.sidecars) || self.sidecars.all(one, !has(one.volumeMounts) || one.volumeMounts.all(mount, has(self.volumes) && self.volumes.exists(volume, volume.name == mount.name)))"
@@ -5137,6 +5137,10 @@ spec:
                           description: Zone of the member, if pods have a zone label.
                           type: string
                           maxLength: 63
+                        login:
+                          description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted."
+                          type: string
+                          maxLength: 64
                         timeline:
                           description: PostgreSQL timeline of the member.
                           type: integer
@@ -5434,8 +5438,8 @@ spec:
         - spec
         x-kubernetes-validations:
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
-          message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are made from it"
+          message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are derived from it"
         - rule: "!has(self.spec.jobs) || self.spec.jobs.all(job, size(self.metadata.name) + size(job.name) <= 47)"
-          message: "metadata.name and the name of a job must have at most 47 characters together: names of CronJobs are made from them"
+          message: "metadata.name and the name of a job must have at most 47 characters together: names of CronJobs are derived from them"
         - rule: "!has(self.spec.zones) || self.spec.zones.all(zone, size(self.metadata.name) + size(zone.name) <= 58)"
-          message: "metadata.name and the name of a zone must have at most 58 characters together: names of Services are made from them"
+          message: "metadata.name and the name of a zone must have at most 58 characters together: names of Services are derived from them"

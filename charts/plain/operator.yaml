@@ -221,6 +221,12 @@ rules:
   - apiGroups: [""]
     resources: [pods/resize]  # other resources for web pods that run
     verbs: [patch]
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]  # those of the kubelets, in kube-node-lease
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [pods/status]  # the Ready condition of pods on a lost node
+    verbs: [patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
@@ -590,6 +596,7 @@ spec:
             - --workers=4
             - --replicas=2
             - --patroni-image=scalableapp-patroni:0.1.0
+            - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json
             - --log-level=info

@@ -311,7 +311,8 @@ std::vector<Failure> unmade() {
          "set `allowVolumeExpansion: true` in the StorageClass, where its driver can grow volumes",
          "kubectl get storageclasses"},
         {Spec, "", "", "ClaimPending", "",
-         "create or fix that StorageClass; to use another one, remove the tier, delete its pending "
+         "create or fix that StorageClass, or to use another one remove the tier, delete its "
+         "pending "
          "PVCs and add it again",
          kClaims},
         {Spec, "", "", "ImageLacksPrograms", "",

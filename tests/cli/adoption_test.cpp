@@ -140,7 +140,7 @@ TEST(Adopt, AnIngressAndAnAutoscalerGoOver) {
     EXPECT_EQ(spec["web"]["autoscaling"]["minReplicas"], 2);
     EXPECT_EQ(spec["web"]["autoscaling"]["targetCPUUtilizationPercent"], 60);
     EXPECT_EQ(spec["web"]["autoscaling"]["scaleDownStabilizationSeconds"], 300);
-    EXPECT_THAT(adoption.notes, Contains(HasSubstr("Ingress \"shop-api\": it goes on leading")));
+    EXPECT_THAT(adoption.notes, Contains(HasSubstr("Ingress \"shop-api\": it keeps routing")));
     EXPECT_THAT(adoption.notes, Contains(HasSubstr("app.kubernetes.io/name=web")));
     EXPECT_THAT(adoption.notes, Contains(HasSubstr("PodDisruptionBudget \"shop\"")));
 }

@@ -113,7 +113,7 @@ TEST(Cluster, WhatItsOwnerHasGivenIsTakenOver) {
     cluster.answer("/api/v1/namespaces/ns/services/shop", {{200, theirs}});
     auto diff = cluster.run({"plan", "--diff", "-f", "-"}, kManifest);
     EXPECT_EQ(diff.exitCode, 0) << diff.err;
-    EXPECT_THAT(diff.out, HasSubstr("change Service shop: takes it over"));
+    EXPECT_THAT(diff.out, HasSubstr("change Service shop: adopts it"));
     EXPECT_THAT(diff.out, testing::Not(HasSubstr("NodePort"))) << "its type stays";
 }
 

@@ -49,7 +49,7 @@ TEST(Switchover, ReportsItsOwnFailureAndNotAnEarlierOne) {
 
 TEST(Switchover, RefusesWhatWouldLoseWritesOrCannotBe) {
     EXPECT_THAT(refusal(app(), "shop-pg-3"), HasSubstr("name shop-pg-1 or shop-pg-2"));
-    EXPECT_THAT(refusal(app(), "shop-web"), HasSubstr("--to shop-web is no standby"));
+    EXPECT_THAT(refusal(app(), "shop-web"), HasSubstr("--to shop-web is not a standby"));
     auto other = app();
     other["spec"]["database"]["replicas"] = 0;
     EXPECT_THAT(refusal(other), HasSubstr("has no standby"));

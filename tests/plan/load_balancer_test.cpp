@@ -397,7 +397,7 @@ TEST(Circuit, IsAConditionAndAnEventAtEachTurn) {
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "True");
     EXPECT_THAT(condition(cluster.last, "CircuitOpen")->message,
-                HasSubstr("1 of 2 load balancers answer in the web tier's place"));
+                HasSubstr("1 of 2 load balancers respond instead of the web tier"));
     ASSERT_EQ(cluster.last.events.size(), 1U);
     EXPECT_EQ(cluster.last.events[0].reason, "CircuitOpened");
     EXPECT_TRUE(cluster.last.events[0].warning);
@@ -438,7 +438,7 @@ TEST(Circuit, OfBalancersThatAreSilentForLongIsUnknownAndSaysWhatToDo) {
     EXPECT_EQ(silent.reason, "BalancersSilent");
     EXPECT_THAT(silent.message,
                 HasSubstr("2 of 2 load balancers do not answer the operator on port "
-                          "8404: a NetworkPolicy has to let"));
+                          "8404: allow that in your NetworkPolicies"));
     EXPECT_THAT(cluster.last.events, IsEmpty()) << "nobody knows that it closed";
     // Asked anew, after an operator's restart: not long enough to say so.
     isSilent(cluster.seen, "a", 20s);

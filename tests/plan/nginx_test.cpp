@@ -103,9 +103,13 @@ TEST_F(Edge, NeverRepeatsARequestThatAPodMayHaveReceived) {
     const OwnPort port;
     listen(port.fd(), 8);
     EdgeProcess edge(edgeModel(), port);
-    const std::jthread crash([&] { close(accept(port.fd(), nullptr, nullptr)); });
-    EXPECT_EQ(edge.get("/", "", "POST").status, 502);
     pollfd waiting{.fd = port.fd(), .events = POLLIN, .revents = 0};
+    std::jthread crash([&] {
+        ASSERT_EQ(poll(&waiting, 1, 30000), 1);
+        close(accept(port.fd(), nullptr, nullptr));
+    });
+    EXPECT_EQ(edge.get("/", "", "POST").status, 502);
+    crash.join();
     EXPECT_EQ(poll(&waiting, 1, 0), 0) << "the edge has connected again";
 }
 

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/objects.h"
+#include "plan/root_cause.h"
 
 namespace {
 

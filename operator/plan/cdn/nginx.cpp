@@ -46,7 +46,6 @@ int64_t longestStay(const api::Cdn& cdn) {
 std::string commonPart(const NginxModel& model) {
     std::string out =
         "    include /tmp/resolver.conf;\n"
-        "    include /tmp/web-address.conf;\n"
         "    default_type application/octet-stream;\n"
         "    server_tokens off;\n"
         "    absolute_redirect off;\n"
@@ -61,6 +60,7 @@ std::string commonPart(const NginxModel& model) {
         "    variables_hash_bucket_size 128;\n"
         "    map_hash_max_size 4096;\n"
         "    map_hash_bucket_size 512;\n"
+        "    include /tmp/web-address.conf;\n"
         "    log_format tally \"\";\n"
         "    access_log off;\n";
     for (const char* kind : {"client_body", "proxy", "fastcgi", "uwsgi", "scgi"}) {

@@ -1154,6 +1154,7 @@ spec:
               variables_hash_bucket_size 128;
               map_hash_max_size 4096;
               map_hash_bucket_size 512;
+              include /tmp/web-address.conf;
               log_format tally "";
               access_log off;
               client_body_temp_path /tmp/client_body;
@@ -1185,6 +1186,10 @@ spec:
               map $http_host $edge_host {
                   "" localhost;
                   default $http_host;
+              }
+              map $http_transfer_encoding$http_content_length $edge_repeatable {
+                  "~^[0-9]{0,4}$" 1;
+                  default 0;
               }
               map $request_uri $edge_path {
                   "~^(?<edge_raw>[^?]*)" $edge_raw;
@@ -1422,7 +1427,6 @@ spec:
               }
               server {
                   listen unix:/tmp/origin-web.sock;
-                  location / {
                       set $edge_origin shop-origin.here.svc.cluster.local;
                       proxy_buffering off;
                       proxy_request_buffering off;
@@ -1443,6 +1447,69 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                  recursive_error_pages on;
+                  location / {
+                      error_page 463 = @attempt-1;
+                      if ($edge_repeatable) {
+                          return 463;
+                      }
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-1 {
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-2 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-3;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-3 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-4;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-4 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-5;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-5 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      proxy_connect_timeout 1500ms;
+                      proxy_request_buffering on;
                       proxy_pass http://$edge_origin:80;
                   }
               }
@@ -1765,6 +1832,10 @@ spec:
               fi
           done </etc/resolv.conf
           echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
+          # The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
+          address=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local." | { read -r first _ && echo "$first"; }) || address="shop-origin.here.svc.cluster.local"
+          case $address in *:*) address="[$address]" ;; esac
+          echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
           # Load balancers believe the address of a visitor from those who have the key.
           echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
           for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do
@@ -1945,6 +2016,7 @@ spec:
               variables_hash_bucket_size 128;
               map_hash_max_size 4096;
               map_hash_bucket_size 512;
+              include /tmp/web-address.conf;
               log_format tally "";
               access_log off;
               client_body_temp_path /tmp/client_body;
@@ -1976,6 +2048,10 @@ spec:
               map $http_host $edge_host {
                   "" localhost;
                   default $http_host;
+              }
+              map $http_transfer_encoding$http_content_length $edge_repeatable {
+                  "~^[0-9]{0,4}$" 1;
+                  default 0;
               }
               map $request_uri $edge_path {
                   "~^(?<edge_raw>[^?]*)" $edge_raw;
@@ -2213,7 +2289,6 @@ spec:
               }
               server {
                   listen unix:/tmp/origin-web.sock;
-                  location / {
                       set $edge_origin shop-origin.here.svc.cluster.local;
                       proxy_buffering off;
                       proxy_request_buffering off;
@@ -2234,6 +2309,69 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                  recursive_error_pages on;
+                  location / {
+                      error_page 463 = @attempt-1;
+                      if ($edge_repeatable) {
+                          return 463;
+                      }
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-1 {
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-2 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-3;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-3 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-4;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-4 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-5;
+                      proxy_request_buffering on;
+                      proxy_pass http://$edge_origin:80;
+                  }
+                  location @attempt-5 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 502;
+                      }
+                      if ($upstream_connect_time = "") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      proxy_connect_timeout 1500ms;
+                      proxy_request_buffering on;
                       proxy_pass http://$edge_origin:80;
                   }
               }
@@ -2556,6 +2694,10 @@ spec:
               fi
           done </etc/resolv.conf
           echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
+          # The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
+          address=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local." | { read -r first _ && echo "$first"; }) || address="shop-origin.here.svc.cluster.local"
+          case $address in *:*) address="[$address]" ;; esac
+          echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
           # Load balancers believe the address of a visitor from those who have the key.
           echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
           for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do

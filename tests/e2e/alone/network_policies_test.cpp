@@ -91,7 +91,8 @@ class NetworkPolicies : public FaultTest {
         for (std::string address; addresses >> address;) {
             std::istringstream metrics(get(scraper, "http://" + address + ":8080/metrics"));
             for (std::string line; std::getline(metrics, line);) {
-                out += line.starts_with("controller_runtime_reconcile_total") ? line : "";
+                const bool ofApps = line.find(R"(controller="scalableapp")") != std::string::npos;
+                out += ofApps && line.starts_with("controller_runtime_reconcile_total") ? line : "";
             }
         }
         return out;

@@ -381,7 +381,8 @@ TEST(Database, SynchronousNeedsAStandby) {
 TEST(Database, TheStatusListsItsMembers) {
     auto plan = plan::planApp(app(), running(app(), with(kThree, 2, {.lagBytes = 300'000'000})));
     EXPECT_TRUE(base::sameJson(plan.status["database"]["members"], *base::parseJson(R"([
-        {"name":"shop-pg-0","role":"Primary","state":"running","zone":"z1","timeline":3},
+        {"name":"shop-pg-0","role":"Primary","state":"running","zone":"z1","timeline":3,
+         "login":"NotChecked"},
         {"name":"shop-pg-1","role":"SynchronousStandby","state":"streaming","zone":"z2",
          "timeline":3,"lagMiB":0},
         {"name":"shop-pg-2","role":"Standby","state":"streaming","zone":"z3","timeline":3,
