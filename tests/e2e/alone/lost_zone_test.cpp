@@ -89,7 +89,7 @@ TEST_F(LostZone, ItsPodsLeaveTheServiceAndReturn) {
 }
 
 TEST_F(LostZone, BehindEdgesToo) {
-    ASSERT_NO_FATAL_FAILURE(start("  cdn: {}\n"));
+    ASSERT_NO_FATAL_FAILURE(start("  cdn: {paths: [{match: /static/*, ttlSeconds: 60}]}\n"));
     loseZone();
 }
 

@@ -171,7 +171,8 @@ TEST_F(DatabaseChecks, ALostDatabaseAndLostDataAreNamedWithACommandThatWorks) {
     ASSERT_TRUE(becomesReady("shop", 240s));
     EXPECT_EQ(field("scalableapp", "shop", "/status/database/members/0/login"), "Works");
 
-    ASSERT_TRUE(kubectl({"exec", "shop-pg-0", "-c", "postgres", "--", "dropdb", "app"}).ok());
+    ASSERT_TRUE(
+        kubectl({"exec", "shop-pg-0", "-c", "postgres", "--", "dropdb", "--force", "app"}).ok());
     ASSERT_TRUE(readySays("database: DatabaseMissing"));
     EXPECT_TRUE(conditionIs("shop", "DatabaseReady", "False"));
     ASSERT_NO_FATAL_FAILURE(followAdvice());
@@ -210,9 +211,15 @@ TEST_F(DatabaseChecks, AStandbyThatCannotFollowServesNoReadsAndIsClonedAgain) {
     auto alone = [&](const std::string& sql) {
         ask(leader, "set synchronous_commit = local; " + sql);
     };
-    alone("alter role replicator nologin");
+    auto editAccessRules = [&](const std::string& script) {
+        kubectl({"exec", leader, "-c", "postgres", "--", "sed", "-i", script,
+                 "/data/pgdata/pg_hba.conf"});
+        alone("select pg_reload_conf()");
+    };
+    editAccessRules("1i host replication all " + field("pod", standby, "/status/podIP") +
+                    "/32 reject");
     alone("select pg_terminate_backend(pid) from pg_stat_replication");
-    alone("create table orders as select generate_series(1, 100)");
+    alone("create table written as select generate_series(1, 100)");
     alone(
         "select pg_logical_emit_message(false, '', ''), pg_switch_wal() from generate_series(1, "
         "24)");
@@ -224,9 +231,9 @@ TEST_F(DatabaseChecks, AStandbyThatCannotFollowServesNoReadsAndIsClonedAgain) {
     }));
     EXPECT_EQ(ask(standby, "select pg_is_in_recovery()"), "t\n") << "wiped without evidence";
 
-    alone("alter role replicator login");
+    editAccessRules("1d");
     ASSERT_TRUE(becomesReady("shop", 240s));
-    EXPECT_EQ(ask(standby, "select count(*) from orders"), "100\n");
+    EXPECT_EQ(ask(standby, "select count(*) from written"), "100\n");
     EXPECT_NE(kubectl({"logs", standby, "-c", "postgres"}).out.find("cloning the primary again"),
               std::string::npos);
 
