@@ -40,6 +40,8 @@ MANAGEMENT: dict[str, Any] = {
 def answer(port: int, path: str, pod: dict[str, str]) -> str:
     """Positions, counters and backlogs move all the time, as under load."""
     tick = int(time.monotonic() * 10)
+    if port == PATRONI and path == "/config":
+        return "{}"  # With any other settings than its own, the operator would send a correction every second.
     if port == PATRONI:
         roles = [("leader", "running"), ("sync_standby", "streaming"), ("replica", "streaming")]
         return json.dumps({"members": [
