@@ -152,6 +152,7 @@ int main(int argc, char** argv) {
     if (auto code = parseFlags(argc, argv, flags)) {
         return *code;
     }
+    chaos::probe::blockStopSignals();  // each store starts a thread that resolves its host name
     Ledgers ledgers(flags);
     if (auto filled = fill(ledgers, flags); !filled) {
         std::cerr << "scalableapp-ledger: " << filled.error().message << '\n';

@@ -99,6 +99,7 @@ int main(int argc, char** argv) {
         std::cerr << "scalableapp-probe: " << options.error().message << '\n';
         return 2;
     }
+    chaos::probe::blockStopSignals();
     chaos::probe::Visitors visitors(std::move(*options), writeLine, base::systemClock());
     chaos::probe::stopOnSignal([&] { visitors.stop(); });
     visitors.run();

@@ -6,13 +6,17 @@
 
 namespace chaos::probe {
 
-void stopOnSignal(std::function<void()> stop) {
+sigset_t blockStopSignals() {
     sigset_t signals;
     sigemptyset(&signals);
     sigaddset(&signals, SIGTERM);
     sigaddset(&signals, SIGINT);
     pthread_sigmask(SIG_BLOCK, &signals, nullptr);
-    std::thread([signals, stop = std::move(stop)] {
+    return signals;
+}
+
+void stopOnSignal(std::function<void()> stop) {
+    std::thread([signals = blockStopSignals(), stop = std::move(stop)] {
         int got = 0;
         if (sigwait(&signals, &got) == 0) {
             stop();

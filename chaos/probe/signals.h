@@ -6,9 +6,14 @@
 // the process.
 #pragma once
 
+#include <csignal>
 #include <functional>
 
 namespace chaos::probe {
+
+// For a program that starts a thread before it can call stopOnSignal(). A thread that has not
+// blocked these signals may receive them instead, and then nothing stops in order.
+sigset_t blockStopSignals();
 
 // At the first SIGTERM or SIGINT.
 void stopOnSignal(std::function<void()> stop);

@@ -36,11 +36,16 @@ TEST_F(DataChaos, TheQueueLosesItsLeaderAndAWorker) {
     EXPECT_EQ(base::textAt(run, "/status/targets/0/role"), "Primary");
     EXPECT_NE(primary(), base::textAt(run, "/status/targets/0/name"));
     EXPECT_GT(base::intAt(run, "/status/measurements/messages/acknowledged"), 0);
-    EXPECT_TRUE(eventually(60s, "the ledger's queue is gone", [&] {
-        auto queues = kubectl({"exec", primary(), "--", "rabbitmqctl", "list_queues", "name"}).out;
-        return queues.find("orders") != std::string::npos &&
-               queues.find("scalableapp-ledger") == std::string::npos;
-    }));
+    RunResult queues;
+    EXPECT_TRUE(eventually(60s, "the ledger's queue is gone",
+                           [&] {
+                               queues = kubectl(
+                                   {"exec", primary(), "--", "env", "HOME=/var/lib/rabbitmq",
+                                    "/usr/lib/rabbitmq/bin/rabbitmqctl", "list_queues", "name"});
+                               return queues.out.find("orders") != std::string::npos &&
+                                      queues.out.find("scalableapp-ledger") == std::string::npos;
+                           }))
+        << queues.out << queues.err;
     survives("worker-kill");
 }
 
