@@ -52,6 +52,10 @@ bool atRest(const Trouble& trouble) {
     return trouble.reason == kScaledToZero;
 }
 
+bool isInFront(const Tier& tier) {
+    return tier.proxy || tier.outside;
+}
+
 // A tier that hurts before one that does not, a known cause before an unknown one: what is in front
 // of no pods waits for nothing but them.
 std::optional<Trouble> worst(const std::vector<TierReport>& reports) {
@@ -63,6 +67,14 @@ std::optional<Trouble> worst(const std::vector<TierReport>& reports) {
     }
     if (all.empty()) {
         return std::nullopt;
+    }
+    // Zero web pods explain why a tier in front of them waits, and no other tier's trouble.
+    if (std::ranges::any_of(all, atRest) && std::ranges::any_of(all, [](const Trouble& trouble) {
+            return !trouble.serving && !atRest(trouble) && !isInFront(*trouble.tier);
+        })) {
+        std::erase_if(all, [](const Trouble& trouble) {
+            return atRest(trouble) || isInFront(*trouble.tier);
+        });
     }
     auto weight = [](const Trouble& trouble) {
         return (trouble.serving ? 0 : 4) + (trouble.needsHelp ? 2 : 0) +
