@@ -1,32 +1,26 @@
 """create_database.py CONNECTION: gives a new cluster its users and the application's database. Patroni runs it once, on the
-first primary, before anybody else can log in."""
+first primary, before anybody else can log in. A restored cluster has them already, and gets this application's passwords."""
 import os
-import sys
 
 import data_directory
-import psycopg2
-from psycopg2 import extensions, sql
-
-connection = psycopg2.connect(sys.argv[1])
-connection.autocommit = True  # a database is not created in a transaction
+import sql
 
 
-def create_user(name, purpose, rights=""):
-    password = os.environ[purpose + "_PASSWORD"]
-    # What is sent is what the server keeps: the password itself reaches no log.
-    secret = extensions.encrypt_password(password, name, connection, "scram-sha-256")
-    command = sql.SQL("CREATE ROLE {} LOGIN " + rights + " PASSWORD {}")
-    with connection.cursor() as cursor:
-        cursor.execute(command.format(sql.Identifier(name), sql.Literal(secret)))
-    return sql.Identifier(name)
+def ensure_user(cursor, name, purpose, rights=""):
+    if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", name):
+        sql.run(cursor, "CREATE ROLE {} " + rights, name)
+    sql.set_password(cursor, name, os.environ[purpose + "_PASSWORD"])
 
 
-# Patroni makes the first two as well, a moment later: a member that was ended in between would lack them for good.
-create_user("replicator", "REPLICATION", "REPLICATION")
-create_user("rewind", "REWIND")
-owner = create_user(os.environ["APPLICATION_USERNAME"], "APPLICATION")
-with connection.cursor() as cursor:
-    database = sql.Identifier(os.environ["APPLICATION_DATABASE"])
-    cursor.execute(sql.SQL("CREATE DATABASE {} OWNER {}").format(database, owner))
-    cursor.execute("SHOW data_directory")
-    data_directory.create_marker(os.path.join(cursor.fetchone()[0], data_directory.COMPLETE))
+with sql.superuser() as cursor:
+    # Patroni makes the first two as well, a moment later: a member that was ended in between would lack them for good.
+    ensure_user(cursor, "replicator", "REPLICATION", "REPLICATION")
+    ensure_user(cursor, "rewind", "REWIND")
+    owner, database = os.environ["APPLICATION_USERNAME"], os.environ["APPLICATION_DATABASE"]
+    ensure_user(cursor, owner, "APPLICATION")
+    if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", database):
+        sql.run(cursor, "CREATE DATABASE {} OWNER {}", database, owner)
+    # Not in the application's database: migration tools refuse a schema that is not empty.
+    if sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.max'"):
+        cursor.execute("CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA public")
+    data_directory.create_marker(os.path.join(sql.rows(cursor, "SHOW data_directory")[0][0], data_directory.COMPLETE))

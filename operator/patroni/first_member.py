@@ -7,21 +7,25 @@ import ssl
 import time
 import urllib.error
 import urllib.request
+from typing import Any
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/"
 NOTE = "initialize"  # empty until there is a system identifier
 MAKER = "scalableapp.dev/initialized-by"
 
 
-def ask_server(settings, method="GET", change=None):
+def call(path: str, method: str = "GET", change: Any = None, timeout: float = 10) -> Any:
     with open(ACCOUNT + "token", encoding="ascii") as file:
         token = file.read()
-    path = f"namespaces/{settings['kubernetes']['namespace']}/endpoints/{settings['scope']}-config"
     request = urllib.request.Request(
         "https://kubernetes.default.svc/api/v1/" + path, change and json.dumps(change).encode(),
         {"Authorization": "Bearer " + token, "Content-Type": "application/merge-patch+json"}, method=method)
-    with urllib.request.urlopen(request, timeout=10, context=ssl.create_default_context(cafile=ACCOUNT + "ca.crt")) as answer:
+    with urllib.request.urlopen(request, timeout=timeout, context=ssl.create_default_context(cafile=ACCOUNT + "ca.crt")) as answer:
         return json.load(answer)
+
+
+def ask_server(settings, method="GET", change=None):
+    return call(f"namespaces/{settings['kubernetes']['namespace']}/endpoints/{settings['scope']}-config", method, change)
 
 
 def read_notes(settings):

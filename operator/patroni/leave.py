@@ -9,6 +9,7 @@ import time
 
 # The pod's grace period of 60 s also has to cover the last request and PostgreSQL's shutdown.
 RETRY_SECONDS = 15
+ENDPOINTS_SECONDS = 2  # until no node routes new connections to a terminating pod
 
 
 def ask(method: str, path: str, body: dict[str, str] | None = None) -> tuple[int, str]:
@@ -35,8 +36,19 @@ def hand_over(name: str) -> None:
         time.sleep(0.5)
 
 
+def release_poolers() -> None:
+    """Poolers keep their connections to a standby, and the reads on them would fail."""
+    if ask("GET", "/replica")[0] != 200:
+        return
+    status, settings = ask("GET", "/config")
+    if status == 200 and json.loads(json.loads(settings).get("scalableapp", "{}")).get("poolers"):
+        time.sleep(ENDPOINTS_SECONDS)
+        ask("POST", "/reconnect")
+
+
 if __name__ == "__main__":
     try:
+        release_poolers()
         hand_over(os.environ["PATRONI_NAME"])
     except OSError as problem:
         sys.exit(f"switchover: {problem}")

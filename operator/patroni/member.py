@@ -1,21 +1,21 @@
 """member.py patroni.yml: runs Patroni, once it is sure that the image fits the data. What does not is said in the container's
 termination message, which the operator shows to people."""
-import glob
 import json
 import os
 import shutil
 import subprocess
 import sys
+import time
 from typing import Any
 
-import agent
 import data_directory
 import diverged_wal
 import first_member
 import handover
+import paths
+import programs
 import time_zone
 
-PROGRAMS = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_basebackup", "pg_rewind")
 # The operator blames the image for the exit code that shells give for a missing command.
 NOT_FOUND = 127
 # PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
@@ -24,20 +24,9 @@ DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
 def refuse(message, exit_code=1):
-    with open("/dev/termination-log", "w", encoding="utf-8") as log:
-        log.write(message)
+    paths.report_at_exit(message)
     print(message, file=sys.stderr)
     sys.exit(exit_code)
-
-
-def find_programs():
-    """Debian's packages leave them outside of the PATH."""
-    if shutil.which("postgres") is None:
-        folders = glob.glob("/usr/lib/postgresql/*/bin") + ["/usr/local/pgsql/bin"]
-        os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
-    missing = [name for name in PROGRAMS if shutil.which(name) is None]
-    if missing:
-        refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
 
 
 def check_version(data):
@@ -49,14 +38,14 @@ def check_version(data):
         refuse(f"the data is of PostgreSQL {of_data}, and the image has {of_image}: choose an image of PostgreSQL {of_data}")
 
 
-def publish_tags(ha, volume, tags, checks):
+def publish_tags(ha, volume, tags, checks, duties):
     """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
     configured = ha.get_effective_tags
 
     def with_ours(self):
         full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), **tags, **checks.tags(), **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)),
-                **({"diskFull": True} if full else {})}
+        return {**configured(self), **tags, **checks.tags(), **duties.tags(),
+                **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)), **({"diskFull": True} if full else {})}
 
     ha.get_effective_tags = with_ours
 
@@ -68,12 +57,35 @@ def avoid_huge_pages(bootstrap: Any) -> None:
 
     def without_huge_pages(self: Any, options: list[Any]) -> Any:
         takes_settings = "--set" in subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
-        return initdb(self, [*options, {"set": "huge_pages=off"}] if takes_settings else options)
+        if initdb(self, [*options, {"set": "huge_pages=off"}] if takes_settings else options):
+            return True
+        paths.report_at_exit("initdb failed: check that the image has the locale of `database.locale`; the pod's log has the cause")
+        return False
 
     bootstrap._initdb = without_huge_pages
 
 
+def own_certificates(names: list[str]) -> Any:
+    """None if a patch has removed the CA's volume, or an earlier operator made the pod."""
+    import certificates
+
+    if not os.path.exists(certificates.CA):
+        return None
+    own = certificates.Certificates([name.replace("$POD", os.environ["PATRONI_NAME"]) for name in names])
+    try:
+        own.refresh(time.time())
+    except OSError as error:
+        refuse(f"{error}: delete that Secret, and the operator creates a new CA")
+    return own
+
+
 def prepare(file):
+    # Not at the top: each start of PostgreSQL imports this file again.
+    import agent
+    import duties
+    import image_support
+    from backup import restore
+    from pooler import member as poolers
     from patroni.api import RestApiHandler
     from patroni.dcs.kubernetes import Kubernetes
     from patroni.ha import Ha
@@ -86,7 +98,8 @@ def prepare(file):
         settings = json.load(text)
     data = settings["postgresql"]["data_dir"]
     volume = os.path.dirname(data)
-    find_programs()
+    if missing := programs.find():
+        refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
     data_directory.repair(data, lambda: first_member.read_notes(settings).get(first_member.NOTE))
     data_directory.remove_lock_files(data, settings["postgresql"]["parameters"]["unix_socket_directories"])
     if os.path.exists(os.path.join(data, "PG_VERSION")):
@@ -100,7 +113,16 @@ def prepare(file):
     avoid_huge_pages(Bootstrap)
     tags = {}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
-    publish_tags(Ha, volume, tags, agent.install(Ha, RestApiHandler))
+    ours = settings.get("scalableapp", {})
+    if "restore" in ours:
+        restore.install(Bootstrap, ours["restore"], data)
+    own = own_certificates(ours.get("tlsNames", ["localhost"]))
+    serves_tls = own is not None and image_support.has_tls()
+    image_support.guard(ConfigHandler, data, serves_tls)
+    poolers.install(RestApiHandler, settings["kubernetes"]["namespace"], duties.settings_of)
+    own_duties = duties.Duties(data, own, serves_tls)
+    own_duties.install(Ha, RestApiHandler)
+    publish_tags(Ha, volume, tags, agent.install(Ha, RestApiHandler), own_duties)
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

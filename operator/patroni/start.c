@@ -3,8 +3,9 @@
  *
  *     ROOT/bin/patroni patroni.yml      as process 1 it also ends zombies and passes signals on
  *     ROOT/bin/python3 ...              what Patroni starts for itself
+ *     ROOT/bin/pgbackrest ...           also pgbouncer and openssl: they have newer libraries, in ROOT/lib/tools
  *
- * Both are this one static program. ROOT is where it lies, so it may be mounted anywhere. */
+ * All are this one static program. ROOT is where it lies, so it may be mounted anywhere. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <limits.h>
@@ -68,6 +69,22 @@ static void run_python(int is_patroni, int count, char **words) {
     give_up(line[0]);
 }
 
+static void run_tool(const char *name, int count, char **words) {
+    char **line = calloc((size_t)count + 8, sizeof *line);
+    if (!line) give_up("memory");
+    int at = 0;
+    line[at++] = below_root("lib/tools/ld.so");
+    line[at++] = "--inhibit-cache";
+    line[at++] = "--library-path";
+    line[at++] = below_root("lib/tools");
+    line[at++] = "--argv0"; /* pgBackRest starts its workers by this name */
+    if (asprintf(&line[at++], "%s/bin/%s", root, name) < 0) give_up("memory");
+    if (asprintf(&line[at++], "%s/lib/tools/%s", root, name) < 0) give_up("memory");
+    for (int i = 1; i < count; ++i) line[at++] = words[i];
+    execv(line[0], line);
+    give_up(line[0]);
+}
+
 /* What a parent leaves behind when it ends becomes a child of process 1. */
 static int wait_as_init(pid_t patroni, const sigset_t *all) {
     for (;;) {
@@ -87,9 +104,11 @@ static int wait_as_init(pid_t patroni, const sigset_t *all) {
 
 int main(int count, char **words) {
     const char *slash = strrchr(words[0], '/');
-    int is_patroni = strcmp(slash ? slash + 1 : words[0], "python3") != 0;
+    const char *name = slash ? slash + 1 : words[0];
+    int is_patroni = strcmp(name, "python3") != 0;
     find_root();
     hide_preload();
+    if (!strcmp(name, "pgbackrest") || !strcmp(name, "pgbouncer") || !strcmp(name, "openssl")) run_tool(name, count, words);
     if (getpid() == 1) {
         sigset_t all, before;
         sigfillset(&all);

@@ -1,0 +1,1 @@
+"""Backups with pgBackRest: docs/backup.md has the design."""

@@ -1,0 +1,162 @@
+"""What a repository can restore. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
+PostgreSQL ends a recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
+import bisect
+import dataclasses
+import json
+import re
+import time
+from typing import Any
+
+from backup import pgbackrest
+
+SEGMENT_BYTES = 16 << 20
+SEGMENTS_PER_LOG = 256
+NO_STANZA = 1  # status codes of `info`
+NO_BACKUP = 2
+NO_STANZA_DATA = 3
+
+Segment = tuple[int, int]  # timeline and number
+
+
+def text_of(moment: float) -> str:
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment))
+
+
+def position_of(lsn: str) -> int:
+    high, low = lsn.split("/")
+    return int(high, 16) << 32 | int(low, 16)
+
+
+def segment_of(name: str) -> Segment:
+    return int(name[:8], 16), int(name[8:16], 16) * SEGMENTS_PER_LOG + int(name[16:24], 16)
+
+
+def name_of(segment: Segment) -> str:
+    return "%08X%08X%08X" % (segment[0], *divmod(segment[1], SEGMENTS_PER_LOG))
+
+
+@dataclasses.dataclass
+class Backup:
+    label: str
+    type: str
+    version: str
+    started: int
+    earliest: int  # the first moment that it restores
+    database_bytes: int
+    stored_bytes: int
+    first: Segment
+    stop_position: int
+    is_current: bool = True  # false: the database was created anew since
+    # The rest is what the archive adds to it.
+    latest: int = 0  # 0: it lacks WAL that it needs to start
+    last: Segment = (0, 0)
+    missing: str = ""  # the file at which its WAL ends before the archive does
+
+
+class Archive:
+    """The WAL of one cluster. segments: when each was archived. histories: by timeline, where each ancestor ended."""
+
+    def __init__(self, segments: dict[Segment, int], histories: dict[int, dict[int, int]]) -> None:
+        self.segments, self.histories = segments, histories
+        self.ends = {timeline: number for timeline, number in sorted(segments)}
+        self._holes: dict[int, list[int]] = {}
+
+    def segment_on(self, timeline: int, number: int) -> Segment:
+        """The segment in which a timeline begins is read from that timeline."""
+        ancestors = sorted(self.histories.get(timeline, {}).items())
+        return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
+
+    def holes_on(self, timeline: int) -> list[int]:
+        """The first number of each run of missing segments."""
+        if timeline not in self._holes:
+            present = {number for owner, number in self.segments if self.segment_on(timeline, number)[0] == owner}
+            self._holes[timeline] = sorted(number + 1 for number in present if number + 1 not in present)
+        return self._holes[timeline]
+
+    def follow(self, backup: Backup) -> None:
+        own = backup.first[0]
+        timeline = max((other for other in self.ends if self.histories.get(other, {}).get(own, 0) >= backup.stop_position), default=own)
+        first = self.segment_on(timeline, backup.first[1])
+        if first not in self.segments:
+            backup.missing = name_of(first)
+            return
+        holes = self.holes_on(timeline)
+        hole = holes[bisect.bisect_right(holes, first[1])]
+        backup.last = self.segment_on(timeline, hole - 1)
+        if hole <= self.ends[timeline]:
+            backup.missing = name_of(self.segment_on(timeline, hole))
+        elif timeline != max(self.ends):
+            backup.missing = "the WAL that leads to timeline %d" % max(self.ends)
+        if hole * SEGMENT_BYTES >= backup.stop_position:
+            backup.latest = max(self.segments[backup.last], backup.earliest)
+
+
+def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
+    folder = f"archive/{pgbackrest.STANZA}/{name}"
+    segments, histories = {}, {}
+    for path, entry in json.loads(configuration.run("repo-ls", "--recurse", "--output=json", folder)).items():
+        if found := re.search(r"/([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?$", path):
+            segments[segment_of(found[1])] = entry["time"]
+        elif re.fullmatch(r"[0-9A-F]{8}\.history", path):
+            histories[int(path[:8], 16)] = path
+    # Each history has those before it, so that many failovers cost one request.
+    read: dict[int, dict[int, int]] = {}
+    for timeline in sorted(histories, reverse=True):
+        if timeline not in read:
+            lines = re.findall(r"^(\d+)\s+(\w+/\w+)", configuration.run("repo-get", f"{folder}/{histories[timeline]}"), re.MULTILINE)
+            ends = {int(ancestor): position_of(lsn) for ancestor, lsn in lines}
+            read.update({one: {older: end for older, end in ends.items() if older < one} for one in (*ends, timeline)})
+    return Archive(segments, read)
+
+
+def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
+    stanza = json.loads(configuration.run("info", "--output=json"), strict=False)[0]  # a message may quote binary data
+    status = stanza["repo"][0]["status"]
+    if status["code"] not in (0, NO_STANZA, NO_BACKUP, NO_STANZA_DATA):
+        raise configuration.problem(status["message"])
+    versions = {database["id"]: database["version"] for database in stanza["db"]}
+    archives: dict[str, Archive] = {}
+    backups = []
+    for item in stanza["backup"]:
+        version = versions[item["database"]["id"]]
+        name = f"{version}-{item['database']['id']}"
+        if name not in archives:
+            archives[name] = read_archive(configuration, name)
+        backups.append(Backup(label=item["label"], type="Full" if item["type"] == "full" else "Incremental", version=version,
+                              started=item["timestamp"]["start"], earliest=item["timestamp"]["stop"] + 1,
+                              database_bytes=item["info"]["size"], stored_bytes=item["info"]["repository"]["delta"],
+                              first=segment_of(item["archive"]["start"]), stop_position=position_of(item["lsn"]["stop"]),
+                              is_current=item["database"]["id"] == max(versions)))
+        archives[name].follow(backups[-1])
+    return backups
+
+
+def read(configuration: pgbackrest.Configuration) -> list[Backup]:
+    """The oldest first. A listing is no snapshot, so a gap at the end counts only if a second one has it too."""
+    backups = read_once(configuration)
+    return read_once(configuration) if backups and backups[-1].missing else backups
+
+
+def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
+    """The ranges of time that no backup reaches. The last one has no `to` until a new backup is made."""
+    usable = [backup for backup in backups if backup.latest]
+    gaps = []
+    for backup, following in zip(usable, [*usable[1:], None]):
+        if backup.missing and (following is None or backup.latest < following.earliest):
+            gaps.append({"from": text_of(backup.latest), "missing": backup.missing,
+                         **({"to": text_of(following.earliest)} if following else {})})
+    return gaps
+
+
+def summary_of(backups: list[Backup]) -> dict[str, Any]:
+    usable = [backup for backup in backups if backup.latest]
+    if not usable:
+        return {"count": 0}
+    return {"count": len(usable), "earliest": text_of(usable[0].earliest), "latest": text_of(usable[-1].latest),
+            "last": describe(usable[-1]), "gaps": gaps_of(backups)[-8:]}
+
+
+def describe(backup: Backup) -> dict[str, Any]:
+    return {"name": backup.label, "type": backup.type, "startedAt": text_of(backup.started), "finishedAt": text_of(backup.earliest),
+            "databaseBytes": backup.database_bytes, "storedBytes": backup.stored_bytes,
+            **({"restoresUntil": text_of(backup.latest)} if backup.latest else {})}

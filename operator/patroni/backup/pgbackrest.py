@@ -1,0 +1,152 @@
+"""Configures and runs pgBackRest. Secrets go into a private file, never into arguments, and are removed from its messages."""
+import os
+import re
+import signal
+import subprocess
+from typing import Any
+
+import certificates
+import paths
+
+PROGRAM = os.path.join(paths.BIN, "pgbackrest")
+PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")
+STANZA = "app"
+SPOOL = os.path.join(paths.WORK, "spool")
+SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token")
+CRYPTO_ERROR, FORMAT_ERROR = 95, 29
+LONGEST_MESSAGE = 300
+
+Options = dict[str, str]
+
+
+class Problem(Exception):
+    """Its text is for people, and has no secret."""
+
+    def __init__(self, reason: str, message: str, code: int = 0) -> None:
+        super().__init__(message)
+        self.reason, self.code = reason, code
+
+
+def required(mount: str, secret_name: str, key: str) -> str:
+    value = paths.secret(mount, key)
+    if not value:
+        raise Problem("SecretMissing", f'the Secret "{secret_name}" does not exist or has no key `{key}`')
+    if value != value.strip() or re.search(r"[\x00-\x1f]", value):
+        raise Problem("SecretMissing", f'`{key}` of the Secret "{secret_name}" must be one line without spaces at its ends')
+    return value
+
+
+def credentials(s3: dict[str, Any], mount: str) -> Options:
+    if s3["secretName"]:
+        token = paths.secret(mount, "AWS_SESSION_TOKEN")
+        return {"repo1-s3-key": required(mount, s3["secretName"], "AWS_ACCESS_KEY_ID"),
+                "repo1-s3-key-secret": required(mount, s3["secretName"], "AWS_SECRET_ACCESS_KEY"),
+                **({"repo1-s3-token": required(mount, s3["secretName"], "AWS_SESSION_TOKEN")} if token else {})}
+    # The platform's webhook sets these variables for a ServiceAccount that has a role.
+    if "AWS_WEB_IDENTITY_TOKEN_FILE" in os.environ:
+        return {"repo1-s3-key-type": "web-id"}
+    return {"repo1-s3-key-type": "pod-id" if "AWS_CONTAINER_CREDENTIALS_FULL_URI" in os.environ else "auto"}
+
+
+def bucket_options(repository: dict[str, Any], prefix: str) -> Options:
+    s3, mount = repository["s3"], prefix + "s3"
+    own_ca = os.path.join(paths.MOUNTS, mount, "ca.crt")
+    return {"repo1-type": "s3", "repo1-path": "/" + s3["path"], "repo1-s3-bucket": s3["bucket"], "repo1-s3-region": s3["region"],
+            "repo1-s3-endpoint": s3["endpoint"].rstrip("/") or f"s3.{s3['region']}.amazonaws.com",
+            # Most other stores have no host name for each bucket, and Amazon's certificate does not cover a name with dots.
+            "repo1-s3-uri-style": "path" if s3["endpoint"] or "." in s3["bucket"] else "host",
+            "repo1-storage-ca-file": own_ca if os.path.exists(own_ca) else PUBLIC_CA,
+            **credentials(s3, mount), **encryption(repository, prefix)}
+
+
+def encryption(repository: dict[str, Any], prefix: str = "") -> Options:
+    return {"repo1-cipher-type": "aes-256-cbc",
+            "repo1-cipher-pass": required(prefix + "encryption", repository["encryptionSecretName"], "passphrase")}
+
+
+def client_options(name: str, host: str, identity: str = certificates.OWN, authority: str = certificates.CA) -> Options:
+    """name: "repo1" or "pg1", which another pod serves."""
+    return {f"{name}-host": host, f"{name}-host-type": "tls", f"{name}-host-ca-file": authority,
+            f"{name}-host-cert-file": identity, f"{name}-host-key-file": identity}
+
+
+def server_options() -> Options:
+    return {"tls-server-address": paths.LISTEN, "tls-server-ca-file": certificates.CA, "tls-server-cert-file": certificates.OWN,
+            "tls-server-key-file": certificates.OWN, "tls-server-auth": certificates.COMMON_NAME + "=*"}
+
+
+def repository_options(repository: dict[str, Any]) -> Options:
+    """For every pod but the one that has the volume."""
+    return bucket_options(repository, "") if "s3" in repository else client_options("repo1", repository["host"])
+
+
+def one_line(text: str, secrets: list[str]) -> str:
+    """Drops the hints, which mislead, and the HTTP exchange, except for the error code of S3."""
+    lines = text[max(text.find("ERROR: "), 0):].strip().split("\n")
+    line = re.sub(r"^ERROR: \[\d+\]: ", "", lines[0])
+    cause = next((other.strip() for other in lines[1:] if re.match(r"\s*\[?\w+Error\]?:? ", other)), "")
+    code = re.search(r"<Code>(\w+)</Code>", text)
+    line = " ".join(filter(None, (line, cause, code[1] if code else ""))).rstrip(":")
+    if "failed with 403" in line:
+        line += "; check the keys, the region and the permissions on the bucket"
+    for secret in secrets:
+        line = line.replace(secret, "***")
+    return re.sub(r"[^ -~]", "?", line)[:LONGEST_MESSAGE]
+
+
+class Configuration:
+    def __init__(self, name: str) -> None:
+        self.path = os.path.join(paths.WORK, name + ".conf")
+        self.secrets: list[str] = []
+
+    def write(self, options: Options) -> bool:
+        """True if it has changed."""
+        self.secrets = [options[name] for name in SECRET_OPTIONS if name in options]
+        common = {"compress-type": "zst", "io-timeout": "20", "log-level-file": "off", "log-level-console": "off",
+                  "log-level-stderr": "warn", "lock-path": os.path.join(paths.WORK, "lock"), "spool-path": SPOOL, **options}
+        sections = {"global": "", STANZA: ""}
+        for name, value in common.items():
+            sections[STANZA if name.startswith("pg1-") else "global"] += f"{name}={value}\n"
+        return paths.write_private(os.path.basename(self.path), "".join(f"[{name}]\n{text}" for name, text in sections.items()))
+
+    def command(self, *arguments: str) -> list[str]:
+        return [PROGRAM, "--config=" + self.path, "--stanza=" + STANZA, *arguments]
+
+    def run(self, *arguments: str, timeout: float | None = 300) -> str:
+        try:
+            result = subprocess.run(self.command(*arguments), capture_output=True, text=True, errors="replace", timeout=timeout,
+                                    check=False)
+        except subprocess.TimeoutExpired:
+            raise Problem("RepositoryUnavailable", f"pgbackrest {arguments[0]} did not finish in {timeout} s") from None
+        if result.returncode != 0:
+            raise self.problem(result.stderr, result.returncode)
+        return result.stdout
+
+    def problem(self, text: str, code: int = 0) -> Problem:
+        # With a wrong passphrase the message quotes what the file decrypts to.
+        if ".info" in text and (code in (CRYPTO_ERROR, FORMAT_ERROR) or re.search("(Crypto|Format)Error", text)):
+            return Problem("WrongPassphrase", "the passphrase does not decrypt this repository", code)
+        return Problem("RepositoryUnavailable", one_line(text, self.secrets), code)
+
+
+class Server:
+    """`pgbackrest server`, through which other pods of the application reach this pod's files."""
+
+    def __init__(self, configuration: Configuration) -> None:
+        self._configuration = configuration
+        self._process: subprocess.Popen[bytes] | None = None
+
+    def start(self) -> None:
+        if self._process is None or self._process.poll() is not None:
+            # By the environment, because the processes that serve a client read the configuration again.
+            self._process = subprocess.Popen([PROGRAM, "server"], env={**os.environ, "PGBACKREST_CONFIG": self._configuration.path})
+
+    def reload(self) -> None:
+        if self._process is not None:
+            self._process.send_signal(signal.SIGHUP)
+
+    def stop(self) -> None:
+        if self._process is not None:
+            self._process.terminate()
+            self._process.wait()
+            self._process = None

@@ -1,0 +1,149 @@
+"""Restores a backup and replays its WAL in a private server, which no client can reach and which archives nothing."""
+import contextlib
+import os
+import re
+import shlex
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import psycopg2
+
+import paths
+from backup import catalog, pgbackrest
+
+SOCKETS = os.path.join(paths.WORK, "recovery")
+# Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
+INHERITED = re.compile(r"\s*(archive_|recovery_|restore_command|primary_|synchronous_standby_names)", re.IGNORECASE)
+TARGET_NOT_REACHED = "recovery ended before configured recovery target was reached"
+
+
+def failure(message: str) -> pgbackrest.Problem:
+    return pgbackrest.Problem("RestoreFailed", message)
+
+
+def choose(backups: list[catalog.Backup], target: float | None) -> catalog.Backup:
+    usable = [backup for backup in backups if backup.latest]
+    if not usable:
+        raise failure("the repository has no complete backup" + (f": WAL file {backups[-1].missing} is missing" if backups else ""))
+    if target is None:
+        newest = backups[-1]
+        if newest.missing:
+            raise failure(f"the archive lacks {newest.missing}, so the newest data cannot be restored; "
+                          f"the latest `targetTime` that works is {catalog.text_of(usable[-1].latest)}")
+        return newest
+    before = [backup for backup in usable if backup.earliest <= target]
+    if not before:
+        raise failure(f"`targetTime` is before the first backup: set it to {catalog.text_of(usable[0].earliest)} or later")
+    if target > before[-1].latest:
+        latest = catalog.text_of(before[-1].latest)
+        raise failure(f"`targetTime` is in a gap of the archive, which lacks {before[-1].missing}: set it to {latest} or earlier"
+                      if before[-1].missing else
+                      f"`targetTime` is after the last archived WAL: set it to {latest} or earlier, or remove it to restore everything")
+    return before[-1]
+
+
+def check_version(backup: catalog.Backup) -> None:
+    of_image = subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout.split()[2]
+    if of_image.split(".")[0] != backup.version:
+        raise failure(f"the backup is of PostgreSQL {backup.version}, and the image has {of_image}: "
+                      f"set `database.image` to an image of PostgreSQL {backup.version}")
+
+
+def drop_inherited_settings(data: str) -> None:
+    for name in ("postgresql.conf", "postgresql.auto.conf"):
+        with contextlib.suppress(FileNotFoundError), open(os.path.join(data, name), "r+", encoding="latin-1") as file:
+            lines = [line for line in file if not INHERITED.match(line)]
+            file.seek(0)
+            file.writelines(lines)
+            file.truncate()
+
+
+def connect(user: str = "postgres", database: str = "postgres") -> Any:
+    return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10)
+
+
+class Server:
+    def __init__(self, data: str, settings: dict[str, str]) -> None:
+        paths.write_private("recovery/hba.conf", "local all all trust\n")
+        private = {"listen_addresses": "", "port": "5432", "unix_socket_directories": SOCKETS, "ssl": "off", "archive_mode": "off",
+                   "hba_file": os.path.join(SOCKETS, "hba.conf"), "ident_file": os.devnull, "hot_standby": "off", "lc_messages": "C",
+                   "shared_buffers": "128MB", "huge_pages": "off", "logging_collector": "off", "log_destination": "stderr",
+                   # Neither subscriptions nor scheduled jobs of the source may act from here.
+                   "max_logical_replication_workers": "0", "cron.launch_active_jobs": "off", **settings}
+        self.replayed = 0
+        self.fatal = ""
+        self._process = subprocess.Popen(["postgres", "-D", data, *(f"--{name}={value}" for name, value in private.items())],
+                                         stderr=subprocess.PIPE, text=True, errors="replace")
+        self._reader = threading.Thread(target=self._read_log, daemon=True)
+        self._reader.start()
+
+    def _read_log(self) -> None:
+        for line in self._process.stderr or ():
+            if "the database system is " in line:  # the answers to await_end()
+                continue
+            print(line, end="", file=sys.stderr, flush=True)
+            if found := re.search(r"redo done at (\w+/\w+)", line):
+                self.replayed = catalog.position_of(found[1])
+            elif found := re.search(r"(?:FATAL|PANIC): +(.*)", line):
+                self.fatal = self.fatal or found[1]
+
+    def await_end(self) -> bool:
+        """Without hot_standby the server accepts a connection only after the recovery. False: it has ended instead."""
+        while self._process.poll() is None:
+            with contextlib.suppress(psycopg2.OperationalError):
+                connect().close()
+                return True
+            time.sleep(0.2)
+        self._reader.join(10)
+        return False
+
+    def stop(self) -> None:
+        self._process.send_signal(signal.SIGINT)
+        self._process.wait()
+
+
+def recovery_settings(configuration: pgbackrest.Configuration, backup: catalog.Backup) -> dict[str, str]:
+    fetch = shlex.join(configuration.command("archive-get")) + ' %f "%p"'
+    # The archive may grow meanwhile. The recovery ends at the segment that the catalog has checked.
+    return {"restore_command": f'case %f in *.history) ;; *) [ ! %f \\> {catalog.name_of(backup.last)} ] || exit 1 ;; esac; {fetch}',
+            "recovery_target_timeline": "current" if backup.last[0] == backup.first[0] else str(backup.last[0])}
+
+
+@contextlib.contextmanager
+def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None) -> Iterator[dict[str, Any]]:
+    """Yields what was restored while the server runs. `configuration` has `data` as its pg1-path."""
+    backup = choose(catalog.read(configuration), target)
+    check_version(backup)
+    os.makedirs(data, mode=0o700, exist_ok=True)
+    os.chmod(data, 0o700)
+    configuration.run("restore", "--type=none", "--set=" + backup.label, "--process-max=2", timeout=None)
+    drop_inherited_settings(data)
+    with open(os.path.join(data, "recovery.signal"), "w", encoding="ascii"):
+        pass
+    settings = recovery_settings(configuration, backup)
+    last_segment = backup.last[1] * catalog.SEGMENT_BYTES
+    at_time = {} if target is None else {
+        "recovery_target_time": time.strftime("%Y-%m-%d %H:%M:%S", time.gmtime(target)) + f"{target % 1:.6f}+00"[1:],
+        "recovery_target_action": "promote"}
+    server = Server(data, {**settings, **at_time})
+    try:
+        if not server.await_end() and TARGET_NOT_REACHED in server.fatal and server.replayed >= last_segment:
+            # PostgreSQL recognizes a time only by a later commit. There is none, so the end of the WAL is the state at that time.
+            server, at_time = Server(data, settings), {}
+        if not server.await_end():
+            raise failure("PostgreSQL could not replay the WAL: " + server.fatal)
+        with contextlib.closing(connect()) as connection:
+            cursor = connection.cursor()
+            cursor.execute("SELECT pg_last_wal_replay_lsn()::text, extract(epoch FROM pg_last_xact_replay_timestamp())::float8")
+            replayed, last_commit = cursor.fetchone()
+        if not at_time and catalog.position_of(replayed) <= last_segment:
+            raise failure(f"the recovery ended at {replayed}, before WAL file {catalog.name_of(backup.last)}: a file before it is damaged "
+                          "or could not be read")
+        yield {"backup": backup.label, **({"lastTransactionAt": catalog.text_of(last_commit)} if last_commit else {})}
+    finally:
+        server.stop()

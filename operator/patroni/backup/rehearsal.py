@@ -1,0 +1,58 @@
+"""python3 -m backup.rehearsal SETTINGS: restores the newest backup with all of its WAL into this pod and runs a query. The result
+is the container's termination message, as JSON."""
+import contextlib
+import json
+import sys
+import time
+from typing import Any
+
+import psycopg2
+
+import certificates
+import paths
+import programs
+from backup import pgbackrest, recovery
+
+LONGEST_RESULT = 200
+
+
+def first_value(query: str) -> str:
+    """As the application's role: the text comes from the spec, and must not have the superuser's rights."""
+    try:
+        with contextlib.closing(recovery.connect("app", "app")) as connection:
+            cursor = connection.cursor()
+            cursor.execute(query)
+            row = cursor.fetchone() if cursor.description else None
+    except psycopg2.Error as error:
+        raise recovery.failure("the query failed: " + (error.diag.message_primary or str(error).strip())[:LONGEST_RESULT]) from None
+    if not row or row[0] is None or row[0] is False:
+        raise recovery.failure("the query returned " + ("no row" if not row else "NULL" if row[0] is None else "false"))
+    return ("true" if row[0] is True else str(row[0]))[:LONGEST_RESULT]
+
+
+def rehearse(settings: dict[str, Any]) -> dict[str, Any]:
+    if missing := programs.find():
+        raise recovery.failure("the image has no " + ", ".join(missing))
+    certificates.Certificates(["localhost"]).refresh(time.time())
+    configuration = pgbackrest.Configuration("rehearsal")
+    configuration.write({**pgbackrest.repository_options(settings["repository"]), "pg1-path": settings["dataDirectory"]})
+    with recovery.recovered(configuration, settings["dataDirectory"], None) as restored:
+        return {**restored, "result": first_value(settings["query"])}
+
+
+def main() -> None:
+    with open(sys.argv[1], encoding="utf-8") as file:
+        settings = json.load(file)
+    started = time.monotonic()
+    try:
+        result = rehearse(settings)
+    except pgbackrest.Problem as problem:
+        result = {"error": str(problem)}
+    report = json.dumps({**result, "seconds": round(time.monotonic() - started)})
+    paths.report_at_exit(report)
+    print(report)
+    sys.exit(1 if "error" in result else 0)
+
+
+if __name__ == "__main__":
+    main()

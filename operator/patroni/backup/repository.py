@@ -1,0 +1,187 @@
+"""python3 -m backup.repository SETTINGS: the program of the backup pod. It takes backups from the current primary, lets old ones
+expire, and reports what can be restored. With a volume it also serves the repository to the members."""
+import json
+import logging
+import os
+import signal
+import sys
+import threading
+import time
+from typing import Any
+
+import certificates
+import http_api
+from backup import catalog, pgbackrest
+
+LIST_EVERY_SECONDS = 300
+FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
+LONGEST_BACKUP_SECONDS = 24 * 3600
+FIRST_RETRY_SECONDS = 5
+LONGEST_RETRY_SECONDS = 600
+STANZA_MISMATCH = 28
+
+logger = logging.getLogger("backup")
+
+
+class Repository:
+    def __init__(self, settings: dict[str, Any]) -> None:
+        self.settings = settings
+        self.repository = settings["repository"]
+        self.own = certificates.Certificates(settings["tlsNames"])
+        self.configuration = pgbackrest.Configuration("repository")
+        self.server = pgbackrest.Server(self.configuration)
+        self.primary = ""
+        self.system: tuple[str, Any] | None = None  # the member and the timeline for which the stanza was last checked
+        self.writable = False
+        self.backups: list[catalog.Backup] | None = None
+        self.problem: pgbackrest.Problem | None = None
+        self.waiting = ""
+        self.running = False
+        self.next_list = 0.0
+        # A request is answered by the first backup that starts after it.
+        self.requested = self.served = 0.0
+        self.full_requested = False
+        self.failures = 0
+        self.lacked_wal_at_once = ""  # the label of such a backup
+        self.listing = threading.Lock()
+        self.wake = threading.Event()
+
+    def configure(self) -> None:
+        options = {"repo1-bundle": "y", "repo1-block": "y", "repo1-retention-full-type": "time", "start-fast": "y", "process-max": "2",
+                   "repo1-retention-full": str(self.settings["retentionDays"]), "archive-timeout": "300",
+                   "pg1-path": self.settings["dataDirectory"], "pg1-socket-path": self.settings["sockets"], "pg1-user": "postgres"}
+        if self.primary:
+            options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings['members']}"))
+        if "s3" in self.repository:
+            options.update(pgbackrest.bucket_options(self.repository, ""))
+        else:
+            options.update({"repo1-path": self.settings["volumePath"], "repo1-symlink": "n", **pgbackrest.encryption(self.repository),
+                            **pgbackrest.server_options()})
+        self.configuration.write(options)
+
+    def find_primary(self) -> dict[str, Any]:
+        try:
+            members = http_api.call(self.settings["members"], "/cluster")["members"]
+        except OSError:
+            return {}
+        return next((member for member in members if member["role"] == "leader" and member["state"] == "running"), {})
+
+    def prepare_stanza(self) -> None:
+        try:
+            self.configuration.run("stanza-create")
+        except pgbackrest.Problem as problem:
+            if problem.code != STANZA_MISMATCH:
+                raise
+            # The database began anew. The backups of the one before it stay until they expire.
+            self.configuration.run("stanza-upgrade")
+        self.writable = True
+
+    def list_backups(self) -> list[catalog.Backup]:
+        with self.listing:
+            self.backups = catalog.read(self.configuration)
+            self.next_list = time.monotonic() + LIST_EVERY_SECONDS
+            return self.backups
+
+    def needs_full(self) -> bool:
+        return not self.backups or not self.backups[-1].latest or bool(self.backups[-1].missing) or not self.backups[-1].is_current
+
+    def take_backup(self) -> None:
+        started = time.time()
+        last_full = max((backup.started for backup in self.backups or () if backup.type == "Full"), default=0)
+        every = min(FULL_EVERY_SECONDS, self.settings["retentionDays"] * 86400 - 3600)
+        kind = "full" if self.full_requested or self.needs_full() or started - last_full >= every else "incr"
+        logger.info("starting a backup of type %s from %s", kind, self.primary)
+        self.running = True
+        try:
+            self.configuration.run("backup", "--type=" + kind, timeout=LONGEST_BACKUP_SECONDS)
+            newest = self.list_backups()[-1]
+            self.lacked_wal_at_once = newest.label if newest.missing else ""
+            logger.info("finished the backup %s", newest.label)
+        except pgbackrest.Problem as problem:
+            raise pgbackrest.Problem("BackupFailed", str(problem)) from None
+        finally:
+            self.running = False
+        self.served, self.full_requested = started, self.full_requested and self.requested > started
+
+    def step(self) -> None:
+        primary = self.find_primary()
+        self.primary = primary.get("name", "")
+        self.configure()
+        if self.backups is None or time.monotonic() >= self.next_list:
+            self.list_backups()
+        if not primary.get("tags", {}).get("backupServer"):
+            self.waiting = "waiting for a primary that can be backed up"
+            return
+        if self.system != (self.primary, primary.get("timeline")):
+            self.prepare_stanza()
+            self.list_backups()
+            self.system = (self.primary, primary.get("timeline"))
+        archive = primary["tags"].get("archive", {})
+        if archive.get("id") != self.repository["id"]:
+            self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive["error"] if archive.get("error") else "")
+            return
+        self.waiting = ""
+        # If a new backup did not close the gap, more of them would only fill the repository.
+        in_vain = self.backups and self.backups[-1].label == self.lacked_wal_at_once
+        if (self.needs_full() and not in_vain) or self.requested > self.served:
+            self.take_backup()
+
+    def work(self) -> None:
+        in_a_row = 0
+        while True:
+            self.wake.clear()
+            try:
+                self.step()
+                self.problem, in_a_row = None, 0
+                pause = 1 if self.waiting and not self.backups else 10
+            except Exception as error:
+                self.problem = error if isinstance(error, pgbackrest.Problem) else pgbackrest.Problem("BackupFailed", repr(error))
+                logger.error("%s", self.problem)
+                self.failures, self.system = self.failures + 1, None
+                # A backup that fails at its end is expensive to repeat.
+                longest = LONGEST_RETRY_SECONDS if self.problem.reason == "BackupFailed" else 30
+                pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1
+            self.wake.wait(pause)
+
+    def status(self, _: dict[str, Any]) -> tuple[int, Any]:
+        problem = self.problem
+        return 200, {"id": self.repository["id"], "writable": self.writable, "running": self.running, "waiting": self.waiting,
+                     "served": self.served, "failures": self.failures,
+                     **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
+                     **(catalog.summary_of(self.backups) if self.backups is not None else {})}
+
+    def list_now(self, _: dict[str, Any]) -> tuple[int, Any]:
+        try:
+            backups = self.list_backups()
+        except pgbackrest.Problem as problem:
+            return 200, {"error": str(problem)}
+        if self.needs_full():
+            self.wake.set()
+        return 200, {**catalog.summary_of(backups), "backups": [catalog.describe(backup) for backup in backups]}
+
+    def request(self, body: dict[str, Any]) -> tuple[int, Any]:
+        self.full_requested = self.full_requested or body.get("full") is True
+        self.requested = time.time()
+        self.wake.set()
+        return 200, {"requested": self.requested, "failures": self.failures}
+
+
+def main() -> None:
+    logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
+    with open(sys.argv[1], encoding="utf-8") as file:
+        repository = Repository(json.load(file))
+    stop = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stop.set())
+    repository.own.refresh(time.time())
+    threading.Thread(target=repository.work, name="backups", daemon=True).start()
+    http_api.serve({"GET /status": repository.status, "POST /list": repository.list_now, "POST /backups": repository.request})
+    while not stop.wait(1):
+        if repository.own.refresh(time.time()):
+            repository.server.reload()
+        if "s3" not in repository.repository and os.path.exists(repository.configuration.path):
+            repository.server.start()
+    repository.server.stop()
+
+
+if __name__ == "__main__":
+    main()

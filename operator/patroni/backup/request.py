@@ -1,0 +1,40 @@
+"""python3 -m backup.request HOST now|full|list: asks the backup pod, for the scheduled Job and for the kubectl plugin. Prints JSON."""
+import json
+import sys
+import time
+from typing import Any
+
+import http_api
+
+LONGEST_WAIT_FOR_START_SECONDS = 300
+
+
+def back_up(host: str, full: bool) -> Any:
+    request = http_api.call(host, "/backups", {"full": full})
+    deadline = time.monotonic() + LONGEST_WAIT_FOR_START_SECONDS
+    while True:
+        time.sleep(1)
+        status = http_api.call(host, "/status")
+        if status["served"] >= request["requested"]:
+            return status["last"]
+        if status["failures"] != request["failures"] and "problem" in status:
+            raise OSError(status["problem"]["message"])
+        if status["running"]:
+            deadline = time.monotonic() + LONGEST_WAIT_FOR_START_SECONDS
+        elif time.monotonic() > deadline:
+            raise OSError(status["waiting"] or "the backup pod has restarted")
+
+
+def main() -> None:
+    host, verb = sys.argv[1:]
+    try:
+        result = http_api.call(host, "/list", {}, timeout=600) if verb == "list" else back_up(host, verb == "full")
+        if "error" in result:
+            raise OSError(result["error"])
+    except OSError as error:
+        sys.exit(str(error))
+    print(json.dumps(result))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,99 @@
+"""Gives a new cluster the data of a backup, in place of initdb."""
+import contextlib
+import datetime
+import json
+import logging
+import os
+import shutil
+import time
+from typing import Any
+
+import certificates
+import data_directory
+import paths
+from backup import catalog, pgbackrest, recovery
+
+RECORD = "restored.json"  # in the data directory, so that every member has it
+FAILED = "restore failed: "  # the operator looks for it in the termination message
+PREFIX = "restore-"  # of the source's mounts
+
+logger = logging.getLogger(__name__)
+
+
+def record_in(data: str) -> dict[str, Any]:
+    try:
+        with open(os.path.join(data, RECORD), encoding="utf-8") as file:
+            return dict(json.load(file))
+    except (FileNotFoundError, ValueError):
+        return {}
+
+
+def pod_options(source: dict[str, Any]) -> pgbackrest.Options:
+    """The source's backup pod trusts only its own application's CA."""
+    if paths.secret(PREFIX + "ca", "ca.key") is None:
+        raise recovery.failure(f'the Secret "{source["caSecretName"]}" does not exist: `from.application` must name a ScalableApp '
+                               "in this namespace that has `backup` without `s3`")
+    paths.write_private("restore.pem", certificates.issue(["localhost"], time.time(), PREFIX + "ca"))
+    return pgbackrest.client_options("repo1", source["host"], os.path.join(paths.WORK, "restore.pem"),
+                                     os.path.join(paths.MOUNTS, PREFIX + "ca", "ca.crt"))
+
+
+def repository_below(configuration: pgbackrest.Configuration, path: str) -> str:
+    """People know the namespace and the name of a lost application, but rarely its UID."""
+    listing = json.loads(configuration.run("repo-ls", "--output=json"))
+    names = sorted(name for name, entry in listing.items() if entry["type"] == "path" and name != ".")
+    if "backup" in names and "archive" in names:
+        return path
+    if len(names) != 1:
+        raise recovery.failure(f'the bucket has nothing below "{path}": correct `from.s3.path`' if not names else
+                               f'"{path}" has several repositories: append one of {", ".join(names[:8])} to `from.s3.path`')
+    return f"{path}/{names[0]}"
+
+
+def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
+    configuration = pgbackrest.Configuration("restore")
+    options = {**(pgbackrest.bucket_options(source, PREFIX) if "s3" in source else pod_options(source)), "pg1-path": data}
+    configuration.write(options)
+    if "s3" in source:
+        configuration.write({**options, "repo1-path": "/" + repository_below(configuration, source["s3"]["path"])})
+    return configuration
+
+
+def restore(settings: dict[str, Any], data: str) -> None:
+    started = time.monotonic()
+    try:
+        target = datetime.datetime.fromisoformat(settings["targetTime"]).timestamp() if settings["targetTime"] else None
+    except ValueError:
+        raise recovery.failure(f'`targetTime` "{settings["targetTime"]}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
+    with recovery.recovered(configure(settings["source"], data), data, target) as result:
+        record = {**result, "for": settings["for"], "targetTime": settings["targetTime"], "finishedAt": catalog.text_of(time.time())}
+    # These describe the source's cluster.
+    for name in (data_directory.COMPLETE, "patroni.dynamic.json"):
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(os.path.join(data, name))
+    with open(os.path.join(data, RECORD), "w", encoding="utf-8") as file:
+        json.dump({**record, "seconds": round(time.monotonic() - started)}, file)
+    data_directory.sync(os.path.join(data, RECORD))
+
+
+def try_restore(settings: dict[str, Any], data: str) -> bool:
+    try:
+        with data_directory.changing(data):
+            restore(settings, data)
+        return True
+    except pgbackrest.Problem as problem:
+        logger.error("%s%s", FAILED, problem)
+        paths.report_at_exit(FAILED + str(problem))
+        shutil.rmtree(data, ignore_errors=True)  # Patroni would keep it, and leave no room for the next attempt
+        return False
+
+
+def install(bootstrap: Any, settings: dict[str, Any], data: str) -> None:
+    """bootstrap: Patroni's class. It goes on as after initdb: it starts the server and sets this application's passwords."""
+    def instead_of_initdb(self: Any, _: Any) -> bool:
+        if not try_restore(settings, data):
+            return False
+        self._postgresql.configure_server_parameters()
+        return True
+
+    bootstrap._initdb = instead_of_initdb

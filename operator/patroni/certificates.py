@@ -1,0 +1,75 @@
+"""TLS certificates of a pod. Each pod signs its own with the application's CA, which the operator created, so a renewal needs
+neither a new Secret nor a restart. Clients of PostgreSQL get the user's certificate instead, if one is mounted."""
+import logging
+import os
+import ssl
+import subprocess
+import time
+
+import paths
+
+COMMON_NAME = "scalableapp"
+VALID_DAYS = 90
+RENEW_AFTER_SECONDS = 30 * 86400
+CLOCK_SKEW_SECONDS = 3600
+
+CA = os.path.join(paths.MOUNTS, "ca", "ca.crt")
+# Each file has a key and its certificate, so that both change in one step.
+OWN = os.path.join(paths.WORK, "own.pem")
+FOR_CLIENTS = os.path.join(paths.WORK, "server.pem")
+
+logger = logging.getLogger(__name__)
+
+
+def issue(names: list[str], now: float, mount: str = "ca") -> str:
+    authority = os.path.join(paths.MOUNTS, mount, "ca")
+    result = subprocess.run(
+        [os.path.join(paths.BIN, "openssl"), "req", "-config", os.devnull, "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+         "-noenc", "-keyout", "/dev/stdout", "-subj", "/CN=" + COMMON_NAME, "-CA", authority + ".crt", "-CAkey", authority + ".key",
+         "-not_before", time.strftime("%Y%m%d%H%M%SZ", time.gmtime(now - CLOCK_SKEW_SECONDS)), "-days", str(VALID_DAYS),
+         "-addext", "subjectAltName=" + ",".join("DNS:" + name for name in names),
+         "-addext", "keyUsage=critical,digitalSignature", "-addext", "extendedKeyUsage=serverAuth,clientAuth"],
+        env={"OPENSSL_CONF": os.devnull}, capture_output=True, text=True, check=False)
+    if result.returncode != 0:
+        raise OSError(f"cannot sign a certificate with {authority}.crt and its key")
+    return result.stdout
+
+
+def loads(pem: str) -> bool:
+    """A server that starts with a broken certificate would not run at all."""
+    paths.write_private("candidate.pem", pem)
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(os.path.join(paths.WORK, "candidate.pem"), password="")
+    except ssl.SSLError:
+        return False
+    return True
+
+
+class Certificates:
+    def __init__(self, names: list[str]) -> None:
+        self.names = names
+        self.users_is_invalid = False
+        self._own = ""
+        self._issued_at = 0.0
+        self._issued_by: str | None = None
+        self._users_checked: str | None = None
+        self._users_valid: str | None = None
+
+    def refresh(self, now: float) -> bool:
+        """True if a file has changed, which the servers have to reload."""
+        authority = paths.secret("ca", "ca.crt")
+        if not self._own or authority != self._issued_by or now - self._issued_at >= RENEW_AFTER_SECONDS:
+            self._own, self._issued_at, self._issued_by = issue(self.names, now), now, authority
+        if os.path.isdir(os.path.join(paths.MOUNTS, "tls")):
+            self._check_users(f"{paths.secret('tls', 'tls.key')}\n{paths.secret('tls', 'tls.crt')}\n")
+        changed = paths.write_private(os.path.basename(OWN), self._own)
+        return paths.write_private(os.path.basename(FOR_CLIENTS), self._users_valid or self._own) or changed
+
+    def _check_users(self, pem: str) -> None:
+        if pem == self._users_checked:
+            return
+        self._users_checked, self.users_is_invalid = pem, not loads(pem)
+        if self.users_is_invalid:
+            logger.error("the Secret of `tls.secretName` has no matching tls.crt and tls.key: keeping the previous certificate")
+        else:
+            self._users_valid = pem

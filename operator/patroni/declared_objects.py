@@ -1,0 +1,105 @@
+"""Creates the extensions, databases and roles of the spec on the primary. It drops nothing."""
+from typing import Any
+
+import psycopg2
+
+import sql
+
+APPLICATION = "app"  # its database and its role
+TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}
+SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
+
+
+def problem(reason: str, subject: str, message: str) -> dict[str, Any]:
+    return {"reason": reason, "subject": subject, "message": message[:200]}
+
+
+def extensions_of(wanted: dict[str, Any]) -> dict[str, list[str]]:
+    return {APPLICATION: wanted["extensions"], **{database["name"]: database["extensions"] for database in wanted["databases"]}}
+
+
+def logins_of(wanted: dict[str, Any]) -> list[str]:
+    return [item["name"] for item in (*wanted["databases"], *wanted["roles"])]
+
+
+def check_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, Any] | None:
+    available = {name for name, in sql.rows(cursor, "SELECT name FROM pg_available_extensions")}
+    loaded = [name.strip(' "') for name in sql.rows(cursor, "SHOW shared_preload_libraries")[0][0].split(",")]
+    names = [name for names in extensions_of(wanted).values() for name in names]
+    for name in names:
+        if name not in available:
+            return problem("ExtensionMissing", name, "the image does not have it")
+    for name in names:
+        if name in wanted["preloaded"] and name not in loaded:
+            return problem("WaitingForRestart", name, "it has to be preloaded")
+    return None
+
+
+def grant(cursor: Any, role: str, access: str) -> None:
+    """On what the application's role owns now, and on what it creates later. One transaction, so a reader never lacks a right."""
+    cursor.execute("BEGIN")
+    defaults = "ALTER DEFAULT PRIVILEGES FOR ROLE {} "
+    for kind, rights in (("TABLES", TABLE_RIGHTS[access]), ("SEQUENCES", SEQUENCE_RIGHTS[access]), ("SCHEMAS", "USAGE")):
+        sql.run(cursor, defaults + f"REVOKE ALL ON {kind} FROM {{}}", APPLICATION, role)
+        sql.run(cursor, defaults + f"GRANT {rights} ON {kind} TO {{}}", APPLICATION, role)
+    for schema, in sql.rows(cursor, "SELECT nspname FROM pg_namespace WHERE nspowner = %s::regrole AND nspname !~ '^pg_'", APPLICATION):
+        sql.run(cursor, "GRANT USAGE ON SCHEMA {} TO {}", schema, role)
+    for schema, name, kind in sql.rows(cursor, "SELECT nspname, relname, relkind FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace "
+                                               "WHERE relowner = %s::regrole AND relkind IN ('r', 'p', 'v', 'm', 'f', 'S') "
+                                               "AND relpersistence <> 't'", APPLICATION):
+        rights = (SEQUENCE_RIGHTS if kind == "S" else TABLE_RIGHTS)[access]
+        sql.run(cursor, "REVOKE ALL ON {}.{} FROM {}", schema, name, role)
+        sql.run(cursor, f"GRANT {rights} ON {{}}.{{}} TO {{}}", schema, name, role)
+    cursor.execute("COMMIT")
+
+
+def has_access(cursor: Any, role: str, access: str) -> bool:
+    """The default privileges show what was granted, and are gone if the database was recreated."""
+    rights = sql.rows(cursor, "SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = %s::regrole "
+                              "AND defaclobjtype = 'r' AND defaclnamespace = 0 AND grantee = quote_ident(%s)::regrole", APPLICATION, role)
+    return {right for right, in rights} == set(TABLE_RIGHTS[access].split(", "))
+
+
+def create_roles_and_databases(cursor: Any, wanted: dict[str, Any]) -> None:
+    for name in logins_of(wanted):
+        if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", name):
+            sql.run(cursor, "CREATE ROLE {}", name)
+    for name in (database["name"] for database in wanted["databases"]):
+        if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", name):
+            sql.run(cursor, "CREATE DATABASE {0} OWNER {0} TEMPLATE template0", name)
+
+
+def lacking_password(cursor: Any, wanted: dict[str, Any]) -> list[str]:
+    """A role's comment says for which application its password was set. Restored data has those of another one."""
+    return [name for name, in sql.rows(cursor, "SELECT rolname FROM pg_roles WHERE rolname = ANY(%s::name[]) AND "
+                                               "shobj_description(oid, 'pg_authid') IS DISTINCT FROM %s ORDER BY 1",
+                                       logins_of(wanted), wanted["owner"])]
+
+
+def set_password(wanted: dict[str, Any], role: str, password: str) -> None:
+    with sql.superuser() as cursor:
+        sql.set_password(cursor, role, password)
+        cursor.execute("COMMENT ON ROLE " + psycopg2.extensions.quote_ident(role, cursor).replace("%", "%%") + " IS %s", (wanted["owner"],))
+
+
+def ensure(wanted: dict[str, Any]) -> dict[str, Any]:
+    """Returns the tag for the operator. Nothing is created unless the image has every extension."""
+    subject = ""
+    try:
+        with sql.superuser() as cursor:
+            if found := check_extensions(cursor, wanted):
+                return found
+            create_roles_and_databases(cursor, wanted)
+            lacking = lacking_password(cursor, wanted)
+        for subject, extensions in extensions_of(wanted).items():
+            with sql.superuser(subject) as cursor:
+                for role in wanted["roles"] if subject == APPLICATION else ():
+                    if not has_access(cursor, role["name"], role["access"]):
+                        grant(cursor, role["name"], role["access"])
+                present = {name for name, in sql.rows(cursor, "SELECT extname FROM pg_extension")}
+                cursor.execute("SET search_path = public")  # where an extension without a schema of its own goes
+                for subject in (name for name in extensions if name not in present):
+                    sql.run(cursor, "CREATE EXTENSION IF NOT EXISTS {} CASCADE", subject)
+    except psycopg2.Error as error:
+        return problem("CannotCreate", subject, error.diag.message_primary or str(error).strip().split("\n")[0])
+    return {"needPassword": lacking} if lacking else {}

@@ -1,0 +1,125 @@
+"""What a member does because the spec asks for it: certificates, WAL archiving, declared objects, disk usage. The operator stores
+these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down. Results are tags."""
+import json
+import logging
+import math
+import shutil
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+import certificates
+import declared_objects
+from backup import archiver, restore
+
+SETTINGS_KEY = "scalableapp"
+CERTIFICATES_EVERY_SECONDS = 10
+OBJECTS_EVERY_SECONDS = 60
+OBJECTS_RETRY_SECONDS = 3
+USAGE_STEP = 1.02  # a tag is an annotation, so it must not change with every write
+
+logger = logging.getLogger(__name__)
+
+
+def settings_of(ha: Any) -> dict[str, Any]:
+    return dict(json.loads(ha.patroni.config.dynamic_configuration.get(SETTINGS_KEY) or "{}"))
+
+
+def is_primary(ha: Any) -> bool:
+    server = ha.state_handler
+    return bool(server.state == "running" and server.role == "primary" and not server.bootstrapping)
+
+
+def used_mib(volume: str) -> int:
+    used = max(shutil.disk_usage(volume).used >> 20, 1)
+    return int(USAGE_STEP ** math.floor(math.log(used, USAGE_STEP)))
+
+
+class Duties:
+    def __init__(self, data: str, own: certificates.Certificates | None, serves_tls: bool) -> None:
+        self._data = data
+        self._certificates = own
+        self._serves_tls = serves_tls
+        self._archiver = archiver.Archiver(data)
+        self._next_certificates = 0.0
+        self._next_objects = 0.0
+        self._tags: dict[str, Any] = {"tls": self._tls()}
+
+    def _tls(self) -> str:
+        if self._certificates is None or not self._serves_tls:
+            return ""
+        return "InvalidCertificate" if self._certificates.users_is_invalid else "On"
+
+    def tags(self) -> dict[str, Any]:
+        # Read here, so that a primary is never seen without it: the operator would take its data for other than restored.
+        tags = {**self._tags, "restored": restore.record_in(self._data)}
+        return {name: value for name, value in tags.items() if value}
+
+    def renew_certificates(self, ha: Any, _: dict[str, Any]) -> None:
+        if self._certificates is None or time.monotonic() < self._next_certificates:
+            return
+        self._next_certificates = time.monotonic() + CERTIFICATES_EVERY_SECONDS
+        if self._certificates.refresh(time.time()):
+            self._archiver.reload()
+            if ha.state_handler.is_running():
+                ha.state_handler.reload()
+        self._tags["tls"] = self._tls()
+
+    def archive(self, ha: Any, settings: dict[str, Any]) -> None:
+        self._tags["archive"] = self._archiver.follow(settings, is_primary(ha))
+        self._tags["backupServer"] = settings.get("backupServer")
+
+    def measure_disk(self, ha: Any, settings: dict[str, Any]) -> None:
+        self._tags["usedMiB"] = settings.get("reportDiskUsage") and is_primary(ha) and used_mib(self._data)
+
+    def ensure_objects(self, ha: Any, settings: dict[str, Any]) -> None:
+        wanted = settings.get("objects")
+        if not wanted or not is_primary(ha):
+            self._tags["objects"] = None
+        elif time.monotonic() >= self._next_objects or (self._tags.get("objects") or {}).get("id") != wanted["id"]:
+            result = declared_objects.ensure(wanted)
+            self._tags["objects"] = {"id": wanted["id"], **result}
+            self._next_objects = time.monotonic() + (OBJECTS_RETRY_SECONDS if result else OBJECTS_EVERY_SECONDS)
+
+    def set_password(self, request: Any) -> None:
+        """POST /password. request: Patroni's handler."""
+        body = request._read_json_content() if request.server.check_access(request) else None
+        if not body:
+            return
+        wanted = settings_of(request.server.patroni.ha).get("objects")
+        if not wanted or body.get("role") not in declared_objects.logins_of(wanted):
+            request.write_response(404, "the spec has no such role")
+            return
+        try:
+            declared_objects.set_password(wanted, body["role"], str(body.get("password")))
+        except psycopg2.Error:
+            request.write_response(503, "the server did not take the password")
+            return
+        self._next_objects = 0.0
+        request.write_response(200, "set")
+
+    def repeat(self, ha: Any, *duties: Callable[[Any, dict[str, Any]], None]) -> None:
+        while True:
+            time.sleep(1)
+            for duty in duties:
+                try:
+                    duty(ha, settings_of(ha))
+                except psycopg2.OperationalError as error:  # the server is stopping
+                    logger.debug("%s: %r", duty.__name__, error)
+                except Exception:
+                    logger.exception("%s failed", duty.__name__)
+
+    def install(self, ha_class: Any, api_class: Any) -> None:
+        """ha_class, api_class: Patroni's. Objects have a thread of their own, because creating an extension can take minutes."""
+        initialize = ha_class.__init__
+
+        def initialize_and_start(ha: Any, patroni: Any) -> None:
+            initialize(ha, patroni)
+            for duties in ((self.renew_certificates, self.archive, self.measure_disk), (self.ensure_objects,)):
+                threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
+
+        ha_class.__init__ = initialize_and_start
+        api_class.do_POST_password = lambda request: self.set_password(request)

@@ -1,0 +1,77 @@
+"""The small HTTP interface of poolers and backup pods, and its client. A GET needs no login, as with Patroni."""
+import base64
+import hmac
+import http.client
+import http.server
+import json
+import os
+import threading
+from collections.abc import Callable
+from typing import Any
+
+import paths
+
+PORT = 8008
+MOST_BODY_BYTES = 4096
+
+Handler = Callable[[dict[str, Any]], tuple[int, Any]]
+
+
+def authorization() -> str:
+    """Patroni removes its own variables from the environment, so members have the password under a second name."""
+    return "Basic " + base64.b64encode(("operator:" + os.environ["AGENT_PASSWORD"]).encode()).decode()
+
+
+def serve(routes: dict[str, Handler]) -> None:
+    """routes: by method and path, such as "GET /health". Returns at once."""
+    class Request(http.server.BaseHTTPRequestHandler):
+        timeout = 10
+
+        def answer(self) -> tuple[int, Any]:
+            handler = routes.get(f"{self.command} {self.path}")
+            if handler is None:
+                return 404, {}
+            if self.command == "GET":
+                return handler({})
+            if not hmac.compare_digest(self.headers.get("Authorization", "").encode(), authorization().encode()):
+                return 401, {}
+            try:
+                body = json.loads(self.rfile.read(min(abs(int(self.headers.get("Content-Length", 0))), MOST_BODY_BYTES)) or "{}")
+            except ValueError:
+                return 400, {}
+            return handler(body) if isinstance(body, dict) else (400, {})
+
+        def do_GET(self) -> None:
+            status, body = self.answer()
+            content = json.dumps(body).encode()
+            self.send_response(status)
+            self.send_header("Content-Type", "application/json")
+            self.send_header("Content-Length", str(len(content)))
+            self.end_headers()
+            self.wfile.write(content)
+
+        do_POST = do_GET
+
+        def log_message(self, *_: Any) -> None:
+            pass
+
+    server = http.server.ThreadingHTTPServer((paths.LISTEN, PORT), Request)
+    threading.Thread(target=server.serve_forever, name="http", daemon=True).start()
+
+
+def call(host: str, path: str, body: dict[str, Any] | None = None, timeout: float = 3) -> Any:
+    """A POST if there is a body. Raises OSError unless the answer is JSON with status 200."""
+    connection = http.client.HTTPConnection(host, PORT, timeout=timeout)
+    try:
+        if body is None:
+            connection.request("GET", path)
+        else:
+            connection.request("POST", path, json.dumps(body), {"Authorization": authorization()})
+        answer = connection.getresponse()
+        if answer.status != 200:
+            raise OSError(f"{host} answered {path} with status {answer.status}")
+        return json.load(answer)
+    except (http.client.HTTPException, ValueError) as error:
+        raise OSError(f"{host} sent an invalid answer to {path}") from error
+    finally:
+        connection.close()

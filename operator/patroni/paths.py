@@ -1,0 +1,42 @@
+"""Where the bundle's programs find their inputs. The variables let tests run several of them on one machine."""
+import os
+import sys
+
+BIN = os.path.dirname(sys.executable)
+MOUNTS = os.environ.get("SCALABLEAPP_MOUNTS", "/etc/scalableapp")  # a folder for each Secret
+WORK = os.environ.get("SCALABLEAPP_WORK", "/tmp/scalableapp")
+TERMINATION_LOG = os.environ.get("SCALABLEAPP_TERMINATION_LOG", "/dev/termination-log")
+SOCKETS = os.environ.get("SCALABLEAPP_SOCKETS", "/var/run/postgresql")
+LISTEN = os.environ.get("SCALABLEAPP_LISTEN", "0.0.0.0")
+
+
+def secret(mount: str, key: str) -> str | None:
+    """None if the Secret or the key does not exist. Editors and `echo` add a byte-order mark or a line end, which is dropped."""
+    try:
+        with open(os.path.join(MOUNTS, mount, key), "rb") as file:
+            content = file.read()
+    except FileNotFoundError:
+        return None
+    encoding = "utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig"
+    return content.decode(encoding, errors="surrogateescape").rstrip("\r\n")
+
+
+def write_private(name: str, text: str) -> bool:
+    """Replaces a file below WORK in one step. True if its content changed."""
+    path = os.path.join(WORK, name)
+    content = text.encode(errors="surrogateescape")
+    os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
+    if os.path.exists(path):
+        with open(path, "rb") as present:
+            if present.read() == content:
+                return False
+    with open(os.open(path + ".new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
+        file.write(content)
+    os.replace(path + ".new", path)
+    return True
+
+
+def report_at_exit(message: str) -> None:
+    """The kubelet copies this file into the pod's status, where the operator reads it."""
+    with open(TERMINATION_LOG, "w", encoding="utf-8") as log:
+        log.write(message)

@@ -1,0 +1,82 @@
+"""A member's part: it pauses the poolers before its server stops on purpose. Every planned change comes through Patroni's API, from
+the operator or from the preStop hook, so a drain is covered even while the operator is down."""
+import concurrent.futures
+import contextlib
+import logging
+import threading
+import urllib.parse
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import first_member
+import http_api
+from pooler import pause
+
+logger = logging.getLogger(__name__)
+
+
+def addresses(namespace: str, selector: str) -> list[str]:
+    """From the API server, because DNS may lack a pod that has just started."""
+    pods = first_member.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
+    return [pod["status"]["podIP"] for pod in pods if pod["status"].get("phase") == "Running" and "podIP" in pod["status"]]
+
+
+def tell_all(hosts: list[str], path: str) -> None:
+    def tell(host: str) -> None:
+        try:
+            if http_api.call(host, path, {}, timeout=pause.DRAIN_SECONDS + 2).get("drained") is False:
+                logger.warning("the pooler %s still has open transactions, which will fail", host)
+        except OSError as error:
+            logger.warning("POST %s to the pooler %s: %s", path, host, error)
+
+    with concurrent.futures.ThreadPoolExecutor(max(len(hosts), 1)) as pool:
+        list(pool.map(tell, hosts))
+
+
+@contextlib.contextmanager
+def paused(namespace: str, selector: str) -> Iterator[None]:
+    """A pooler that cannot be paused does not hold up the change."""
+    try:
+        hosts = addresses(namespace, selector)
+    except OSError as error:
+        logger.warning("cannot find the poolers: %s", error)
+        hosts = []
+    tell_all(hosts, "/pause")
+    try:
+        yield
+    finally:
+        tell_all(hosts, "/resume")
+
+
+def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[str, Any]]) -> None:
+    """api_class: Patroni's."""
+    changing = threading.Lock()
+
+    def with_pause(handler: Callable[[Any], None], applies: Callable[[Any], bool]) -> Callable[[Any], None]:
+        def handle(request: Any) -> None:
+            ha = request.server.patroni.ha
+            selector = settings_of(ha).get("poolers")
+            if not selector or not applies(ha):
+                handler(request)
+            elif request.server.check_access(request):
+                # The operator repeats a request that takes long, and the repetition must not resume the poolers.
+                if not changing.acquire(blocking=False):
+                    request.write_response(409, "another planned change is in progress")
+                    return
+                try:
+                    with paused(namespace, selector):
+                        handler(request)
+                finally:
+                    changing.release()
+        return handle
+
+    def has_successor(ha: Any) -> bool:
+        return bool(ha.is_leader() and ha.cluster.sync.voters)
+
+    def reconnected(request: Any) -> None:
+        request.write_response(200, "done")
+
+    api_class.do_POST_switchover = with_pause(api_class.do_POST_switchover, has_successor)
+    api_class.do_POST_restart = with_pause(api_class.do_POST_restart, lambda ha: bool(ha.state_handler.pending_restart_reason))
+    # A pause closes the poolers' connections, so that a standby which leaves has none.
+    api_class.do_POST_reconnect = with_pause(reconnected, lambda ha: True)

@@ -1,0 +1,80 @@
+"""Configures PgBouncer and talks to its admin console."""
+import contextlib
+import os
+import select
+import time
+from typing import Any
+
+import psycopg2
+from psycopg2 import extensions
+
+import certificates
+import paths
+
+PORT = 5432
+CONFIGURATION = os.path.join(paths.WORK, "pgbouncer.ini")
+READ_SUFFIX = "_ro"
+
+
+def login(mount: str) -> dict[str, str]:
+    """mount: "database" for the login at PostgreSQL, "pooler" for that of the clients."""
+    keys = {"user": "username", "password": "password", "dbname": "database"}
+    values = {name: paths.secret(mount, key) or "" for name, key in keys.items()}
+    if any(not value or "\n" in value or "\r" in value for value in values.values()):
+        raise ValueError(f"the {mount}'s Secret needs `username`, `password` and `database`, each one line")
+    return values
+
+
+def quoted(value: str, quote: str) -> str:
+    return quote + value.replace(quote, quote * 2) + quote
+
+
+def configure(settings: dict[str, Any]) -> bool:
+    """True if PgBouncer has to reload."""
+    client, server = login("pooler"), login("database")
+    changed = paths.write_private("users.txt", quoted(client["user"], '"') + " " + quoted(client["password"], '"') + "\n")
+    target = " ".join(name + "=" + quoted(value, "'") for name, value in server.items())
+    options = {"listen_addr": paths.LISTEN, "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
+               "auth_type": "scram-sha-256", "auth_file": os.path.join(paths.WORK, "users.txt"),
+               "pool_mode": settings["mode"].lower(), "max_client_conn": settings["maxClientConnections"],
+               "default_pool_size": settings["poolSize"], "max_prepared_statements": 200,
+               "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
+               "client_tls_sslmode": "require" if settings["tlsRequired"] else "prefer", "server_tls_sslmode": "prefer",
+               "client_tls_cert_file": certificates.FOR_CLIENTS, "client_tls_key_file": certificates.FOR_CLIENTS,
+               # Not used to verify, but PgBouncer would otherwise load the system's CAs, which the image lacks.
+               "client_tls_ca_file": certificates.CA, "server_tls_ca_file": certificates.CA,
+               # The defaults of 15 s would outlast a failover.
+               "server_login_retry": 0.2, "server_connect_timeout": 3,
+               # Nothing closes a connection to a primary whose node is lost.
+               "tcp_keepidle": 5, "tcp_keepintvl": 2, "tcp_keepcnt": 3, "tcp_user_timeout": 15000,
+               # Reads return to a standby that was away, because connections are replaced in time.
+               "server_lifetime": 300, "log_connections": 0, "log_disconnections": 0, "log_stats": 0}
+    lines = ["[databases]", f"{client['dbname']} = host={settings['writeHost']} {target}",
+             f"{client['dbname']}{READ_SUFFIX} = host={settings['readHost']} {target}",
+             "[pgbouncer]", *(f"{name} = {value}" for name, value in options.items()), ""]
+    return paths.write_private(os.path.basename(CONFIGURATION), "\n".join(lines)) or changed
+
+
+def finishes(connection: Any, deadline: float) -> bool:
+    while (state := connection.poll()) != extensions.POLL_OK:
+        sockets = ([connection], []) if state == extensions.POLL_READ else ([], [connection])
+        if not any(select.select(*sockets, [], max(deadline - time.monotonic(), 0))):
+            return False
+    return True
+
+
+def first_row(query: str, seconds: float, **address: Any) -> Any:
+    """None if there is no row or no answer in time. libpq's own timeout is two seconds at least, and does not cover the query."""
+    deadline = time.monotonic() + seconds
+    with contextlib.suppress(psycopg2.Error), contextlib.closing(psycopg2.connect(async_=True, port=PORT, **address)) as connection:
+        if finishes(connection, deadline):
+            cursor = connection.cursor()
+            cursor.execute(query)
+            if finishes(connection, deadline):
+                return cursor.fetchone() if cursor.description else ()
+    return None
+
+
+def admin(command: str, seconds: float) -> bool:
+    """PgBouncer admits its own user on the Unix socket without a password. A PAUSE stays in force if it takes longer."""
+    return first_row(command, seconds, host=paths.WORK, user="pgbouncer", dbname="pgbouncer") is not None

@@ -1,0 +1,39 @@
+"""The superuser's connection to the server of this pod."""
+import contextlib
+from collections.abc import Iterator
+from typing import Any
+
+import psycopg2
+from psycopg2 import extensions, sql
+
+import paths
+
+# The application owns its database, so its settings and objects must not affect these sessions. Their changes are repeated after
+# a failover, and need not wait for a standby.
+OPTIONS = ("-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=5s "
+           "-c default_transaction_read_only=off -c role=none")
+
+
+@contextlib.contextmanager
+def superuser(database: str = "postgres") -> Iterator[Any]:
+    """Yields a cursor in autocommit mode."""
+    with contextlib.closing(psycopg2.connect(host=paths.SOCKETS, user="postgres", dbname=database, connect_timeout=5,
+                                             application_name="scalableapp-agent", options=OPTIONS)) as connection:
+        connection.autocommit = True
+        yield connection.cursor()
+
+
+def rows(cursor: Any, query: str, *values: Any) -> list[Any]:
+    cursor.execute(query, values or None)
+    return list(cursor.fetchall())
+
+
+def run(cursor: Any, command: str, *names: str) -> None:
+    """Each {} becomes a quoted identifier."""
+    cursor.execute(sql.SQL(command).format(*map(sql.Identifier, names)))
+
+
+def set_password(cursor: Any, role: str, password: str) -> None:
+    """Sends only the SCRAM verifier, so the password reaches no log."""
+    verifier = extensions.encrypt_password(password, role, cursor.connection, "scram-sha-256")
+    cursor.execute(sql.SQL("ALTER ROLE {} LOGIN PASSWORD {}").format(sql.Identifier(role), sql.Literal(verifier)))

@@ -1,0 +1,207 @@
+"""Backups, restores and rehearsals with real pgBackRest, PostgreSQL and S3."""
+import glob
+import json
+import os
+import shutil
+import time
+import unittest
+from typing import Any
+
+from lab import HOSTS, Lab, Pod, eventually, get
+
+PASSPHRASE = {"passphrase": b"\xef\xbb\xbfopen # sesame=1\r\n"}  # as an editor on Windows saves it
+
+
+class Backups(Lab):
+    repository: dict[str, Any]
+    source: dict[str, Any]
+    secrets: dict[str, dict[str, Any]] = {}
+    stored: str
+
+    def pod(self, name: str, prefix: str = "") -> Pod:
+        out = Pod(self, name, HOSTS.get(name, "127.0.0.1"))
+        for mount, secret in {"ca": self.authority, **self.secrets}.items():
+            out.mount(prefix + mount, secret)
+        return out
+
+    def start_primary(self) -> None:
+        self.primary = self.pod("pg")
+        program = f"{self.bundle}/bin/pgbackrest --config={self.primary.path('work/archive.conf')}"
+        self.archiving = ("archive_mode=on", f"archive_command={program} --stanza=app archive-push %p")
+        self.primary.create_database(*self.archiving)
+        self.primary.sql("CREATE TABLE orders (n int)", "INSERT INTO orders VALUES (1)", user="app")
+        stand_in = shutil.copy(os.path.join(os.path.dirname(__file__), "member_stand_in.py"), self.primary.folder)
+        self.primary.start(self.python, "-I", stand_in, self.primary.write("duties.json", '{"backupServer": true}'), self.primary.data)
+
+    def start_backup_pod(self) -> None:
+        self.backup = self.pod("backup")
+        self.backup.mount("encryption", PASSPHRASE)
+        self.backup.start(*self.backup.module("backup.repository", {
+            "repository": self.repository, "retentionDays": 14, "members": "pg", "dataDirectory": self.primary.data,
+            "sockets": self.primary.folder, "volumePath": self.backup.path("repository"), "tlsNames": ["backup"]}))
+
+    def await_first_backup(self) -> dict[str, Any]:
+        eventually("the repository is writable", lambda: get("backup", "/status")["writable"])
+        self.primary.write("duties.json", json.dumps({"backupServer": True, "archive": self.repository}))
+        return dict(eventually("there is a backup", lambda: get("backup", "/status").get("last")))
+
+    def ask(self, verb: str) -> Any:
+        result = self.backup.run(self.python, "-I", "-m", "backup.request", "backup", verb)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return json.loads(result.stdout)
+
+    def insert(self, number: int) -> str:
+        """Returns the archived WAL file that has the row."""
+        name = self.primary.sql(f"INSERT INTO orders VALUES ({number})", "SELECT pg_walfile_name(pg_switch_wal())")
+        eventually("it is archived", lambda: self.primary.sql("SELECT last_archived_wal FROM pg_stat_archiver") >= name)
+        return name
+
+    def moment(self) -> str:
+        """After every earlier commit and backup, and before every later one, to the second."""
+        time.sleep(2 - time.time() % 1)
+        out = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        time.sleep(0.1)
+        return out
+
+    def restore(self, target: str = "", secrets: dict[str, dict[str, str]] = {}, **source: Any) -> str:
+        """The restored rows, or why there are none."""
+        pod = self.pod(f"restore-{time.monotonic_ns()}", "restore-")
+        for mount, secret in secrets.items():
+            pod.mount(mount, secret)
+        if not pod.evaluate("from backup import restore\nresult = restore.try_restore(*values)",
+                            {"source": {**self.source, **source}, "targetTime": target, "for": "ns/new"}, pod.data):
+            self.assertFalse(os.path.exists(pod.data))
+            return pod.read("last-words")
+        self.assertNotIn("archive_command", pod.read("pgdata/postgresql.auto.conf"))
+        pod.start_postgres()
+        rows = pod.sql("SELECT string_agg(n::text, ',' ORDER BY n) FROM orders WHERE NOT pg_is_in_recovery()")
+        pod.stop_postgres()
+        return rows
+
+    def rehearse(self, query: str) -> Any:
+        pod = self.pod(f"rehearsal-{time.monotonic_ns()}")
+        code = pod.run(*pod.module("backup.rehearsal", {"repository": self.repository, "dataDirectory": pod.data, "query": query}))
+        self.assertIn(code.returncode, (0, 1))
+        self.assertTrue(os.path.exists(pod.path("last-words")), code.stderr)
+        report = json.loads(pod.read("last-words"))
+        self.assertEqual(code.returncode, int("error" in report))
+        return report.get("error") or report["result"]
+
+    def archived(self, name: str) -> str:
+        return glob.glob(f"{self.stored}/archive/app/*/*/{name}-*")[0]
+
+
+class OnAVolume(Backups):
+    repository = {"id": "volume", "host": "backup", "encryptionSecretName": "shop-backup"}
+    source = {"host": "backup", "caSecretName": "shop-pg-ca"}
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.start_primary()
+        self.primary.sql("ALTER SYSTEM SET archive_command = 'of the source'")
+        self.start_backup_pod()
+        self.stored = self.backup.path("repository")
+        self.assertEqual(self.await_first_backup()["type"], "Full")
+
+    def test_every_moment_is_restored_also_across_a_promotion(self) -> None:
+        self.insert(2)
+        before_promotion = self.moment()
+        self.primary.stop_postgres()
+        self.primary.write("pgdata/standby.signal", "")
+        self.primary.start_postgres(*self.archiving)
+        self.primary.sql("SELECT pg_promote()")
+        self.insert(3)
+        after_last_commit = self.moment()
+        self.primary.sql("CHECKPOINT", "SELECT pg_switch_wal()")
+        eventually("the archive covers that moment", lambda: self.ask("list")["latest"] >= after_last_commit)
+        self.assertEqual(self.restore(before_promotion), "1,2")
+        self.assertEqual(self.restore(after_last_commit), "1,2,3")
+        self.assertRegex(self.restore("2020-01-01T00:00:00Z"), "before the first backup: set it to 20")
+        self.assertRegex(self.restore("2200-01-01T00:00:00+02:00"), "after the last archived WAL")
+        self.assertRegex(self.restore("2027-02-30T00:00:00Z"), "not a valid date")
+        self.assertEqual(self.ask("now")["type"], "Incremental")
+        self.insert(4)
+        self.assertEqual(self.restore(), "1,2,3,4")
+        self.assertEqual(self.ask("list")["gaps"], [])
+
+    def test_a_missing_or_damaged_wal_file_fails_the_rehearsal(self) -> None:
+        self.insert(2)
+        before_gap = self.moment()
+        lost = self.insert(3)
+        self.insert(4)
+        self.assertEqual(self.rehearse("SELECT count(*) FROM orders"), "4")
+        self.assertEqual(self.rehearse("SELECT count(*) > 4 FROM orders"), "the query returned false")
+        self.assertRegex(self.rehearse("COPY orders TO PROGRAM 'true'"), "the query failed: must be superuser")
+        os.truncate(self.archived(lost), 100)
+        self.assertRegex(self.rehearse("SELECT 1"), "a file before it is damaged")
+        os.remove(self.archived(lost))
+        self.assertRegex(self.rehearse("SELECT 1"), "the archive lacks " + lost)
+        self.assertRegex(self.restore(), "the archive lacks " + lost)
+        self.assertRegex(self.restore(before_gap), "in a gap of the archive")
+        self.assertEqual(self.ask("list")["gaps"][0]["missing"], lost)
+        eventually("a new backup has closed the gap", lambda: "to" in get("backup", "/status")["gaps"][0])
+        self.assertEqual(self.rehearse("SELECT count(*) FROM orders"), "4")
+
+    def test_a_gap_that_no_backup_closes_starts_only_one(self) -> None:
+        foreign = os.path.join(os.path.dirname(os.path.dirname(self.archived(self.insert(2)))), "0000000900000000")
+        os.mkdir(foreign)
+        self.backup.write(os.path.join(foreign, "000000090000000000000001-" + "0" * 40), "")
+        eventually("a second backup has finished", lambda: self.ask("list")["count"] == 2 and not get("backup", "/status")["running"])
+        for _ in range(3):  # each wakes the pod
+            self.assertEqual(self.ask("list")["count"], 2)
+            self.assertFalse(get("backup", "/status")["running"])
+
+
+class InABucket(Backups):
+    bucket = {"endpoint": "https://s3:9000", "bucket": "backups", "region": "us-east-1", "path": "ns/shop/uid", "secretName": "keys"}
+    repository = {"id": "bucket", "s3": bucket, "encryptionSecretName": "passphrase"}
+    source = {"s3": {**bucket, "path": "ns/shop"}, "encryptionSecretName": "passphrase"}
+
+    def start_store(self) -> None:
+        self.server = self.start(os.environ["S3_SERVER"], "--port", HOSTS["s3"] + ":9000", "--cert", self.store.path("tls.crt"), "--key",
+                                 self.store.path("tls.key"), "--quiet", "posix", self.store.path("buckets"),
+                                 env={"ROOT_ACCESS_KEY": "test-id", "ROOT_SECRET_KEY": "test-key"})
+
+    def await_problem(self, pattern: str) -> None:
+        eventually("the backup pod reports " + pattern, lambda: pattern in json.dumps(get("backup", "/status").get("problem")))
+
+    def test_bad_input_is_named_and_the_bucket_alone_restores(self) -> None:
+        self.store = Pod(self, "s3")
+        key, certificate = self.self_signed("s3")
+        self.store.write("tls.key", key)
+        self.store.write("tls.crt", certificate)
+        os.mkdir(self.store.path("buckets"))
+        self.start_store()
+        self.secrets = {"s3": {"AWS_ACCESS_KEY_ID": "test-id", "AWS_SECRET_ACCESS_KEY": "test-key\n", "ca.crt": certificate},
+                        "encryption": PASSPHRASE}
+        self.start_primary()
+        self.start_backup_pod()
+        self.await_problem("NoSuchBucket")
+        self.assertFalse(get("backup", "/status")["writable"])
+        os.mkdir(self.store.path("buckets/backups"))
+        self.await_first_backup()
+        self.insert(2)
+        before_drop = self.moment()
+        self.primary.sql("DELETE FROM orders")
+        self.insert(3)
+
+        self.end(self.server)
+        self.primary.sql("INSERT INTO orders VALUES (4)", "SELECT pg_switch_wal()")
+        eventually("the archive has stalled", lambda: "stalledSince" in get("pg", "/cluster")["members"][0]["tags"]["archive"])
+        self.start_store()
+        self.insert(5)
+
+        self.authority = dict(zip(("ca.key", "ca.crt"), self.self_signed("another cluster")))
+        self.assertEqual(self.restore(before_drop), "1,2")
+        self.assertEqual(self.restore(secrets={"restore-encryption": {"passphrase": "wrong"}}),
+                         "restore failed: the passphrase does not decrypt this repository")
+        self.assertRegex(self.restore(secrets={"restore-s3": {"AWS_SECRET_ACCESS_KEY": "wrong"}}), "403.*check the keys")
+        self.assertRegex(self.restore(secrets={"restore-s3": {"AWS_ACCESS_KEY_ID": ""}}), 'Secret "keys".*`AWS_ACCESS_KEY_ID`')
+        self.assertRegex(self.restore(s3={**self.bucket, "path": "ns/other"}), 'nothing below "ns/other"')
+        shutil.copytree(self.store.path("buckets/backups/ns/shop/uid"), self.store.path("buckets/backups/ns/shop/second"))
+        self.assertRegex(self.restore(), "append one of second, uid")
+        self.assertEqual(self.rehearse("SELECT sum(n) FROM orders"), "12")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,51 @@
+"""A pod's certificates, and the settings that depend on the image."""
+import unittest
+
+from lab import Lab, Pod, sh
+
+REFRESHES = """
+import os, time, certificates, paths
+own, now, result = certificates.Certificates(["pg"]), time.time(), []
+for days, secret in values:
+    for key, text in secret.items():
+        with open(os.path.join(paths.MOUNTS, "tls", key), "w") as file:
+            file.write(text)
+    result.append([own.refresh(now + days * 86400), own.users_is_invalid, open(certificates.FOR_CLIENTS).read()])
+"""
+
+PARAMETERS = """
+import image_support
+class Handler:
+    def get_server_parameters(self, config):
+        return config
+image_support.guard(Handler, values[0], image_support.has_tls())
+result = Handler().get_server_parameters({"shared_preload_libraries": "pg_stat_statements,absent"})
+"""
+
+
+class Certificates(Lab):
+    def test_its_own_is_signed_by_the_ca_and_renewed_in_time(self) -> None:
+        pod = Pod(self, "pg")
+        steps = pod.evaluate(REFRESHES, (0, {}), (29, {}), (31, {}))
+        self.assertEqual([changed for changed, _, _ in steps], [True, False, True])
+        sh("openssl", "verify", "-x509_strict", "-CAfile", pod.path("mounts/ca/ca.crt"), "-verify_hostname", "pg", input=steps[0][2])
+
+    def test_a_broken_one_of_the_user_keeps_the_previous_one(self) -> None:
+        pod = Pod(self, "pg")
+        (key, certificate), (other_key, _) = self.self_signed("db.example"), self.self_signed("other")
+        pod.mount("tls", {"tls.key": "", "tls.crt": ""})
+        sh("chmod", "-R", "a+w", pod.path("mounts/tls"))
+        empty, valid, mismatched = pod.evaluate(REFRESHES, (0, {}), (0, {"tls.key": key, "tls.crt": certificate.replace("\n", "\r\n")}),
+                                                (0, {"tls.key": other_key}))
+        self.assertEqual([step[:2] for step in (empty, valid, mismatched)], [[True, True], [True, False], [False, True]])
+        self.assertIn(certificate.strip(), mismatched[2])
+
+    def test_only_libraries_of_the_image_are_preloaded(self) -> None:
+        pod = Pod(self, "pg")
+        pod.write("pgdata/postgresql.base.conf", "#shared_preload_libraries = ''\nshared_preload_libraries = 'timescaledb' # tuned\n")
+        parameters = pod.evaluate(PARAMETERS, pod.data)
+        self.assertEqual((parameters["shared_preload_libraries"], parameters["ssl"]), ("timescaledb,pg_stat_statements", "on"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,146 @@
+"""Stand-ins for pods: each has a loopback address, a host name and folders of its own, and runs as a user without rights."""
+import glob
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.request
+from collections.abc import Callable
+from typing import Any
+
+USER = 65534
+POSTGRES = max(glob.glob("/usr/lib/postgresql/*/bin"))
+HOSTS = {"pg": "127.0.1.1", "pg-0.pg": "127.0.1.1", "backup": "127.0.1.2", "pooler": "127.0.1.3", "s3": "127.0.1.4"}
+
+
+def sh(*words: str, **options: Any) -> str:
+    result = subprocess.run(words, capture_output=True, text=True, check=False, **options)
+    if result.returncode != 0:
+        raise AssertionError(f"{words[0]}: {result.stderr}")
+    return result.stdout.strip()
+
+
+def eventually(what: str, check: Callable[[], Any], seconds: float = 120) -> Any:
+    deadline = time.monotonic() + seconds
+    while time.monotonic() < deadline:
+        try:
+            if value := check():
+                return value
+        except OSError:
+            pass
+        time.sleep(0.2)
+    raise AssertionError("waited in vain until " + what)
+
+
+def get(host: str, path: str) -> Any:
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{host}:8008{path}", timeout=10) as answer:
+        return json.load(answer)
+
+
+class Pod:
+    def __init__(self, lab: "Lab", name: str, address: str = "127.0.0.1") -> None:
+        self.lab, self.folder, self.address = lab, os.path.join(lab.folder, name), address
+        self.data = self.path("pgdata")
+        os.mkdir(self.folder)
+        os.chown(self.folder, USER, USER)
+        self.environment = {"PATH": POSTGRES + ":/usr/bin:/bin", "LC_ALL": "C.UTF-8", "AGENT_PASSWORD": "agent-password",
+                            "SCALABLEAPP_MOUNTS": self.path("mounts"), "SCALABLEAPP_WORK": self.path("work"),
+                            "SCALABLEAPP_TERMINATION_LOG": self.path("last-words"), "SCALABLEAPP_SOCKETS": self.folder,
+                            "SCALABLEAPP_LISTEN": address}
+        self.mount("ca", lab.authority)
+
+    def path(self, name: str) -> str:
+        return os.path.join(self.folder, name)
+
+    def write(self, name: str, content: str | bytes) -> str:
+        os.makedirs(os.path.dirname(self.path(name)), exist_ok=True)
+        with open(self.path(name + ".new"), "wb") as file:
+            file.write(content.encode() if isinstance(content, str) else content)
+        os.replace(self.path(name + ".new"), self.path(name))
+        return self.path(name)
+
+    def read(self, name: str) -> str:
+        with open(self.path(name), encoding="utf-8") as file:
+            return file.read()
+
+    def mount(self, name: str, secret: dict[str, Any]) -> None:
+        for key, value in secret.items():
+            self.write(f"mounts/{name}/{key}", value)
+
+    def options(self) -> dict[str, Any]:
+        return {"env": self.environment, "user": USER, "group": USER, "extra_groups": [], "cwd": self.folder}
+
+    def start(self, *words: str) -> "subprocess.Popen[bytes]":
+        return self.lab.start(*words, **self.options())
+
+    def run(self, *words: str) -> "subprocess.CompletedProcess[str]":
+        return subprocess.run(words, capture_output=True, text=True, check=False, timeout=300, **self.options())
+
+    def module(self, name: str, settings: dict[str, Any]) -> list[str]:
+        return [self.lab.python, "-I", "-m", name, self.write("settings.json", json.dumps(settings))]
+
+    def evaluate(self, code: str, *values: Any) -> Any:
+        """Runs code with the bundle's Python. It has `values`, and sets `result`."""
+        program = f"import json, sys\nvalues = json.loads(sys.argv[1])\nresult = None\n{code}\nprint(json.dumps(result))"
+        return json.loads(sh(self.lab.python, "-I", "-c", program, json.dumps(values), **self.options()).split("\n")[-1])
+
+    def initdb(self) -> None:
+        sh("initdb", "-U", "postgres", "--no-sync", "-k", "--auth-local=trust", "--auth-host=scram-sha-256", self.data, **self.options())
+
+    def start_postgres(self, *settings: str) -> None:
+        options = [f"listen_addresses={self.address}", f"unix_socket_directories={self.folder}", "fsync=off", *settings]
+        self.server = self.start("postgres", "-D", self.data, *("--" + option for option in options))
+        eventually("PostgreSQL accepts connections", lambda: self.run("pg_isready", "-h", self.folder, "-U", "postgres").returncode == 0)
+
+    def stop_postgres(self) -> None:
+        sh("pg_ctl", "stop", "-D", self.data, **self.options())
+        self.server.wait()
+
+    def sql(self, *commands: str, database: str = "app", user: str = "postgres") -> str:
+        return sh("psql", "-h", self.folder, "-U", user, "-d", database, "-vON_ERROR_STOP=1", "-Atq", *("-c" + one for one in commands),
+                  **self.options())
+
+    def create_database(self, *settings: str) -> None:
+        self.initdb()
+        sh("sh", "-c", "echo 'host all all all scram-sha-256' >>pgdata/pg_hba.conf", **self.options())
+        self.start_postgres(*settings)
+        self.sql("CREATE ROLE app LOGIN PASSWORD 'it''s a secret'", "CREATE DATABASE app OWNER app", database="postgres")
+
+
+class Lab(unittest.TestCase):
+    """Started by tests/bundle/run, whose PID namespace ends whatever is left."""
+    maxDiff = None
+
+    def setUp(self) -> None:
+        self.folder = tempfile.mkdtemp()
+        self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
+        os.chmod(self.folder, 0o755)
+        self.bundle = shutil.copytree(os.environ["BUNDLE"], os.path.join(self.folder, "patroni"), symlinks=True)
+        self.python = os.path.join(self.bundle, "bin", "python3")
+        sh("ip", "link", "set", "lo", "up")
+        with open(os.path.join(self.folder, "hosts"), "w", encoding="ascii") as file:
+            file.writelines(f"{address} {name}\n" for name, address in {"localhost": "127.0.0.1", **HOSTS}.items())
+        sh("mount", "--bind", file.name, "/etc/hosts")
+        self.addCleanup(sh, "umount", "/etc/hosts")
+        sh("mount", "-t", "tmpfs", "none", "/etc/ssl/certs")  # the bundle's image has none
+        self.authority = dict(zip(("ca.key", "ca.crt"), self.self_signed("ca")))
+
+    def self_signed(self, name: str) -> tuple[str, str]:
+        pem = sh("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc", "-keyout", "-",
+                 "-subj", "/CN=" + name, "-addext", "subjectAltName=DNS:" + name, "-addext", "keyUsage=digitalSignature,keyCertSign")
+        key, begin, certificate = pem.partition("-----BEGIN CERTIFICATE")
+        return key, begin + certificate + "\n"
+
+    def start(self, *words: str, **options: Any) -> "subprocess.Popen[bytes]":
+        process = subprocess.Popen(words, start_new_session=True, **options)
+        self.addCleanup(self.end, process)
+        return process
+
+    @staticmethod
+    def end(process: "subprocess.Popen[bytes]") -> None:
+        if process.poll() is None:
+            os.killpg(process.pid, 9)
+        process.wait()
