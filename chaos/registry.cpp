@@ -10,7 +10,7 @@ const std::vector<topology::Tier>& topology::tiers() {
     static const std::vector<Tier> all{{"Web", "web"},           {"LoadBalancer", "loadBalancer"},
                                        {"CDN", "cdn"},           {"Database", "database", true},
                                        {"Cache", "cache", true}, {"Queue", "queue", true},
-                                       {"Workers", "workers"}};
+                                       {"Workers", "workers"},   {"Pooler", "pooler"}};
     return all;
 }
 

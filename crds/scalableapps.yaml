@@ -2202,6 +2202,10 @@ spec:
                 x-kubernetes-validations:
                 - rule: "self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"
                   message: "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait forever without a standby"
+                - rule: "!has(self.roles) || !has(self.databases) || self.roles.all(role, self.databases.all(one, one.name != role.name))"
+                  message: "`roles` and `databases` must not share a name: each database has an owner of its name"
+                - rule: "!has(self.restore) || has(oldSelf.restore)"
+                  message: "`restore` may not be added to an existing database: restore into a new ScalableApp, whose manifest `kubectl scalableapp restore` prints"
                 - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
                   message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
@@ -2227,6 +2231,9 @@ spec:
                     description: The PVC of each member.
                     type: object
                     minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "!has(self.maxSizeGiB) || self.maxSizeGiB >= self.sizeGiB"
+                      message: "`maxSizeGiB` must be at least `sizeGiB`"
                     properties:
                       sizeGiB:
                         description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
@@ -2247,6 +2254,19 @@ spec:
                         x-kubernetes-validations:
                         - rule: self == oldSelf
                           message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
+                      maxSizeGiB:
+                        description: Size up to which the PVCs grow automatically, in GiB. If unset, they do not.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65536
+                      growAtPercent:
+                        description: "Usage of the primary's volume at which all PVCs grow, with `maxSizeGiB`."
+                        type: integer
+                        format: int32
+                        minimum: 50
+                        maximum: 95
+                        default: 85
                     default: {}
                   resources:
                     description: Resource requests and limits of each member, for all of its containers.
@@ -2376,6 +2396,701 @@ spec:
                             message: "`value` must not contain control characters or `$`: write the value itself"
                     x-kubernetes-list-map-keys:
                     - name
+                  locale:
+                    description: "Locale for sorting and case conversion: one that the image has, such as `C` or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or later). Applies only when the database is created."
+                    type: string
+                    minLength: 1
+                    maxLength: 64
+                    default: C.UTF-8
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^[A-Za-z][-._@A-Za-z0-9]*$')"
+                      message: "`locale` must be the name of a locale, such as en_US.utf8 or de-DE"
+                  extensions:
+                    description: "Extensions to create in the application's database, including those that need a superuser or preloading. The image must have them. Removing one drops nothing."
+                    type: array
+                    minItems: 0
+                    maxItems: 32
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: string
+                      minLength: 0
+                      maxLength: 63
+                  databases:
+                    description: "Further databases, each owned by a role of the same name. The application's pods get DATABASE_<NAME>_URL. Removing one drops nothing."
+                    type: array
+                    minItems: 0
+                    maxItems: 16
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Name of the database and of its owner.
+                          type: string
+                          minLength: 1
+                          maxLength: 30
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
+                            message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
+                          - rule: "!self.matches('^(app|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                        extensions:
+                          description: Extensions to create in this database.
+                          type: array
+                          minItems: 0
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: string
+                            minLength: 0
+                            maxLength: 63
+                    x-kubernetes-list-map-keys:
+                    - name
+                  roles:
+                    description: "Further logins to the application's database. The application's pods get DATABASE_<NAME>_URL. Removing one neither drops nor locks it."
+                    type: array
+                    minItems: 0
+                    maxItems: 16
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Name of the role.
+                          type: string
+                          minLength: 1
+                          maxLength: 30
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
+                            message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
+                          - rule: "!self.matches('^(app|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                        access:
+                          description: "What the role may do with the rows of the application's tables. Default: `ReadOnly`."
+                          type: string
+                          enum:
+                          - ReadOnly
+                          - ReadWrite
+                    x-kubernetes-list-map-keys:
+                    - name
+                  tls:
+                    description: Adds the CA certificate to the binding, as /bindings/database/ca.crt. The database offers TLS even without this field.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      required:
+                        description: Whether connections without TLS are refused.
+                        type: boolean
+                        default: false
+                      secretName:
+                        description: "Secret with your own certificate in `tls.crt` and `tls.key`, and its CA in `ca.crt`. If unset, certificates are issued and renewed automatically."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                  pooler:
+                    description: PgBouncer in front of the database. DATABASE_URL and DATABASE_RO_URL lead through it. Migrations and DATABASE_DIRECT_URL connect directly.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      mode:
+                        description: "How long a client keeps a server connection. Only `Transaction` hides planned changes of the database from clients. `Session` supports session state, such as SET, LISTEN and advisory locks."
+                        type: string
+                        enum:
+                        - Transaction
+                        - Session
+                        default: Transaction
+                      replicas:
+                        description: Number of pooler pods.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 16
+                        default: 2
+                      maxClientConnections:
+                        description: Maximum number of client connections to each pod.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 50000
+                        default: 1000
+                      poolSize:
+                        description: Maximum number of connections from each pod to the primary, and the same number to the standbys.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 10000
+                        default: 20
+                      resources:
+                        description: Resource requests and limits of each pod.
+                        type: object
+                        minProperties: 0
+                        x-kubernetes-validations:
+                        - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                          message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                        properties:
+                          requests:
+                            description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
+                            type: object
+                            minProperties: 0
+                            maxProperties: 8
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                              x-kubernetes-int-or-string: true
+                          limits:
+                            description: Maximum resources that each pod may use, by name.
+                            type: object
+                            minProperties: 0
+                            maxProperties: 8
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                              x-kubernetes-int-or-string: true
+                      overrides:
+                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`."
+                        type: object
+                        minProperties: 0
+                        properties:
+                          labels:
+                            description: Additional labels of the pods.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - value
+                              properties:
+                                name:
+                                  description: Name of the label.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                  - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                    message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                                value:
+                                  description: Value of the label.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 63
+                            x-kubernetes-list-map-keys:
+                            - name
+                          annotations:
+                            description: Additional annotations of the pods.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - value
+                              properties:
+                                name:
+                                  description: Name of the annotation.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 317
+                                value:
+                                  description: Value of the annotation.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 4096
+                            x-kubernetes-list-map-keys:
+                            - name
+                          nodeSelector:
+                            description: Labels that a node must have to run the pods.
+                            type: object
+                            minProperties: 0
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                          tolerations:
+                            description: Node taints that the pods tolerate.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: object
+                              minProperties: 0
+                              x-kubernetes-validations:
+                              - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                                message: "a toleration without `key` must have `operator: Exists`"
+                              - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                                message: "`value` may not be set when `operator` is `Exists`"
+                              properties:
+                                key:
+                                  description: Key of the taint. Empty matches all taints.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 317
+                                operator:
+                                  description: "How key and value are compared. Default: `Equal`."
+                                  type: string
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                value:
+                                  description: Value of the taint.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 63
+                                effect:
+                                  description: Effect of the taint. Empty matches all effects.
+                                  type: string
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                tolerationSeconds:
+                                  description: "How long a `NoExecute` taint is tolerated, in seconds."
+                                  type: integer
+                                  format: int32
+                                  minimum: 0
+                                  maximum: 604800
+                          serviceAccountName:
+                            description: "The ServiceAccount of the pods; its token is not mounted."
+                            type: string
+                            minLength: 0
+                            maxLength: 253
+                          imagePullSecrets:
+                            description: Secrets with credentials for the image registry.
+                            type: array
+                            minItems: 0
+                            maxItems: 8
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              properties:
+                                name:
+                                  description: Name of the Secret.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                            x-kubernetes-list-map-keys:
+                            - name
+                          podTemplatePatch:
+                            description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
+                            maxLength: 16384
+                            pattern: "^(\\s*\\{|$)"
+                            x-kubernetes-preserve-unknown-fields: true
+                  backup:
+                    description: "Continuous WAL archiving and scheduled backups, for point-in-time recovery. `{}` stores them on a PVC in the cluster."
+                    type: object
+                    minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "!has(self.s3) || has(self.encryptionSecretName)"
+                      message: "`s3` needs `encryptionSecretName`: create a Secret with the key `passphrase`, and keep a copy outside the cluster, because no backup can be restored without it"
+                    properties:
+                      schedule:
+                        description: Cron expression for backups. One backup a week is full, and the others are incremental.
+                        type: string
+                        minLength: 1
+                        maxLength: 200
+                        default: 0 3 * * *
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
+                          message: "`schedule` must have five fields, for example `0 6 * * *`"
+                      timeZone:
+                        description: "IANA time zone of both schedules, such as `Europe/Berlin`. If unset, usually UTC."
+                        type: string
+                        minLength: 1
+                        maxLength: 64
+                      retentionDays:
+                        description: Number of days for which every moment can be restored.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 3650
+                        default: 14
+                      s3:
+                        description: Stores the backups in a bucket instead of on a PVC.
+                        type: object
+                        required:
+                        - bucket
+                        properties:
+                          endpoint:
+                            description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                              message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                          bucket:
+                            description: Name of the bucket, which must exist.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-._a-z0-9]+$')"
+                              message: "`bucket` must be only the name of the bucket, in lower case and without s3://"
+                          region:
+                            description: Region of the bucket.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            default: us-east-1
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-_A-Za-z0-9]+$')"
+                              message: "`region` must be the name of a region, such as eu-central-1"
+                          path:
+                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                              message: "`path` must be folder names separated by '/', with no '/' at either end"
+                          secretName:
+                            description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                              message: "`secretName` must be the name of a Secret in this namespace"
+                      encryptionSecretName:
+                        description: "Secret with the passphrase that encrypts the backups, in the key `passphrase`. Required with `s3`. The passphrase cannot be changed."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`encryptionSecretName` must be the name of a Secret in this namespace"
+                      storage:
+                        description: "The PVC for the backups, if `s3` is not set."
+                        type: object
+                        minProperties: 0
+                        properties:
+                          sizeGiB:
+                            description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 65536
+                            default: 20
+                            x-kubernetes-validations:
+                            - rule: "self >= oldSelf"
+                              message: "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
+                          storageClassName:
+                            description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
+                            type: string
+                            minLength: 0
+                            maxLength: 253
+                            default: ""
+                            x-kubernetes-validations:
+                            - rule: self == oldSelf
+                              message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
+                        default: {}
+                      rehearsal:
+                        description: Periodic test that restores the newest backup and its WAL into a temporary pod and PVC, and runs a query.
+                        type: object
+                        minProperties: 0
+                        properties:
+                          enabled:
+                            description: Whether rehearsals run on the schedule.
+                            type: boolean
+                            default: true
+                          schedule:
+                            description: Cron expression for rehearsals.
+                            type: string
+                            minLength: 1
+                            maxLength: 200
+                            default: 0 5 * * SUN
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
+                              message: "`schedule` must have five fields, for example `0 6 * * *`"
+                          query:
+                            description: "SQL that the application's user runs in the restored copy. An error, no row, NULL or false fails the rehearsal. The first value appears in the status."
+                            type: string
+                            minLength: 1
+                            maxLength: 4096
+                            default: SELECT pg_size_pretty(pg_database_size(current_database()))
+                          timeoutSeconds:
+                            description: Time after which a rehearsal is stopped and fails, in seconds.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 604800
+                            default: 21600
+                        default: {}
+                      resources:
+                        description: Resource requests and limits of the backup pod and of its Jobs.
+                        type: object
+                        minProperties: 0
+                        x-kubernetes-validations:
+                        - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
+                          message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
+                        properties:
+                          requests:
+                            description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
+                            type: object
+                            minProperties: 0
+                            maxProperties: 8
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                              x-kubernetes-int-or-string: true
+                          limits:
+                            description: Maximum resources that each pod may use, by name.
+                            type: object
+                            minProperties: 0
+                            maxProperties: 8
+                            additionalProperties:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                              x-kubernetes-int-or-string: true
+                      overrides:
+                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`."
+                        type: object
+                        minProperties: 0
+                        properties:
+                          labels:
+                            description: Additional labels of the pods.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - value
+                              properties:
+                                name:
+                                  description: Name of the label.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                  - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                    message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                                value:
+                                  description: Value of the label.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 63
+                            x-kubernetes-list-map-keys:
+                            - name
+                          annotations:
+                            description: Additional annotations of the pods.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - value
+                              properties:
+                                name:
+                                  description: Name of the annotation.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 317
+                                value:
+                                  description: Value of the annotation.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 4096
+                            x-kubernetes-list-map-keys:
+                            - name
+                          nodeSelector:
+                            description: Labels that a node must have to run the pods.
+                            type: object
+                            minProperties: 0
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                          tolerations:
+                            description: Node taints that the pods tolerate.
+                            type: array
+                            minItems: 0
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: object
+                              minProperties: 0
+                              x-kubernetes-validations:
+                              - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                                message: "a toleration without `key` must have `operator: Exists`"
+                              - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                                message: "`value` may not be set when `operator` is `Exists`"
+                              properties:
+                                key:
+                                  description: Key of the taint. Empty matches all taints.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 317
+                                operator:
+                                  description: "How key and value are compared. Default: `Equal`."
+                                  type: string
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                value:
+                                  description: Value of the taint.
+                                  type: string
+                                  minLength: 0
+                                  maxLength: 63
+                                effect:
+                                  description: Effect of the taint. Empty matches all effects.
+                                  type: string
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                tolerationSeconds:
+                                  description: "How long a `NoExecute` taint is tolerated, in seconds."
+                                  type: integer
+                                  format: int32
+                                  minimum: 0
+                                  maximum: 604800
+                          serviceAccountName:
+                            description: "The ServiceAccount of the pods; its token is not mounted."
+                            type: string
+                            minLength: 0
+                            maxLength: 253
+                          imagePullSecrets:
+                            description: Secrets with credentials for the image registry.
+                            type: array
+                            minItems: 0
+                            maxItems: 8
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              properties:
+                                name:
+                                  description: Name of the Secret.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                            x-kubernetes-list-map-keys:
+                            - name
+                          podTemplatePatch:
+                            description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
+                            maxLength: 16384
+                            pattern: "^(\\s*\\{|$)"
+                            x-kubernetes-preserve-unknown-fields: true
+                  restore:
+                    description: Creates the database from a backup. Never overwrites existing data.
+                    type: object
+                    required:
+                    - from
+                    properties:
+                      from:
+                        description: Where the backups are.
+                        type: object
+                        minProperties: 0
+                        x-kubernetes-validations:
+                        - rule: "has(self.application) != has(self.s3)"
+                          message: "`from` needs either `application` or `s3`"
+                        - rule: has(self.s3) == has(self.encryptionSecretName)
+                          message: "`encryptionSecretName` must be set with `s3`, and only then: it names the Secret with the passphrase of the backups"
+                        properties:
+                          application:
+                            description: A ScalableApp in this namespace that has its backups on a volume.
+                            type: string
+                            minLength: 1
+                            maxLength: 40
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
+                              message: "`application` must be the name of a ScalableApp in this namespace"
+                          s3:
+                            description: The bucket with the backups.
+                            type: object
+                            required:
+                            - path
+                            - bucket
+                            properties:
+                              endpoint:
+                                description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                                  message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                              bucket:
+                                description: Name of the bucket, which must exist.
+                                type: string
+                                minLength: 1
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-._a-z0-9]+$')"
+                                  message: "`bucket` must be only the name of the bucket, in lower case and without s3://"
+                              region:
+                                description: Region of the bucket.
+                                type: string
+                                minLength: 1
+                                maxLength: 63
+                                default: us-east-1
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-_A-Za-z0-9]+$')"
+                                  message: "`region` must be the name of a region, such as eu-central-1"
+                              path:
+                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                type: string
+                                minLength: 1
+                                maxLength: 256
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                                  message: "`path` must be folder names separated by '/', with no '/' at either end"
+                              secretName:
+                                description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                                  message: "`secretName` must be the name of a Secret in this namespace"
+                          encryptionSecretName:
+                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with `s3`."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                              message: "`encryptionSecretName` must be the name of a Secret in this namespace"
+                      targetTime:
+                        description: "Moment to restore, such as `2027-01-31T09:30:00Z`. If unset, the end of the WAL archive."
+                        type: string
+                        minLength: 1
+                        maxLength: 40
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
+                          message: "`targetTime` must be a time with a zone, such as 2027-01-31T09:30:00Z"
                   overrides:
                     description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set."
                     type: object
@@ -4869,7 +5584,7 @@ spec:
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -5107,6 +5822,46 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  tls:
+                    description: Whether the primary offers TLS, and whether it refuses connections without it.
+                    type: string
+                    enum:
+                    - "Off"
+                    - Optional
+                    - Required
+                  secrets:
+                    description: "The Secrets with the logins of `databases` and `roles`."
+                    type: array
+                    maxItems: 32
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: string
+                      maxLength: 253
+                  restored:
+                    description: The restore that created this database.
+                    type: object
+                    properties:
+                      backup:
+                        description: The backup that it started from.
+                        type: string
+                        maxLength: 64
+                      targetTime:
+                        description: "The moment that was asked for; absent for the end of the archive."
+                        type: string
+                        maxLength: 64
+                      lastTransactionAt:
+                        description: Commit time of the last replayed transaction, if there was one.
+                        type: string
+                        maxLength: 64
+                      finishedAt:
+                        description: When the restore finished.
+                        type: string
+                        maxLength: 64
+                      seconds:
+                        description: Duration of the restore.
+                        type: integer
+                        format: int64
+                        minimum: 0
                   members:
                     description: Members known to Patroni.
                     type: array
@@ -5174,6 +5929,144 @@ spec:
                               type: integer
                               format: int64
                               minimum: 0
+              pooler:
+                description: The PgBouncer pods.
+                type: object
+                properties:
+                  replicas:
+                    description: Current number of pods.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  ready:
+                    description: Number of ready pods.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  summary:
+                    description: Ready and desired pods, for display.
+                    type: string
+                    maxLength: 32
+                  bound:
+                    description: Whether new pods of the application connect through the pooler.
+                    type: boolean
+              backup:
+                description: The backups of the database.
+                type: object
+                properties:
+                  location:
+                    description: The bucket and folder, or the PVC.
+                    type: string
+                    maxLength: 512
+                  path:
+                    description: "The folder in the bucket, for `restore.from.s3.path`."
+                    type: string
+                    maxLength: 512
+                  pod:
+                    description: The pod that takes the backups.
+                    type: string
+                    maxLength: 253
+                  running:
+                    description: True while a backup is being taken.
+                    type: boolean
+                  count:
+                    description: Number of backups that can be restored.
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  earliest:
+                    description: Earliest moment that can be restored.
+                    type: string
+                    maxLength: 64
+                  latest:
+                    description: Latest moment that can be restored, updated every five minutes.
+                    type: string
+                    maxLength: 64
+                  missedSince:
+                    description: The first scheduled run that has not led to a backup yet.
+                    type: string
+                    maxLength: 64
+                  last:
+                    description: The newest backup.
+                    type: object
+                    properties:
+                      name:
+                        description: Its label in pgBackRest.
+                        type: string
+                        maxLength: 64
+                      type:
+                        description: "`Full` or `Incremental`."
+                        type: string
+                        maxLength: 64
+                      startedAt:
+                        description: When it began.
+                        type: string
+                        maxLength: 64
+                      finishedAt:
+                        description: When it ended.
+                        type: string
+                        maxLength: 64
+                      databaseBytes:
+                        description: Size of the database.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      storedBytes:
+                        description: Size that it added to the repository.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                  gaps:
+                    description: The latest ranges of time that cannot be restored, because WAL is missing.
+                    type: array
+                    maxItems: 8
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: One gap.
+                      type: object
+                      required:
+                      - from
+                      properties:
+                        from:
+                          description: Last moment before it that can be restored.
+                          type: string
+                          maxLength: 64
+                        to:
+                          description: "First moment after it; absent until a new backup exists."
+                          type: string
+                          maxLength: 64
+                        missing:
+                          description: The first missing WAL file.
+                          type: string
+                          maxLength: 64
+                  rehearsal:
+                    description: The last restore rehearsal.
+                    type: object
+                    properties:
+                      job:
+                        description: Name of its Job.
+                        type: string
+                        maxLength: 63
+                      passed:
+                        description: Whether the restore and the query succeeded.
+                        type: boolean
+                      message:
+                        description: "The query's first value, or why the rehearsal failed."
+                        type: string
+                        maxLength: 512
+                      backup:
+                        description: The backup that was restored.
+                        type: string
+                        maxLength: 64
+                      finishedAt:
+                        description: When it ended.
+                        type: string
+                        maxLength: 64
+                      seconds:
+                        description: Duration of the restore and the query.
+                        type: integer
+                        format: int64
+                        minimum: 0
               cache:
                 description: The cache members, including those for sessions.
                 type: object

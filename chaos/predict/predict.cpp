@@ -97,7 +97,7 @@ std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
     return std::nullopt;
 }
 
-// A ledger talks straight to its server, so killing a pod of another tier would prove nothing about it.
+// A ledger talks only to its server and its pooler, so killing another pod would prove nothing about it.
 // Faults of nodes and zones, and added load, can reach every tier.
 std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
     const auto& type = spec.fault.type;
@@ -105,7 +105,8 @@ std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
         return std::nullopt;
     }
     for (const auto& [expectation, asks, tier, load, given] : ledgerExpectations(spec)) {
-        if (asks && spec.target.tier != tier) {
+        const bool onItsWay = spec.target.tier == "Pooler" && std::string(tier) == "Database";
+        if (asks && spec.target.tier != tier && !onItsWay) {
             return Refusal{"Contradiction",
                            std::string("spec.expectations.") + expectation +
                                " is judged by the run's own records, which no pod of tier " +

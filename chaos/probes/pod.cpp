@@ -91,15 +91,16 @@ base::Json ledgerArgs(const PodRequest& request) {
 
 base::Json logIns(const Ledger& ledger) {
     auto out = base::Json::array();
-    auto add = [&](const char* variable, const char* tier) {
-        base::Json of{{"name", ledger.app + tier}, {"key", "uri"}};
+    auto add = [&](const char* variable, const std::string& secret) {
+        base::Json of{{"name", secret}, {"key", "uri"}};
         out.push_back({{"name", variable}, {"valueFrom", {{"secretKeyRef", of}}}});
     };
     if (ledger.writesPerSecond > 0) {
-        add("DATABASE_URL", "-database");
+        add("DATABASE_URL",
+            ledger.databaseSecret.empty() ? ledger.app + "-database" : ledger.databaseSecret);
     }
     if (ledger.messagesPerSecond > 0) {
-        add("QUEUE_URL", "-queue");
+        add("QUEUE_URL", ledger.app + "-queue");
     }
     return out;
 }

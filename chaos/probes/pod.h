@@ -42,6 +42,8 @@ struct Ledger {
     int64_t writesPerSecond = 0;    // into the database; 0: none
     int64_t messagesPerSecond = 0;  // through the queue
     std::string queueLeader{};  // the address of the broker that is to lead its queue; empty: any
+    std::string
+        databaseSecret{};  // the application's own, such as the pooler's; empty: the direct one
 };
 
 struct PodRequest {

@@ -266,6 +266,12 @@ probes::PodRequest Turn::ledgerRequest() const {
     pod.ledger = probes::Ledger{.app = spec_.app,
                                 .writesPerSecond = spec_.load.writesPerSecond.value_or(0),
                                 .messagesPerSecond = spec_.load.messagesPerSecond.value_or(0)};
+    if (seen_.app) {
+        for (const auto& set : seen_.app->sets) {
+            pod.ledger->databaseSecret =
+                set.tier == "database" ? set.binding : pod.ledger->databaseSecret;
+        }
+    }
     // The ledger's queue has to lose its leader when the application's queue does.
     auto brokers = topology::ofTier(seen_.pods, "queue");
     if (const auto* primary = topology::primaryOf(brokers)) {

@@ -84,12 +84,14 @@ void readTiers(const base::Json& app, App& out) {
     out.balancers = number("/spec/loadBalancer/replicas", api::LoadBalancer().replicas);
     out.edges = number("/spec/cdn/replicasPerZone", api::Cdn().replicasPerZone) *
                 std::max<int64_t>(1, std::ssize(out.zones));
+    out.poolers = number("/spec/database/pooler/replicas", api::Pooler().replicas);
     out.hasDatabase = base::at(app, "/spec/database") != nullptr;
     out.hasQueue = base::at(app, "/spec/queue") != nullptr;
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
         out.sets.push_back({.tier = base::textAt(set, "/tier"),
                             .size = base::intAt(set, "/size").value_or(0),
-                            .primary = base::textAt(set, "/primary")});
+                            .primary = base::textAt(set, "/primary"),
+                            .binding = base::textAt(set, "/binding")});
     }
 }
 
@@ -258,6 +260,7 @@ int64_t minimumOf(const App& app, const std::string& tier,
     }
     int64_t allButOne = tier == "web"            ? app.wantedReplicas - 1
                         : tier == "loadBalancer" ? app.balancers - 1
+                        : tier == "pooler"       ? app.poolers - 1
                         : tier == "cdn"          ? app.edges - 1
                                                  : 0;
     for (const auto& set : app.sets) {

@@ -90,6 +90,7 @@ struct MemberSet {
     std::string tier;  // value of the tier label
     int64_t size = 0;
     std::string primary = {};  // a pod; empty: none
+    std::string binding = {};  // the Secret that the application logs in with
 };
 
 struct App {
@@ -110,6 +111,7 @@ struct App {
     std::vector<std::string> zones;  // by name, without drained ones; empty: it names none
     int64_t balancers = 0;           // pods of the load balancer that are asked for
     int64_t edges = 0;               // pods of the CDN, over all zones
+    int64_t poolers = 0;
     // By the spec: a run may be created before the application has a status.
     bool hasDatabase = false;
     bool hasQueue = false;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/database_parameters.h"
+#include "api/pattern.h"
 
 namespace api {
 namespace {
@@ -49,6 +50,30 @@ void readParameters(Fields& database, std::vector<NameValue>& out) {
         });
 }
 
+void readGrowth(Fields& storage, Database& out) {
+    storage.integer("maxSizeGiB", out.maxSizeGiB, 1, 65536,
+                    "Size up to which the PVCs grow automatically, in GiB. If unset, they do not.");
+    storage.integer("growAtPercent", out.growAtPercent, 50, 95,
+                    "Usage of the primary's volume at which all PVCs grow, with `maxSizeGiB`.");
+    storage.rule(out.maxSizeGiB.value_or(out.storage.sizeGiB) >= out.storage.sizeGiB,
+                 "`maxSizeGiB` must be at least `sizeGiB`",
+                 {"!has(self.maxSizeGiB) || self.maxSizeGiB >= self.sizeGiB"});
+}
+
+void readTls(Fields& database, std::optional<DatabaseTls>& out) {
+    database.object(
+        "tls",
+        "Adds the CA certificate to the binding, as /bindings/database/ca.crt. The database offers "
+        "TLS even without this field.",
+        [&](Fields& from) {
+            auto& tls = out.emplace();
+            from.boolean("required", tls.required, "Whether connections without TLS are refused.");
+            from.text("secretName", tls.secretName, {1, 253},
+                      "Secret with your own certificate in `tls.crt` and `tls.key`, and its CA in "
+                      "`ca.crt`. If unset, certificates are issued and renewed automatically.");
+        });
+}
+
 }  // namespace
 
 void readDatabase(Fields& spec, std::optional<Database>& out) {
@@ -69,7 +94,8 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 "replicas", database.replicas, 0, 4,
                 "Number of standbys in addition to the primary. One takes over when the primary "
                 "fails. With 0, the database is unavailable until its only pod is back.");
-            readStorage(from, database.storage, "The PVC of each member.");
+            readStorage(from, database.storage, "The PVC of each member.",
+                        [&](Fields& storage) { readGrowth(storage, database); });
             readResources(
                 from, database.resources,
                 "Resource requests and limits of each member, for all of its containers.");
@@ -89,6 +115,17 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 "forever without a standby",
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
             readParameters(from, database.parameters);
+            from.text("locale", database.locale, {1, 64},
+                      "Locale for sorting and case conversion: one that the image has, such as `C` "
+                      "or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or "
+                      "later). Applies only when the database is created.");
+            requirePattern(from, "locale", database.locale, "^[A-Za-z][-._@A-Za-z0-9]*$",
+                           "must be the name of a locale, such as en_US.utf8 or de-DE");
+            readDatabaseObjects(from, database.objects);
+            readTls(from, database.tls);
+            readPooler(from, database.pooler);
+            readBackup(from, database.backup);
+            readRestore(from, database.restore);
             readOverrides(from, database.overrides,
                           "Additional settings for the members' pods. A change replaces the "
                           "members one at a time. `serviceAccountName` cannot be set.");

@@ -11,9 +11,12 @@
 #include <string>
 #include <vector>
 
+#include "api/backup.h"
+#include "api/database_objects.h"
 #include "api/default_images.h"
 #include "api/fields.h"
 #include "api/pod_fields.h"
+#include "api/pooler.h"
 
 namespace api {
 
@@ -24,15 +27,31 @@ enum class Durability {
     Asynchronous        // the primary has it
 };
 
+inline constexpr const char* kDefaultLocale = "C.UTF-8";
+
+struct DatabaseTls {
+    bool required = false;
+    std::string secretName;  // empty: a certificate of the application's own CA
+    bool operator==(const DatabaseTls&) const = default;
+};
+
 struct Database {
     std::string image = kPostgresImage;
     int64_t replicas = 2;  // standbys beside the primary
     Storage storage{.sizeGiB = 10};
+    std::optional<int64_t> maxSizeGiB;  // up to which the volumes grow by themselves
+    int64_t growAtPercent = 85;
     Resources resources;  // of each member; what is not given is the operator's choice
     // Not given: as strict as the standbys allow without stopping writes for the loss of one.
     std::optional<Durability> durability;
     std::vector<NameValue> parameters;  // those that people may set
     Overrides overrides;
+    std::string locale = kDefaultLocale;
+    DatabaseObjects objects;
+    std::optional<DatabaseTls> tls;
+    std::optional<Pooler> pooler;
+    std::optional<Backup> backup;
+    std::optional<Restore> restore;
     bool operator==(const Database&) const = default;
 };
 

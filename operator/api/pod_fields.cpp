@@ -177,7 +177,8 @@ void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about) {
     readVariables(from, out, ContainerBounds().variables, about);
 }
 
-void readStorage(Fields& tier, Storage& out, std::string_view about) {
+void readStorage(Fields& tier, Storage& out, std::string_view about,
+                 const std::function<void(Fields&)>& more) {
     tier.object(
         "storage", about,
         [&](Fields& from) {
@@ -196,6 +197,9 @@ void readStorage(Fields& tier, Storage& out, std::string_view about) {
                 "`storageClassName` may not change: volumes stay where they are; set the class "
                 "that it had",
                 {"self == oldSelf", "storageClassName"});
+            if (more) {
+                more(from);
+            }
         },
         Absent::AllDefaults);
 }

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -82,10 +83,17 @@ inline constexpr const char* kOverridesBesideWeb =
     "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and "
     "`imagePullSecrets` default to those in `web.overrides`.";
 
+// Describes `overrides` of the pooler and of backups.
+inline constexpr const char* kOverridesBesideDatabase =
+    "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to "
+    "those in `database.overrides`.";
+
 void readEnv(Fields& from, std::vector<EnvVar>& out);
 void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about);
 // `about`: a sentence on the field of this tier.
-void readStorage(Fields& tier, Storage& out, std::string_view about);
+// `more` reads further fields of the storage.
+void readStorage(Fields& tier, Storage& out, std::string_view about,
+                 const std::function<void(Fields&)>& more = {});
 void readResources(Fields& tier, Resources& out, std::string_view about);
 void readOverrides(Fields& tier, Overrides& out, std::string_view about);
 // Of an object of the operator's own, beside the annotations that it writes itself.

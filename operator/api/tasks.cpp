@@ -38,6 +38,11 @@ bool isSchedule(const std::string& text) {
 
 }  // namespace
 
+void checkSchedule(Fields& from, const std::string& schedule) {
+    from.rule(isSchedule(schedule), "`schedule` must have five fields, for example `0 6 * * *`",
+              {"self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')", "schedule"});
+}
+
 void readMigration(Fields& spec, std::optional<Migration>& out) {
     spec.object("migration",
                 "Task that runs once before the first pod of each release (a new `web.image` or "
@@ -74,9 +79,7 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
                               "Cron expression with five fields (minute, hour, day of month, "
                               "month, day of week), such as `0 6 * * MON-FRI`, or one of @yearly, "
                               "@monthly, @weekly, @daily and @hourly.");
-            item.rule(isSchedule(job.schedule),
-                      "`schedule` must have five fields, for example `0 6 * * *`",
-                      {"self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')", "schedule"});
+            checkSchedule(item, job.schedule);
             item.text(
                 "timeZone", job.timeZone, {1, 64},
                 "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC.");

@@ -43,6 +43,9 @@ struct Job {
     bool operator==(const Job&) const = default;
 };
 
+// The rule on a field `schedule` that becomes the schedule of a CronJob.
+void checkSchedule(Fields& from, const std::string& schedule);
+
 void readMigration(Fields& spec, std::optional<Migration>& out);
 
 // A CronJob's name may have 52 characters, and these two are part of it.

@@ -20,7 +20,7 @@ const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSe
 // What `kubectl rollout restart` sets too. The operator asks for no such annotation, and leaves it.
 constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
 
-bool holdsData(const std::string& tier) {
+bool keepsItsTemplate(const std::string& tier) {
     return !tier.empty() && tier != "web" && tier != "workers";
 }
 
@@ -33,7 +33,7 @@ std::string selectorOf(const std::string& app, const std::string& tier) {
 // Servers are restarted by the operator, which knows the safe order and the current template.
 Json restartPatch(const std::string& tier) {
     const auto now = base::formatTime(base::systemClock().wall());
-    if (holdsData(tier)) {
+    if (keepsItsTemplate(tier)) {
         return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
     }
     return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
@@ -46,7 +46,8 @@ int restartCommand(const Globals& globals, const RestartFlags& flags) {
         kube::ListOptions options;
         options.namespace_ = app.key.namespace_;
         options.labelSelector = selectorOf(app.key.name, flags.tier);
-        const auto& type = holdsData(flags.tier) ? kStatefulSets : kDeployments;
+        const auto& type =
+            keepsItsTemplate(flags.tier) && flags.tier != "pooler" ? kStatefulSets : kDeployments;
         auto found = app.client.list(type, options, {});
         if (!found) {
             return complain(found.error().str(), kFailed);

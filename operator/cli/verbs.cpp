@@ -19,6 +19,7 @@
 #include "cli/purge_command.h"
 #include "cli/remote/remote_verbs.h"
 #include "cli/restart_command.h"
+#include "cli/restore_command.h"
 #include "cli/rollback_command.h"
 #include "cli/status_command.h"
 #include "cli/switchover_command.h"
@@ -85,7 +86,7 @@ void declareReleases(CLI::App& app, CommandLine& line) {
         app, line, "restart", "a rolling restart of the application's pods", restartCommand);
     addName(*restart, restartFlags->name);
     addChoice(*restart, "--tier", restartFlags->tier,
-              {"web", "workers", "database", "cache", "queue"},
+              {"web", "workers", "database", "pooler", "cache", "queue"},
               "restart only this tier; servers also get pending changes of their pod template");
     addOutput(*restart, line.globals);
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
@@ -135,6 +136,20 @@ void declareSwitchover(CLI::App& app, CommandLine& line) {
         ->check(CLI::Range(1, 3600))
         ->type_name("SECONDS")
         ->capture_default_str();
+    addOutput(*command, line.globals);
+}
+
+void declareRestore(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<RestoreFlags>(
+        app, line, "restore", "the manifest of a new application with the data of a backup",
+        restoreCommand);
+    addName(*command, flags->name);
+    command->add_option("--time", flags->time, "the moment to restore; default: the latest")
+        ->type_name("RFC3339");
+    command->add_option("--name", flags->newName, "of the new ScalableApp; default: NAME-restored")
+        ->type_name("NEW");
+    command->add_option("-f,--filename", flags->file, "its manifest, if the application is gone")
+        ->type_name("FILE");
     addOutput(*command, line.globals);
 }
 
@@ -226,6 +241,7 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declarePurge(app, line);
     declareSwitchover(app, line);
     remote::declareRemoteVerbs(app, line);
+    declareRestore(app, line);
     declareExport(app, line);
     declareCheck(app, line);
     declareChaos(app, line);

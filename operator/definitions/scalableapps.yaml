@@ -81,6 +81,7 @@ spec:
                     it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the
                     requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones
                     have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier.
+                    `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work.
                     `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the
                     load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`:
                     that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other
@@ -178,6 +179,22 @@ spec:
                     synchronousStandby: {description: "The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.", type: string, maxLength: 253}
                     timeline: {<<: *count, description: "PostgreSQL timeline, which increases by one with each change of primary."}
                     lagMiB: {<<: *count, description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."}
+                    tls: {description: "Whether the primary offers TLS, and whether it refuses connections without it.", type: string, enum: ["Off", Optional, Required]}
+                    secrets:
+                      description: "The Secrets with the logins of `databases` and `roles`."
+                      type: array
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                      items: {type: string, maxLength: 253}
+                    restored:
+                      description: "The restore that created this database."
+                      type: object
+                      properties:
+                        backup: {description: "The backup that it started from.", type: string, maxLength: 64}
+                        targetTime: {description: "The moment that was asked for; absent for the end of the archive.", type: string, maxLength: 64}
+                        lastTransactionAt: {description: "Commit time of the last replayed transaction, if there was one.", type: string, maxLength: 64}
+                        finishedAt: {description: "When the restore finished.", type: string, maxLength: 64}
+                        seconds: {<<: *count, description: "Duration of the restore."}
                     members:
                       description: "Members known to Patroni."
                       type: array
@@ -203,6 +220,59 @@ spec:
                               bytes: {<<: *count, description: "Size of the WAL past the fork."}
                               keptBytes: {<<: *count, description: "Size of the saved part."}
                               commits: {<<: *count, description: "Commit records in the saved part; absent if the image has no pg_waldump."}
+                pooler:
+                  description: "The PgBouncer pods."
+                  type: object
+                  properties:
+                    replicas: {<<: *pods, description: "Current number of pods."}
+                    ready: {<<: *pods, description: "Number of ready pods."}
+                    summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
+                    bound: {description: "Whether new pods of the application connect through the pooler.", type: boolean}
+                backup:
+                  description: "The backups of the database."
+                  type: object
+                  properties:
+                    location: {description: "The bucket and folder, or the PVC.", type: string, maxLength: 512}
+                    path: {description: "The folder in the bucket, for `restore.from.s3.path`.", type: string, maxLength: 512}
+                    pod: {description: "The pod that takes the backups.", type: string, maxLength: 253}
+                    running: {description: "True while a backup is being taken.", type: boolean}
+                    count: {<<: *count, description: "Number of backups that can be restored."}
+                    earliest: {description: "Earliest moment that can be restored.", type: string, maxLength: 64}
+                    latest: {description: "Latest moment that can be restored, updated every five minutes.", type: string, maxLength: 64}
+                    missedSince: {description: "The first scheduled run that has not led to a backup yet.", type: string, maxLength: 64}
+                    last:
+                      description: "The newest backup."
+                      type: object
+                      properties:
+                        name: {description: "Its label in pgBackRest.", type: string, maxLength: 64}
+                        type: {description: "`Full` or `Incremental`.", type: string, maxLength: 64}
+                        startedAt: {description: "When it began.", type: string, maxLength: 64}
+                        finishedAt: {description: "When it ended.", type: string, maxLength: 64}
+                        databaseBytes: {<<: *count, description: "Size of the database."}
+                        storedBytes: {<<: *count, description: "Size that it added to the repository."}
+                    gaps:
+                      description: "The latest ranges of time that cannot be restored, because WAL is missing."
+                      type: array
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One gap."
+                        type: object
+                        required: [from]
+                        properties:
+                          from: {description: "Last moment before it that can be restored.", type: string, maxLength: 64}
+                          to: {description: "First moment after it; absent until a new backup exists.", type: string, maxLength: 64}
+                          missing: {description: "The first missing WAL file.", type: string, maxLength: 64}
+                    rehearsal:
+                      description: "The last restore rehearsal."
+                      type: object
+                      properties:
+                        job: {description: "Name of its Job.", type: string, maxLength: 63}
+                        passed: {description: "Whether the restore and the query succeeded.", type: boolean}
+                        message: {description: "The query's first value, or why the rehearsal failed.", type: string, maxLength: 512}
+                        backup: {description: "The backup that was restored.", type: string, maxLength: 64}
+                        finishedAt: {description: "When it ended.", type: string, maxLength: 64}
+                        seconds: {<<: *count, description: "Duration of the restore and the query."}
                 cache:
                   description: "The cache members, including those for sessions."
                   type: object

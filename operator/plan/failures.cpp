@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "plan/common/filled.h"
+#include "plan/tier.h"
 
 namespace plan {
 namespace {
@@ -389,7 +390,7 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
     bool task = tier == "migration" || tier == "jobs";
     bool application = task || tier == "web" || tier == "workers";
     bool list = tier == "workers" || tier == "jobs";
-    std::string of = tier.empty() ? "" : tier + (list ? "[]." : ".");
+    std::string of = tier.empty() ? "" : fieldOfTier(tier) + (list ? "[]." : ".");
     // One field of the cache decides about all of its memory.
     bool cache = tier == "cache";
     std::string out = fix;
@@ -409,6 +410,10 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
     fillIn(out, "`$ENV`",
            application ? "`$TIER.env`" + std::string(task ? ", `web.env`" : "") + " or `spec.env`"
                        : "`$TIER.overrides.podTemplatePatch`");
+    fillIn(out, "`$TIER.image`",
+           of.starts_with("database.") && tier != "database"
+               ? "the chart value database.patroniImage"
+               : "`$TIER.image`");
     fillIn(out, "$TIER.image", task ? "web.image" : of + "image");
     fillIn(out, "$TIER.", of);
     fillIn(out, "$RESOURCES", cache ? "cache.memoryMiB" : of + "resources");

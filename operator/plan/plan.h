@@ -136,6 +136,8 @@ struct Intent {
 // operator has no right to. "${password:PURPOSE}" in a value stands for that password of the app.
 struct SecretIntent {
     base::Json object;
+    // Not empty: the Secret also gets `ca.crt` and `ca.key` of a new CA with this common name.
+    std::string authority = {};
 };
 
 // A pod count that the spec fixes. It is set with a merge patch, after the intents and only where

@@ -68,6 +68,8 @@ struct TierState {
     bool settled = false;  // nothing is left to do: no rollout, no missing pod
     // The tier would serve, but it refuses new work until the application has caught up.
     bool backpressure = false;
+    // The tier serves, but lacks something of the spec that a migration may need.
+    bool preparing = false;
     std::string progress;  // where it stands, in words: "2 of 3 pods ready"
     std::string doing;     // CamelCase, while not settled: "RollingOut"
     std::optional<Cause> cause;
@@ -112,6 +114,12 @@ struct Binding {
     std::vector<std::pair<std::string, std::string>> environment;
     // Variables with values that are no secret and may change: a Secret that was made stays as it is.
     std::vector<std::pair<std::string, std::string>> values = {};
+    // If `secret` leads through a pooler: the Secret that migrations get instead, and its variables
+    // for all pods.
+    std::string directSecret = {};
+    std::vector<std::pair<std::string, std::string>> directEnvironment = {};
+    std::string caSecret = {};  // its `ca.crt` is added to the files; empty: none
+    bool mounted = true;        // false: only as environment
 };
 
 // $NS, $APP, $PODS and $WEB (the labels of the pods of the tier and of the web tier) are filled in.
@@ -151,8 +159,9 @@ struct ProxyRole {
 };
 
 struct Tier {
-    const char* name;       // "web": the label's value and the field of spec and status
-    const char* condition;  // "WebReady"
+    const char* name;             // "web": the label's value and the field of spec and status
+    const char* condition;        // "WebReady"
+    const char* field = nullptr;  // its path in the spec, if that is not `name`
     std::vector<const char*> alsoSets = {};  // further conditions that it may have
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
@@ -180,5 +189,8 @@ struct Tier {
 };
 
 const std::vector<Tier>& tiers();
+
+// For advice: "database.pooler" for the tier "pooler".
+std::string fieldOfTier(const std::string& name);
 
 }  // namespace plan

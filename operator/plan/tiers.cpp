@@ -1,3 +1,4 @@
+#include "plan/backup/backup.h"
 #include "plan/cache/cache.h"
 #include "plan/cdn/cdn.h"
 #include "plan/database/database.h"
@@ -5,6 +6,7 @@
 #include "plan/jobs/jobs.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/migration/migration.h"
+#include "plan/pooler/pooler.h"
 #include "plan/queue/queue.h"
 #include "plan/tier.h"
 #include "plan/web/web.h"
@@ -16,10 +18,20 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(), cacheTier(), queueTier(),        migrationTier(), webTier(),
-        workersTier(),  jobsTier(),  loadBalancerTier(), cdnTier(),       exposureTier(),
+        databaseTier(),     poolerTier(), cacheTier(),    queueTier(),
+        migrationTier(),    webTier(),    workersTier(),  jobsTier(),
+        loadBalancerTier(), cdnTier(),    exposureTier(), backupTier(),
     };
     return kTiers;
+}
+
+std::string fieldOfTier(const std::string& name) {
+    for (const auto& tier : tiers()) {
+        if (tier.name == name && tier.field != nullptr) {
+            return tier.field;
+        }
+    }
+    return name;
 }
 
 }  // namespace plan

@@ -7,6 +7,8 @@
 #include "plan/adoption.h"
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/tier.h"
+#include "reconcile/authority.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {
@@ -116,9 +118,9 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
 std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
     auto tier = plan::tierOf(intent);
     bool mistaken = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest);
-    return !mistaken || tier.empty()
-               ? ""
-               : "; correct `" + tier + "`, its `overrides.podTemplatePatch` included";
+    return !mistaken || tier.empty() ? ""
+                                     : "; correct `" + plan::fieldOfTier(tier) +
+                                           "`, its `overrides.podTemplatePatch` included";
 }
 
 // Sorts a failed request into what the user must know and what only needs another try. True: the
@@ -250,6 +252,15 @@ bool Applier::makeSecret(const kube::Meta& app, const plan::SecretIntent& secret
             return fail("the operator's key", filled.error(), applied);
         }
         value = std::move(filled).value();
+    }
+    if (!secret.authority.empty()) {
+        auto authority = newAuthority(secret.authority);
+        if (!authority) {
+            applied.retry = runtime::Outcome::retry(authority.error().message);
+            return false;
+        }
+        object["stringData"]["ca.crt"] = authority->certificate;
+        object["stringData"]["ca.key"] = authority->key;
     }
     auto made = client_.create(kSecrets, object, context.stop);
     if (made) {

@@ -222,6 +222,24 @@ base::Json ledgerPodOf(const World& world) {
     return probes::probePod(std::get<run::CreateProbe>(step.actions.at(1)).pod);
 }
 
+TEST(DatabaseRun, TheLedgerWritesThroughThePoolerWhichMayBeTheTarget) {
+    DatabaseWorld world;
+    world.app->sets[0].binding = "shop-pooler";
+    EXPECT_EQ(
+        base::textAt(ledgerPodOf(world), "/spec/containers/0/env/0/valueFrom/secretKeyRef/name"),
+        "shop-pooler");
+    world.run.spec.target = {.tier = "Pooler", .role = "", .zone = ""};
+    world.run.spec.expectations.failover = api::ChaosExperimentSpec().expectations.failover;
+    world.app->poolers = 2;
+    world.run.spec.safety.maxTargetsPercent = 50;
+    for (int i = 0; i < 2; ++i) {
+        world.pods.push_back(fake::pod(20 + i, "z1"));
+        world.pods.back().tier = "pooler";
+    }
+    world.runToEnd();
+    EXPECT_EQ(world.killed.size(), 1U) << textOf(world);
+}
+
 // Whose log-in is only ever named.
 TEST(DatabaseRun, TheLedgersPodRefersToTheSecret) {
     auto pod = ledgerPodOf(DatabaseWorld());

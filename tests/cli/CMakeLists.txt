@@ -1,5 +1,5 @@
 sa_test(cli_test
-        SOURCES adoption_test.cpp as_applied_test.cpp cdn_models.cpp changes_test.cpp checks_test.cpp cluster_test.cpp command_test.cpp
+        SOURCES adoption_test.cpp as_applied_test.cpp backup_verbs_test.cpp cdn_models.cpp changes_test.cpp checks_test.cpp cluster_test.cpp command_test.cpp
                 dead_letters_test.cpp examples_test.cpp export_dns_test.cpp export_rules_test.cpp export_test.cpp manifest_test.cpp output_test.cpp
                 purge_command_test.cpp remedies_test.cpp remote_verbs_test.cpp
                 rollback_command_test.cpp status_view_test.cpp stub_cluster.cpp

@@ -22,7 +22,7 @@ constexpr const char* kWholeApp = R"({"apiVersion":"scalableapp.dev/v1alpha1","k
     "metadata":{"name":"shop","namespace":"ns","uid":"u","generation":1,"resourceVersion":"1"},
     "spec":{"web":{"image":"shop:1"},"zones":[{"name":"z1"},{"name":"z2"}],
             "loadBalancer":{"exposure":"Ingress","host":"shop.example"},
-            "database":{"replicas":2},
+            "database":{"replicas":2,"backup":{}},
             "cdn":{"paths":[{"match":"/static/*","ttlSeconds":60}],
                    "providers":[{"name":"main","type":"CloudFront","weight":80,"domain":"d1.cdn.example"}]}},
     "status":{"observedGeneration":1,"database":{"primary":"shop-pg-0"},"cdn":{"epoch":"e1","edgesOnEpoch":"2/2"},
@@ -195,6 +195,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"zone undrain", {"shop", "z1"}},
         {"purge", {"shop"}},
         {"switchover", {"shop", "--to", "shop-pg-0"}},
+        {"restore", {"shop"}},
         {"export cdn", {"shop"}},
         {"export dns", {"shop"}},
         {"check", {}},
@@ -207,10 +208,10 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"chaos accept", {"experiment"}},
         {"chaos abort", {"run"}}};
     // These pass a program's output on, or need a server: remote_verbs_test.cpp and
-    // e2e/servers/verbs_test.cpp read their JSON.
-    const std::set<std::string> elsewhere{"run",        "psql",          "redis-cli",
-                                          "logs",       "port-forward",  "queue list",
-                                          "queue peek", "queue requeue", "queue purge"};
+    // the tests in e2e/servers read their JSON.
+    const std::set<std::string> elsewhere{
+        "run",        "psql",          "redis-cli",   "logs",       "port-forward", "queue list",
+        "queue peek", "queue requeue", "queue purge", "backup now", "backup list"};
     for (const auto& verb : allVerbs()) {
         if (elsewhere.contains(verb)) {
             continue;

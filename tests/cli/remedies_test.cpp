@@ -116,11 +116,28 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
         reasons.erase(other);
     }
     // Of conditions and events that tell of nothing to be mended, or with what mends it.
-    for (const char* news :
-         {"Serving", "WaitingForPods", "Fresh", "ServingFresh", "ServingStale", "Closed",
-          "CircuitOpened", "CircuitClosed", "Satisfied", "Moving", "ZoneBack", "Active",
-          "Streaming", "ResizeRolls", "BalancersSilent", "NotExpressible", "PrimaryPromoted",
-          "DivergedWalSaved", "PodTemplateOutdated"}) {
+    for (const char* news : {"Serving",
+                             "WaitingForPods",
+                             "Fresh",
+                             "ServingFresh",
+                             "ServingStale",
+                             "Closed",
+                             "CircuitOpened",
+                             "CircuitClosed",
+                             "Satisfied",
+                             "Moving",
+                             "ZoneBack",
+                             "Active",
+                             "Streaming",
+                             "ResizeRolls",
+                             "BalancersSilent",
+                             "NotExpressible",
+                             "PrimaryPromoted",
+                             "DivergedWalSaved",
+                             "PodTemplateOutdated",
+                             "Archiving",
+                             "NotArchivingYet",
+                             "Restored"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

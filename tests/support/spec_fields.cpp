@@ -56,6 +56,16 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"database.parameters",
          {Json::array({{{"name", "jit"}, {"value", "on"}}}),
           Json::array({{{"name", "jit"}, {"value", "off"}}})}},
+        {"database.backup.schedule", {"0 3 * * *", "@daily"}},
+        {"database.backup.rehearsal.schedule", {"0 5 * * SUN", "@daily"}},
+        {"database.backup.rehearsal.query",
+         {"SELECT pg_size_pretty(pg_database_size(current_database()))", "SELECT 1"}},
+        {"database.backup.s3.region", {"us-east-1", "b"}},
+        {"database.locale", {"C.UTF-8", "de-DE"}},
+        {"database.restore.from", {Json{{"application", "a"}}, Json{{"application", "b"}}}},
+        {"database.restore.from.s3.region", {"us-east-1", "b"}},
+        {"database.restore.targetTime", {"2027-01-31T09:30:00Z", "2027-01-31T09:31:00+01:00"}},
+        {"database.storage.maxSizeGiB", {20, 30}},
         {"cache.parameters", {settingOf("hz", "10"), settingOf("hz", "20")}},
         {"cache.parameters[].name", {"hz", "timeout"}},
         {"cache.parameters[].value", {"10", "20"}},
@@ -116,6 +126,9 @@ const std::map<std::string, Json>& companions() {
     static const Json kChecked{{"port", 9000}};
     static const std::map<std::string, Json> kCompanions{
         {"cache.storage", {{"purpose", "Session"}}},
+        {"database.backup.s3", {{"encryptionSecretName", "a"}}},
+        {"database.restore.from.s3", {{"encryptionSecretName", "a"}}},
+        {"database.restore.from.encryptionSecretName", {{"s3", {{"bucket", "a"}, {"path", "a"}}}}},
         {"deletionPolicy", {{"database", Json::object()}}},
         {"workers", {{"queue", kQueues}, {"cache", Json::object()}}},
         {"workers[].scaling", {{"queue", "a"}}},
@@ -158,6 +171,9 @@ const std::map<std::string, Json>& neighbours() {
 // What a rule of the schema requires.
 bool isRequiredByRule(const std::string& path) {
     static const std::set<std::string> kPaths{"cdn.origins[].host",
+                                              "database.restore.from.application",
+                                              "database.restore.from.encryptionSecretName",
+                                              "database.restore.from.s3",
                                               "loadBalancer.host",
                                               "web.env[].value",
                                               "web.env[].valueFrom.configMapKeyRef",
@@ -315,6 +331,8 @@ bool isOfDataTier(const SpecField& field) {
 bool countsWithAnswersOnly(const SpecField& field) {
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            field.path == kRestart || field.path == "workers[].queue" ||
+           field.path == "database.storage.maxSizeGiB" ||
+           field.path == "database.storage.growAtPercent" ||
            field.path.starts_with("workers[].redis") ||
            (field.path.starts_with("workers[].scaling.") &&
             field.path != "workers[].scaling.minReplicas" &&

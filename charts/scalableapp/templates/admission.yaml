@@ -40,7 +40,7 @@ spec:
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
         object.spec.?database.?overrides, object.spec.?cache.?overrides, object.spec.?queue.?overrides,
-        object.spec.?migration.?overrides]
+        object.spec.?migration.?overrides, object.spec.?database.?pooler.?overrides, object.spec.?database.?backup.?overrides]
         + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
   validations:

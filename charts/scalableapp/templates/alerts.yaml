@@ -45,6 +45,30 @@ spec:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not scale'
             description: "The autoscaler has no CPU metrics, so the number of pods does not follow the load."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
+        - alert: ScalableAppBackupOld
+          expr: max by (namespace, name) (scalableapp_backup_current) == 0
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: The database of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} has no current backup
+            description: "Backups fail or do not start. A restore has to replay more WAL, or is impossible."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppBackupOld") | nindent 12 }}
+        - alert: ScalableAppArchiveBroken
+          expr: max by (namespace, name) (scalableapp_archive_healthy) == 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The WAL archive of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled or has a gap
+            description: "Recent writes cannot be restored, and WAL that waits fills the primary's volume."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppArchiveBroken") | nindent 12 }}
+        - alert: ScalableAppRehearsalFailed
+          expr: max by (namespace, name) (scalableapp_rehearsal_passed) == 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: The last restore rehearsal of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} failed
+            description: "The newest backup could not be restored, or the query failed in the restored copy."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppRehearsalFailed") | nindent 12 }}
         - alert: ScalableAppOperatorBehind
           expr: >-
             rate(workqueue_queue_duration_seconds_sum{controller="scalableapp"}[5m])

@@ -14,6 +14,7 @@
 #include "cli/pod_state.h"
 #include "cli/remote/target.h"
 #include "kube/encoding.h"
+#include "plan/backup/repository.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
 #include "plan/common/release.h"
@@ -21,6 +22,7 @@
 #include "plan/jobs/jobs.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
 #include "plan/queue/backlog.h"
 #include "plan/workers/workers.h"
 
@@ -268,9 +270,9 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 
 const std::vector<std::string>& tiersWithLogs() {
     static const std::vector<std::string> kTiers{
-        plan::kWebTier,   plan::kWorkersTier,  plan::kMigrationTier,
-        plan::kJobsTier,  plan::kDatabaseTier, plan::kCacheTier,
-        plan::kQueueTier, plan::kBalancerTier, plan::kEdgeTier};
+        plan::kWebTier,      plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier,
+        plan::kDatabaseTier, plan::kCacheTier,   plan::kQueueTier,     plan::kBalancerTier,
+        plan::kEdgeTier,     plan::kPoolerTier,  plan::kBackupTier};
     return kTiers;
 }
 

@@ -5,6 +5,7 @@
 
 #include "cli/declare.h"
 #include "cli/output_option.h"
+#include "cli/remote/backup_commands.h"
 #include "cli/remote/client_commands.h"
 #include "cli/remote/forward_command.h"
 #include "cli/remote/logs_command.h"
@@ -137,6 +138,21 @@ void declareQueue(CLI::App& app, CommandLine& line) {
     purge->add_flag("-y,--yes", purgeFlags->yes, "do not ask for confirmation");
 }
 
+void declareBackup(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("backup", "the backups of its database");
+    group->require_subcommand(1);
+    auto [now, nowFlags] = declareVerb<BackupFlags>(
+        *group, line, "now", "takes a backup and waits for it", backupNowCommand);
+    addName(*now, nowFlags->name);
+    now->add_flag("--full", nowFlags->full, "a full backup, even if an incremental one is due");
+    addOutput(*now, line.globals);
+    auto [list, listFlags] = declareVerb<BackupFlags>(
+        *group, line, "list", "the backups, and the range of time that they restore",
+        backupListCommand);
+    addName(*list, listFlags->name);
+    addOutput(*list, line.globals);
+}
+
 }  // namespace
 
 void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
@@ -145,6 +161,7 @@ void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
     declareClients(app, line);
     declareForward(app, line);
     declareQueue(app, line);
+    declareBackup(app, line);
 }
 
 }  // namespace cli::remote

@@ -71,6 +71,7 @@ Json closedTo(const ScalableApp& app, const std::string& name, const std::string
     if (!ports.operator_.empty()) {
         openings.push_back({.ports = ports.operator_, .from = operatorPods(operatorNamespace)});
     }
+    openings.insert(openings.end(), ports.further.begin(), ports.further.end());
     return openOnly(app, name, tier, openings);
 }
 

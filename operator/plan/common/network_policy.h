@@ -36,6 +36,7 @@ std::string operatorNamespaceIn(const base::Json& policy);
 struct AllowedPorts {
     std::vector<int64_t> application;  // for pods that run the application's own programs
     std::vector<int64_t> operator_;    // for the operator
+    std::vector<Opening> further = {};
 };
 
 // Closes the tier's pods to all but each other, and whom the ports say.

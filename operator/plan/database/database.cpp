@@ -3,14 +3,16 @@
 #include <algorithm>
 
 #include "plan/common/children.h"
-#include "plan/common/network_policy.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
+#include "plan/database/declared.h"
+#include "plan/database/growth.h"
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
+#include "plan/database/settings.h"
 #include "plan/database/state.h"
 #include "plan/database/validation.h"
 #include "plan/pod/pod_template.h"
@@ -32,19 +34,18 @@ bool hasRun(const ScalableApp& app, const Json& statefulSet) {
 
 base::Result<Json> members(const ScalableApp& app, const MemberSet& set, const SetView& view,
                            const Observed& observed) {
-    const auto& database = *app.database;
     const auto* present = view.statefulSet;
     bool ran = present != nullptr && hasRun(app, *present);
     auto pod = databasePod(app, observed, present, ran);
     if (!pod) {
         return pod;
     }
-    Json out = statefulSet(
-        app, set, view,
-        {.replicas = membersNow(set, view, databaseCluster(app, observed)),
-         .pod = std::move(pod).value(),
-         .keepsTemplate = ran,
-         .inputs = templateInputs(database.image, database.resources, database.overrides)});
+    Json out =
+        statefulSet(app, set, view,
+                    {.replicas = membersNow(set, view, databaseCluster(app, observed)),
+                     .pod = std::move(pod).value(),
+                     .keepsTemplate = ran && (hasDuties(*present) || !needsDuties(*app.database)),
+                     .inputs = memberInputs(app)});
     recordZones(app, present, out);
     return out;
 }
@@ -67,13 +68,14 @@ void changeSettings(const ScalableApp& app, const Observed& observed, const Data
                     TierIntents& out) {
     const auto cluster = databaseCluster(app, observed);
     const auto keeper = keeperOfSettings(cluster, observed);
+    out.commands = passwordCommands(app, observed, cluster);
     auto present = presentSettings(observed, keeper);
     // The first primary stores the first settings itself.
     if (!present || present->empty()) {
         return;
     }
     constexpr const char* kStrict = "synchronous_mode_strict";
-    Json wanted = patroniSettings(*app.database);
+    Json wanted = wantedSettings(app, observed, cluster, *present);
     // The first standby has to copy everything before any write could wait for it.
     if (cluster.synchronous() == nullptr && !present->value(kStrict, false)) {
         wanted[kStrict] = false;
@@ -97,9 +99,17 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.secrets = databaseSecrets(app);
         }
     }
+    for (auto& secret : declaredSecrets(app, observed)) {
+        out.secrets.push_back(std::move(secret));
+    }
     const auto set = databaseSet(app);
     const auto view = observeSet(set, observed);
     auto object = members(app, set, view, observed);
+    const bool getsCa = object && hasDuties(*object) && view.statefulSet != nullptr &&
+                        !hasDuties(*view.statefulSet);
+    if (getsCa || secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(app))) {
+        out.secrets.push_back(databaseAuthority(app));
+    }
     out.problem = object ? specProblem(*app.database) : invalidPatch(object.error().message);
     if (out.problem) {
         return out;
@@ -109,11 +119,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(std::move(service));
     }
     out.objects.push_back(memberBudget(app, set, set.name));
-    out.objects.push_back(closedTo(app, databaseName(app), kDatabaseTier,
-                                   {.application = {kPostgresPort}, .operator_ = {kPatroniPort}},
-                                   observed.environment.operatorNamespace));
+    out.objects.push_back(databasePolicy(app, observed));
     out.objects.push_back(std::move(object).value());
-    growVolumes(set, view, observed, out);
+    growVolumes(withRoomToGrow(app, set, view, databaseCluster(app, observed)), view, observed,
+                out);
     auto step = nextStep(app, view, observed);
     changeSettings(app, observed, step, out);
     out.replaced = strandedMembers(view);
@@ -143,9 +152,19 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
 }
 
 std::vector<Binding> bindings(const ScalableApp& app) {
-    return {{.type = "database",
-             .secret = databaseBindingName(app),
-             .environment = {{"DATABASE_URL", "uri"}, {"DATABASE_RO_URL", "ro-uri"}}}};
+    Binding own{.type = "database",
+                .secret = applicationBindingName(app),
+                .environment = {{"DATABASE_URL", "uri"}, {"DATABASE_RO_URL", "ro-uri"}}};
+    if (app.database->pooler) {
+        own.directSecret = databaseBindingName(app);
+        own.directEnvironment = {{"DATABASE_DIRECT_URL", "uri"}};
+    }
+    if (const auto& tls = app.database->tls) {
+        own.caSecret = tls->secretName.empty() ? databaseCaName(app) : tls->secretName;
+    }
+    auto out = declaredBindings(app);
+    out.insert(out.begin(), std::move(own));
+    return out;
 }
 
 }  // namespace
@@ -176,6 +195,13 @@ Tier databaseTier() {
             {"NoSafeStandby",
              "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
              "says how to promote a standby instead"},
+            {"ExtensionMissing", "correct `database.extensions`, or use an image that has it"},
+            {"CannotCreate", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
+            {"RestoreFailed", "correct `database.restore`; the members try again by themselves"},
+            {"RestoreNotApplied", "restore under another name, or remove `database.restore`"},
+            {"InitdbFailed", "see why: kubectl -n $NS logs -l $PODS -c postgres --previous"},
+            {"LocaleFixed", "set `database.locale` back to the one in the message"},
+            {"InvalidCertificate", "correct the Secret of `database.tls.secretName`"},
             {"DiskFull", "raise `database.storage.sizeGiB`"},
             {"InvalidParameter", "correct the value in `database.parameters`"},
             {"PostgreSQLDown", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},

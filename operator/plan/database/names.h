@@ -16,7 +16,10 @@ inline constexpr const char* kDatabaseTier = "database";
 inline constexpr const char* kDatabaseCondition = "DatabaseReady";
 inline constexpr const char* kReplicationCondition = "ReplicationHealthy";
 inline constexpr int64_t kPostgresPort = 5432;
-inline constexpr int64_t kPatroniPort = 8008;
+inline constexpr int64_t kPatroniPort = 8008;  // also of the agent in poolers and the backup pod
+inline constexpr int64_t kPgBackRestPort = 8432;
+inline constexpr const char* kDataDirectory = "/data/pgdata";
+inline constexpr const char* kSocketDirectory = "/var/run/postgresql";
 
 // Who may order Patroni about, with the password of the same purpose.
 inline constexpr const char* kPatroniUser = "operator";
@@ -42,6 +45,15 @@ inline std::string databaseWriteName(const api::ScalableApp& app) {
 
 inline std::string databaseReadName(const api::ScalableApp& app) {
     return databaseName(app) + "-ro";
+}
+
+// The Secret with the CA that signs the certificates of members, poolers and the backup pod.
+inline std::string databaseCaName(const api::ScalableApp& app) {
+    return databaseName(app) + "-ca";
+}
+
+inline std::string hostOf(const api::ScalableApp& app, const std::string& service) {
+    return service + "." + app.namespace_ + ".svc";
 }
 
 // The Secret with the address and the log-in of the application.

@@ -4,9 +4,11 @@
 #include <string>
 
 #include "api/labels.h"
+#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
-#include "plan/database/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/database/bundle.h"
 #include "plan/root_cause.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
@@ -131,28 +133,32 @@ bool remembersData(const ScalableApp& app, const Json& child) {
 }
 
 std::vector<SecretIntent> databaseSecrets(const ScalableApp& app) {
-    std::string port = std::to_string(kPostgresPort);
-    std::string host = databaseWriteName(app) + "." + app.namespace_ + ".svc";
-    std::string readHost = databaseReadName(app) + "." + app.namespace_ + ".svc";
-    std::string logIn = "postgresql://app:${password:database}@";
-    auto binding = secretOf(app, databaseBindingName(app), kDatabaseTier,
-                            {{"type", "postgresql"},
-                             {"provider", "scalableapp"},
-                             {"host", host},
-                             {"port", port},
-                             {"database", "app"},
-                             {"username", "app"},
-                             {"password", "${password:database}"},
-                             {"uri", logIn + host + ":" + port + "/app"},
-                             {"ro-uri", logIn + readHost + ":" + port + "/app"},
-                             {"jdbc-uri", "jdbc:postgresql://" + host + ":" + port +
-                                              "/app?user=app&password=${password:database}"}});
+    auto binding = loginSecret(app, {.secret = databaseBindingName(app),
+                                     .tier = kDatabaseTier,
+                                     .host = hostOf(app, databaseWriteName(app)),
+                                     .readHost = hostOf(app, databaseReadName(app))});
     auto own = secretOf(app, databaseName(app), kDatabaseTier,
                         {{"superuser", "${password:superuser}"},
                          {"replication", "${password:replication}"},
                          {"rewind", "${password:rewind}"},
                          {"patroni", "${password:patroni}"}});
     return {std::move(binding), std::move(own)};
+}
+
+SecretIntent databaseAuthority(const ScalableApp& app) {
+    auto out = secretOf(app, databaseCaName(app), kDatabaseTier, {});
+    out.authority = databaseCaName(app);
+    return out;
+}
+
+Json databasePolicy(const ScalableApp& app, const Observed& observed) {
+    AllowedPorts ports{.application = {kPostgresPort}, .operator_ = {kPatroniPort}};
+    if (app.database->backup) {
+        ports.further.push_back({.ports = {kPatroniPort, kPgBackRestPort},
+                                 .from = podsWith(selectorFor(app, kBackupTier))});
+    }
+    return closedTo(app, databaseName(app), kDatabaseTier, ports,
+                    observed.environment.operatorNamespace);
 }
 
 }  // namespace plan

@@ -24,4 +24,8 @@ bool remembersData(const api::ScalableApp& app, const base::Json& child);
 // Passwords, and what the application's own programs are given.
 std::vector<SecretIntent> databaseSecrets(const api::ScalableApp& app);
 
+SecretIntent databaseAuthority(const api::ScalableApp& app);
+
+base::Json databasePolicy(const api::ScalableApp& app, const Observed& observed);
+
 }  // namespace plan

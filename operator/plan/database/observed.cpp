@@ -58,7 +58,7 @@ std::string clusterDigest(const PodAnswer& answer) {
                        member.lagBytes < 0 ? -1 : coarseLagMiB(member.lagBytes),
                        member.restartPending, member.onlyLowersLimits, member.diskFull,
                        member.unknownTimeZone, wal.path, wal.bytes, wal.keptBytes, wal.commits,
-                       member.login, member.stalled, member.noData, member.waiting});
+                       member.login, member.stalled, member.noData, member.waiting, member.duties});
     }
     return base::dumpJson(out);
 }

@@ -62,6 +62,32 @@ Json accessRules() {
                         "host all replicator all reject", "host all all all scram-sha-256"});
 }
 
+Json initdbOptions(const std::string& locale) {
+    // The C library's names have an underscore or an encoding, apart from these two.
+    const bool icu =
+        locale != "C" && locale != "POSIX" && locale.find_first_of("_.") == std::string::npos;
+    Json out = Json::array({"data-checksums",
+                            {{"encoding", "UTF8"}},
+                            {{"locale", icu ? api::kDefaultLocale : locale}},
+                            {{"auth-local", "peer"}},
+                            {{"auth-host", "scram-sha-256"}}});
+    if (icu) {
+        out.push_back({{"locale-provider", "icu"}});
+        out.push_back({{"icu-locale", locale}});
+    }
+    return out;
+}
+
+Json dutiesOf(const Json& member) {
+    Json out = Json::object();
+    for (const char* name : {"tls", "archive", "objects", "restored", "usedMiB"}) {
+        if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
+            out[name] = *tag;
+        }
+    }
+    return out;
+}
+
 void addDifference(const Json& present, const Json& wanted, Json& patch) {
     for (const auto& [name, value] : wanted.items()) {
         auto there = present.find(name);
@@ -170,23 +196,18 @@ Json patroniFile(const ScalableApp& app) {
           {"ports", Json::array({{{"name", "postgresql"}, {"port", kPostgresPort}}})}}},
         {"restapi", {{"listen", "0.0.0.0:" + std::to_string(kPatroniPort)}}},
         {"bootstrap",
-         {{"dcs", patroniSettings(*app.database)},
-          {"initdb", Json::array({"data-checksums",
-                                  {{"encoding", "UTF8"}},
-                                  {{"locale", "C.UTF-8"}},
-                                  {{"auth-local", "peer"}},
-                                  {{"auth-host", "scram-sha-256"}}})},
+         {{"initdb", initdbOptions(app.database->locale)},
           {"post_bootstrap", "/patroni/bin/python3 -I /patroni/lib/create_database.py"}}},
         {"postgresql",
          {{"listen", "*:" + std::to_string(kPostgresPort)},
-          {"data_dir", "/data/pgdata"},
+          {"data_dir", kDataDirectory},
           {"pgpass", "/tmp/pgpass"},
           {"use_unix_socket", true},
           // A standby that cannot follow any more begins anew instead of waiting for somebody.
           {"remove_data_directory_on_rewind_failure", true},
           {"remove_data_directory_on_diverged_timelines", true},
           {"basebackup", Json::array({{{"checkpoint", "fast"}}})},
-          {"parameters", {{"unix_socket_directories", "/var/run/postgresql"}}}}}};
+          {"parameters", {{"unix_socket_directories", kSocketDirectory}}}}}};
 }
 
 bool commitsWait(const Json& settings) {
@@ -266,7 +287,8 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .stalled = base::boolAt(member, "/tags/stalled").value_or(false),
              .noData = base::boolAt(member, "/tags/noData").value_or(false),
              .waiting =
-                 base::oneLine(base::textAt(member, "/tags/waiting").substr(0, kLongestMessage))});
+                 base::oneLine(base::textAt(member, "/tags/waiting").substr(0, kLongestMessage)),
+             .duties = dutiesOf(member)});
         // Patroni reports `streaming` for a moment at each of its attempts to connect.
         if (auto& added = out.members.back(); added.stalled && added.state == "streaming") {
             added.state = "running";

@@ -21,9 +21,10 @@ namespace plan {
 // As it was asked for, or what the number of standbys allows.
 api::Durability durabilityOf(const api::Database& database);
 
+// Without `bootstrap.dcs`, the first settings (settings.h).
 base::Json patroniFile(const api::ScalableApp& app);
 
-// What all members agree on.
+// What all members agree on, whenever the database was created. settings.h adds the rest.
 base::Json patroniSettings(const api::Database& database);
 
 // Whether these settings make a commit wait for the standby that Patroni calls synchronous.
@@ -58,6 +59,8 @@ struct DatabaseMember {
     bool stalled = false;      // a standby that does not receive the primary's newer WAL
     bool noData = false;       // its volume is empty, and there is no primary to clone
     std::string waiting = {};  // Patroni's last message, while there is no leader
+    // The tags of operator/patroni/duties.py, by name.
+    base::Json duties = base::Json::object();
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }

@@ -1,11 +1,14 @@
 #include "plan/database/pods.h"
 
 #include "base/version.h"
+#include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/names.h"
-#include "plan/database/names.h"
+#include "plan/database/bundle.h"
 #include "plan/database/patroni.h"
+#include "plan/database/settings.h"
 #include "plan/pod/pod_template.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -57,7 +60,7 @@ Json environment(const ScalableApp& app) {
          variable("PATRONI_RESTAPI_USERNAME", kPatroniUser),
          fromSecret("PATRONI_RESTAPI_PASSWORD", secret, "patroni"),
          // Patroni hides its own variables from what it starts.
-         fromSecret("REPLICATION_PASSWORD", secret, "replication"),
+         agentPassword(app), fromSecret("REPLICATION_PASSWORD", secret, "replication"),
          fromSecret("REWIND_PASSWORD", secret, "rewind"),
          fromSecret("APPLICATION_USERNAME", databaseBindingName(app), "username"),
          fromSecret("APPLICATION_DATABASE", databaseBindingName(app), "database"),
@@ -106,11 +109,10 @@ Json postgresContainer(const ScalableApp& app) {
         {"livenessProbe", liveness()},
         {"lifecycle", {{"preStop", {{"exec", {{"command", kLeave}}}}}}},
         {"securityContext", lockedContainer()},
-        {"volumeMounts",
-         Json::array({mount("data", "/data"), mount("patroni", "/patroni", true),
-                      mount("settings", "/etc/patroni", true), mount("tmp", "/tmp"),
-                      mount("run", "/var/run/postgresql"), mount("shared", "/dev/shm"), passwd,
-                      mount("binding", "/bindings/database", true)})}};
+        {"volumeMounts", Json::array({mount("data", "/data"), mount("patroni", "/patroni", true),
+                                      mount("settings", "/etc/patroni", true), mount("tmp", "/tmp"),
+                                      mount("run", kSocketDirectory), mount("shared", "/dev/shm"),
+                                      passwd, mount("binding", "/bindings/database", true)})}};
 }
 
 Json settingsVolume() {
@@ -140,16 +142,27 @@ Json volumes(const ScalableApp& app) {
                         empty("shared", true), settingsVolume(), bindingVolume(app)});
 }
 
-// With the server's resources it adds nothing to those of the pod, and `database.resources` is
-// enough for any ResourceQuota or LimitRange.
-Json bringPatroni(const ScalableApp& app, const Observed& observed) {
-    const auto& image = observed.environment.patroniImage;
-    return {{"name", kInstallContainer},
-            {"image", image.empty() ? "scalableapp-patroni:" + base::version() : image},
-            {"args", Json::array({"/patroni-volume"})},
-            {"resources", memberResources(app.database->resources)},
-            {"securityContext", lockedContainer()},
-            {"volumeMounts", Json::array({mount("patroni", "/patroni-volume")})}};
+std::vector<SecretMount> secretMounts(const ScalableApp& app) {
+    auto out = certificateMounts(app);
+    for (auto& mount : memberBackupMounts(app)) {
+        out.push_back(std::move(mount));
+    }
+    return out;
+}
+
+// Read by operator/patroni/member.py, and ignored by Patroni.
+Json ownSettings(const ScalableApp& app) {
+    Json names = Json::array({"$POD." + hostOf(app, databaseName(app)), "localhost"});
+    for (const auto& service : {databaseWriteName(app), databaseReadName(app)}) {
+        for (const auto& name : tlsNamesOf(app, service)) {
+            names.push_back(name);
+        }
+    }
+    Json out{{"tlsNames", std::move(names)}};
+    if (app.database->restore) {
+        out["restore"] = restoreSettings(app);
+    }
+    return out;
 }
 
 // Volumes stay in the zones that they were made in, and so must the pods.
@@ -181,10 +194,13 @@ std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
 // So they must not change the template, which would report a pending restart.
 std::string settingsFile(const ScalableApp& app, const Json* running) {
     Json file = patroniFile(app);
+    file["bootstrap"]["dcs"] = firstSettings(app);
+    file["scalableapp"] = ownSettings(app);
     const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
     auto before = base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kSettingsAnnotation));
     if (const auto* first = before ? base::at(*before, "/bootstrap/dcs") : nullptr) {
         file["bootstrap"]["dcs"] = *first;
+        file["bootstrap"]["initdb"] = (*before)["bootstrap"]["initdb"];
     }
     return base::dumpJson(file);
 }
@@ -239,6 +255,44 @@ base::Result<Json> withUsersOverrides(const ScalableApp& app, const Json& plain)
 
 }  // namespace
 
+bool hasDuties(const Json& statefulSet) {
+    return named(statefulSet, "/spec/template/spec/volumes", "secret-ca") != nullptr;
+}
+
+Json memberInputs(const ScalableApp& app) {
+    const auto& database = *app.database;
+    Json out = templateInputs(database.image, database.resources, database.overrides);
+    for (const auto& mount : secretMounts(app)) {
+        if (mount.optional) {  // those that the spec names
+            out["secrets"][mount.name] = mount.secret;
+        }
+    }
+    if (database.restore) {
+        out["restore"] = restoreSettings(app);
+    }
+    return out;
+}
+
+std::string newestBundleImage(const Observed& observed) {
+    const auto& image = observed.environment.patroniImage;
+    return image.empty() ? "scalableapp-patroni:" + base::version() : image;
+}
+
+// With the resources of the pod's program it adds nothing to those of the pod, and one field is
+// enough for any ResourceQuota or LimitRange.
+Json installContainer(const std::string& image, const Json& resources) {
+    return {{"name", kInstallContainer},
+            {"image", image},
+            {"args", Json::array({"/patroni-volume"})},
+            {"resources", resources},
+            {"securityContext", lockedContainer()},
+            {"volumeMounts", Json::array({mount("patroni", "/patroni-volume")})}};
+}
+
+Json agentPassword(const ScalableApp& app) {
+    return fromSecret("AGENT_PASSWORD", databaseName(app), "patroni");
+}
+
 // Patroni's heartbeat needs processor time within 3 s, or the primary steps down.
 Json memberResources(const api::Resources& given) {
     Json out{{"requests", given.requests}, {"limits", given.limits}};
@@ -281,17 +335,19 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
               {"topologySpreadConstraints",
                spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, kDatabaseTier))},
-              {"initContainers", Json::array({bringPatroni(app, observed)})},
+              {"initContainers",
+               Json::array({installContainer(newestBundleImage(observed),
+                                             memberResources(app.database->resources))})},
               {"containers", Json::array({postgresContainer(app)})},
               {"volumes", volumes(app)}};
     if (auto zones = zonesOf(app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
     }
     Json annotations{{kSettingsAnnotation, settingsFile(app, hasRun ? present : nullptr)}};
-    return withUsersOverrides(
-        app,
-        {{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
-         {"spec", std::move(spec)}});
+    Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
+             {"spec", std::move(spec)}};
+    mountSecrets(secretMounts(app), pod);
+    return withUsersOverrides(app, pod);
 }
 
 }  // namespace plan

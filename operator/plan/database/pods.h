@@ -19,6 +19,21 @@ base::Result<base::Json> databasePod(const api::ScalableApp& app, const Observed
 // Notes on `statefulSet` the zones that the database was created in, for later calls of databasePod.
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
 
+// Whether the StatefulSet's members have TLS and run operator/patroni/duties.py. Those of an earlier
+// operator do not until they are restarted.
+bool hasDuties(const base::Json& statefulSet);
+
+// What shapes the template apart from the operator's code (stateful/kept_template.h).
+base::Json memberInputs(const api::ScalableApp& app);
+
+std::string newestBundleImage(const Observed& observed);
+
+// The init container that copies the bundle into the volume `patroni`.
+base::Json installContainer(const std::string& image, const base::Json& resources);
+
+// The variable with the password of the agents' HTTP interfaces.
+base::Json agentPassword(const api::ScalableApp& app);
+
 // Of a member's container, with the defaults filled in.
 base::Json memberResources(const api::Resources& given);
 

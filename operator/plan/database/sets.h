@@ -6,15 +6,21 @@
 #pragma once
 
 #include "plan/database/names.h"
+#include "plan/pooler/binding.h"
 #include "plan/stateful/member_set.h"
 
 namespace plan {
+
+// The Secret that the application's pods connect with.
+inline std::string applicationBindingName(const api::ScalableApp& app) {
+    return poolerIsBound(app) ? poolerName(app) : databaseBindingName(app);
+}
 
 inline MemberSet databaseSet(const api::ScalableApp& app) {
     return {.tier = kDatabaseTier,
             .id = "main",
             .name = databaseName(app),
-            .binding = databaseBindingName(app),
+            .binding = applicationBindingName(app),
             .size = app.database->replicas + 1,
             .storageGiB = app.database->storage.sizeGiB,
             .storageClass = app.database->storage.storageClassName};

@@ -7,9 +7,13 @@
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
 #include "plan/database/causes.h"
+#include "plan/database/declared.h"
+#include "plan/database/growth.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/origin.h"
 #include "plan/database/sets.h"
+#include "plan/database/settings.h"
 #include "plan/database/switchover.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/volumes.h"
@@ -33,7 +37,8 @@ struct Database {
     int64_t streaming = 0;  // standbys
     int64_t lagMiB = 0;     // of the slowest of them
     size_t silent = 0;
-    bool commitsWait = false;  // by the settings in force
+    std::optional<Json> settings = {};  // in force, if the primary has answered
+    bool commitsWait = false;           // by those
 };
 
 Database look(const ScalableApp& app, const Observed& observed) {
@@ -48,8 +53,8 @@ Database look(const ScalableApp& app, const Observed& observed) {
     }
     out.silent = silentMembers(app, observed);
     const auto* primary = out.cluster.primary();
-    auto settings = primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
-    out.commitsWait = commitsWait(settings.value_or(patroniSettings(*app.database)));
+    out.settings = primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
+    out.commitsWait = commitsWait(out.settings.value_or(patroniSettings(*app.database)));
     return out;
 }
 
@@ -288,6 +293,35 @@ void reportDivergedWal(const ScalableApp& app, const Database& database, TierSta
     }
 }
 
+void reportTls(const ScalableApp& app, const Database& database, TierState& out) {
+    const auto* primary = database.cluster.primary();
+    if (primary == nullptr || !database.settings) {
+        return;
+    }
+    const auto tag = base::textAt(primary->duties, "/tls");
+    const std::string mode = tag.empty()                       ? "Off"
+                             : requiresTls(*database.settings) ? "Required"
+                                                               : "Optional";
+    out.summary["tls"] = mode;
+    const auto& tls = app.database->tls;
+    if (!tls) {
+        return;
+    }
+    const bool invalid = tag == "InvalidCertificate";
+    if (out.doing.empty() && (invalid || mode != (tls->required ? "Required" : "Optional"))) {
+        out.doing = "ChangingTls";
+    }
+    if (invalid && !out.cause) {
+        out.cause = Cause{.reason = "InvalidCertificate",
+                          .subject = tls->secretName,
+                          .detail =
+                              "the Secret of `database.tls.secretName` does not exist, or its "
+                              "`tls.crt` and `tls.key` are not a PEM certificate and its "
+                              "unencrypted key; the members keep their previous certificate",
+                          .since = ""};
+    }
+}
+
 const char* nameOf(Durability durability) {
     return durability == Durability::Synchronous         ? "Synchronous"
            : durability == Durability::PreferSynchronous ? "PreferSynchronous"
@@ -305,7 +339,8 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.cause = causeOf(app, database, observed.now);
     const auto set = databaseSet(app);
     const auto view = observeSet(set, observed);
-    if (auto problem = growthProblem(set, view, observed)) {
+    if (auto problem =
+            growthProblem(withRoomToGrow(app, set, view, database.cluster), view, observed)) {
         out.cause = out.cause ? out.cause : problem;
         out.doing = out.doing.empty() ? "GrowingVolumes" : out.doing;
     }
@@ -313,6 +348,10 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.cause = out.cause && !out.cause->starting ? out.cause : problem;
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
+    out.summary = summaryOf(database);
+    reportDeclared(app, database.cluster, out);
+    reportOrigin(app, view, database.cluster, database.settings, out);
+    reportTls(app, database, out);
     out.settled = out.doing.empty();
     if (auto problem = brokenLogin(app, database.cluster)) {
         const bool fatal = problem->reason != kTooManyConnections;
@@ -320,7 +359,6 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;
     }
-    out.summary = summaryOf(database);
     out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
     followTimeline(app, database, out);
     reportDivergedWal(app, database, out);
@@ -336,9 +374,13 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
         out.singlePoints =
             sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, kDatabaseTier)));
     }
-    out.endpoints = {{kDatabaseTier, "postgresql://" + databaseWriteName(app) + "." +
-                                         app.namespace_ + ".svc:" + std::to_string(kPostgresPort) +
-                                         "/app"}};
+    if (!app.database->backup) {
+        out.singlePoints.push_back({kDatabaseTier, "no backup",
+                                    "a dropped table or the loss of all volumes cannot be undone; "
+                                    "`database.backup` removes it"});
+    }
+    out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(app, databaseWriteName(app)) + ":" +
+                                         std::to_string(kPostgresPort) + "/app"}};
     if (!out.settled) {
         out.pollEvery = kPollSoon;
     }

@@ -30,7 +30,8 @@ base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries)
                              .command = app.migration->command,
                              .timeoutSeconds = app.migration->timeoutSeconds,
                              .settings = app.migration->settings,
-                             .keepEndOfLog = retries.has_value()});
+                             .keepEndOfLog = retries.has_value(),
+                             .direct = true});
     if (!pod) {
         return base::fail(pod.error().message);
     }

@@ -79,7 +79,7 @@ bool boundServersServe(const ScalableApp& app, const Observed& observed) {
             return true;
         }
         auto state = tier.state(app, observed);
-        return state.serving || state.backpressure;
+        return (state.serving || state.backpressure) && !state.preparing;
     });
 }
 

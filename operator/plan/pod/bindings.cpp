@@ -35,10 +35,43 @@ Json fromSecret(const std::string& name, const std::string& secret, const std::s
     return {{"name", name}, {"valueFrom", {{"secretKeyRef", {{"name", secret}, {"key", key}}}}}};
 }
 
+Json volumeOf(const std::string& name, const std::string& secret, const std::string& caSecret) {
+    if (caSecret.empty()) {
+        return {{"name", name}, {"secret", {{"secretName", secret}}}};
+    }
+    // Optional, because the Secret of a public certificate has no `ca.crt`.
+    Json authority{{"name", caSecret},
+                   {"items", Json::array({{{"key", "ca.crt"}, {"path", "ca.crt"}}})},
+                   {"optional", true}};
+    Json sources =
+        Json::array({{{"secret", {{"name", secret}}}}, {{"secret", std::move(authority)}}});
+    return {{"name", name}, {"projected", {{"sources", std::move(sources)}}}};
+}
+
+void add(const Binding& binding, bool direct, Json& podTemplate) {
+    auto& container = podTemplate["spec"]["containers"][0];
+    const auto& secret =
+        direct && !binding.directSecret.empty() ? binding.directSecret : binding.secret;
+    for (const auto& [name, key] : binding.environment) {
+        addVariable(container, fromSecret(name, secret, key));
+    }
+    for (const auto& [name, key] : binding.directEnvironment) {
+        addVariable(container, fromSecret(name, binding.directSecret, key));
+    }
+    for (const auto& [name, value] : binding.values) {
+        addVariable(container, {{"name", name}, {"value", value}});
+    }
+    if (binding.mounted) {
+        const std::string volume = "binding-" + binding.type;
+        container["volumeMounts"].push_back(
+            {{"name", volume}, {"mountPath", kFolder + ("/" + binding.type)}, {"readOnly", true}});
+        podTemplate["spec"]["volumes"].push_back(volumeOf(volume, secret, binding.caSecret));
+    }
+}
+
 }  // namespace
 
-void bind(const api::ScalableApp& app, Json& podTemplate) {
-    auto& container = podTemplate["spec"]["containers"][0];
+void bind(const api::ScalableApp& app, Json& podTemplate, bool direct) {
     bool any = false;
     for (const auto& tier : tiers()) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
@@ -46,22 +79,12 @@ void bind(const api::ScalableApp& app, Json& podTemplate) {
         }
         for (const auto& binding : tier.bindings(app)) {
             any = true;
-            std::string volume = "binding-" + binding.type;
-            for (const auto& [name, key] : binding.environment) {
-                addVariable(container, fromSecret(name, binding.secret, key));
-            }
-            for (const auto& [name, value] : binding.values) {
-                addVariable(container, {{"name", name}, {"value", value}});
-            }
-            container["volumeMounts"].push_back({{"name", volume},
-                                                 {"mountPath", kFolder + ("/" + binding.type)},
-                                                 {"readOnly", true}});
-            podTemplate["spec"]["volumes"].push_back(
-                {{"name", volume}, {"secret", {{"secretName", binding.secret}}}});
+            add(binding, direct, podTemplate);
         }
     }
     if (any) {
-        addVariable(container, {{"name", "SERVICE_BINDING_ROOT"}, {"value", kFolder}});
+        addVariable(podTemplate["spec"]["containers"][0],
+                    {{"name", "SERVICE_BINDING_ROOT"}, {"value", kFolder}});
     }
 }
 

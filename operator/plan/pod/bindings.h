@@ -12,7 +12,7 @@
 
 namespace plan {
 
-// Into the first container of the template.
-void bind(const api::ScalableApp& app, base::Json& podTemplate);
+// Into the first container of the template. `direct`: past any pooler.
+void bind(const api::ScalableApp& app, base::Json& podTemplate, bool direct = false);
 
 }  // namespace plan

@@ -221,6 +221,19 @@ base::Result<Json> withOverrides(Json podTemplate, const api::Overrides& overrid
     return podTemplate;
 }
 
+api::Overrides withPlacementOf(api::Overrides own, const api::Overrides& other) {
+    auto inherit = [](auto& field, const auto& given) {
+        if (field.empty()) {
+            field = given;
+        }
+    };
+    inherit(own.nodeSelector, other.nodeSelector);
+    inherit(own.tolerations, other.tolerations);
+    inherit(own.serviceAccountName, other.serviceAccountName);
+    inherit(own.imagePullSecrets, other.imagePullSecrets);
+    return own;
+}
+
 Json proxyResources(const api::Resources& given) {
     struct Default {
         const char* name;

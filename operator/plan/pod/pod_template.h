@@ -67,6 +67,9 @@ Cause invalidPatch(const std::string& problem, const std::string& part = "");
 base::Result<base::Json> withOverrides(base::Json podTemplate, const api::Overrides& overrides,
                                        const base::Json& labels);
 
+// Fills in from `other` what a pod needs to be scheduled and to get its image.
+api::Overrides withPlacementOf(api::Overrides own, const api::Overrides& other);
+
 // Of a proxy's container. What is not given is a choice of ours, unless it would stand against what
 // is: a limit is a request as well.
 base::Json proxyResources(const api::Resources& given);

@@ -15,20 +15,6 @@ using base::Json;
 
 constexpr const char* kTaskContainer = "task";
 
-// What a web pod needs to be scheduled and to get its image, these need as well.
-api::Overrides withDefaultsOfWeb(api::Overrides own, const api::Overrides& web) {
-    auto inherit = [](auto& field, const auto& ofWeb) {
-        if (field.empty()) {
-            field = ofWeb;
-        }
-    };
-    inherit(own.nodeSelector, web.nodeSelector);
-    inherit(own.tolerations, web.tolerations);
-    inherit(own.serviceAccountName, web.serviceAccountName);
-    inherit(own.imagePullSecrets, web.imagePullSecrets);
-    return own;
-}
-
 std::vector<std::string> zonesInUse(const ScalableApp& app) {
     std::vector<std::string> out;
     for (const auto& zone : app.zones) {
@@ -55,9 +41,9 @@ base::Result<Json> programPod(const ScalableApp& app, ProgramPod pod) {
         out["spec"]["affinity"].update(zoneAffinity(zones));
     }
     addSharedSettings(app, out);
-    bind(app, out);
+    bind(app, out, pod.direct);
     addParts(pod.parts, out);
-    return withOverrides(std::move(out), withDefaultsOfWeb(pod.overrides, app.web.overrides),
+    return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.web.overrides),
                          pod.labels);
 }
 
@@ -90,7 +76,8 @@ base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
                             .container = std::move(container),
                             .parts = app.web.parts,
                             .further = std::move(further),
-                            .overrides = task.settings.overrides});
+                            .overrides = task.settings.overrides,
+                            .direct = task.direct});
 }
 
 }  // namespace plan

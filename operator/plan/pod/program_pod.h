@@ -24,6 +24,7 @@ struct ProgramPod {
     const api::PodParts& parts;
     base::Json further;  // of the pod's spec
     api::Overrides overrides = {};
+    bool direct = false;  // connects past any pooler
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 
@@ -35,6 +36,7 @@ struct Task {
     api::TaskSettings settings = {};
     // If the program fails, the kubelet puts the end of its log into the pod's status.
     bool keepEndOfLog = false;
+    bool direct = false;  // connects past any pooler
 };
 // With the image, environment, volumes and resources of the web tier. The time is the pod's own, not
 // that of a Job, which would take its log away with it.

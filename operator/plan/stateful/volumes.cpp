@@ -64,6 +64,20 @@ std::vector<const Json*> volumesOf(const Observed& observed, const std::string& 
     return out;
 }
 
+int64_t wholeMiB(const base::Quantity& size) {
+    return static_cast<int64_t>(size.nanos() / 1'000'000'000 >> 20);
+}
+
+int64_t largestGiB(const std::vector<const Json*>& claims) {
+    int64_t out = 0;
+    for (const auto* claim : claims) {
+        if (auto size = base::Quantity::parse(textAt(*claim, kRequest))) {
+            out = std::max(out, wholeMiB(*size) / 1024);
+        }
+    }
+    return out;
+}
+
 void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
                  TierIntents& out) {
     for (const auto* claim : view.claims) {

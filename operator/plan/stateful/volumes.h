@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "base/quantity.h"
 #include "plan/stateful/member_set.h"
 #include "plan/tier.h"
 
@@ -20,6 +21,11 @@ std::vector<base::Json> claimTemplates(const MemberSet& set, const SetView& view
 
 // The PVCs of all sets of the tier, without those being deleted.
 std::vector<const base::Json*> volumesOf(const Observed& observed, const std::string& tier);
+
+int64_t wholeMiB(const base::Quantity& size);
+
+// The largest size that one of these PVCs requests; 0 if there is none.
+int64_t largestGiB(const std::vector<const base::Json*>& claims);
 
 void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
                  TierIntents& out);

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <set>
 
-#include "e2e/support/cluster.h"
+#include "e2e/servers/writer.h"
 
 namespace {
 
@@ -44,7 +44,7 @@ spec:
     env: [{name: login, valueFrom: {secretKeyRef: {name: shop-rabbitmq, key: login}}}]
 )";
 
-class FirstRelease : public ClusterTest {
+class FirstRelease : public DatabaseTest {
   protected:
     void SetUp() override {
         if (!havePower()) {
@@ -194,6 +194,31 @@ TEST_F(FirstRelease, IsUpgradedWithoutARestartAndItsDataSurvivesOne) {
     }
     EXPECT_FALSE(conditionIs("shop", "RestartPending", "True"));
     expectAllData();
+}
+
+TEST_F(FirstRelease, ItsDatabaseGetsBackupsAPoolerAndTlsWithoutLosingAWrite) {
+    ASSERT_NO_FATAL_FAILURE(installRelease());
+    const auto app =
+        appYaml("shop", "replicas: 1") + "  database: {replicas: 1, storage: {sizeGiB: 1}";
+    apply(app + "}\n");
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    startWriter();
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+
+    apply(app + ", backup: {storage: {sizeGiB: 1}}, pooler: {}, tls: {required: true}}\n");
+    ASSERT_TRUE(eventually(420s, "there is a backup",
+                           [&] { return conditionIs("shop", "BackupReady", "True"); }));
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/database/tls"), "Required");
+    EXPECT_THAT(base::dumpJson(readyPods("shop").at(0)), HasSubstr("shop-pooler"));
+    EXPECT_EQ(
+        ask(primary(), "select current_setting('wal_level'), current_setting('shared_buffers')"),
+        "replica|128MB\n");
+    const auto until = acknowledged().numbers.size() + 10;
+    ASSERT_TRUE(eventually(60s, "writes are acknowledged",
+                           [&] { return acknowledged().numbers.size() > until; }));
+    const auto written = acknowledged().numbers;
+    EXPECT_EQ(missing(stored(), written), 0U);
 }
 
 }  // namespace

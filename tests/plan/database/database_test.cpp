@@ -115,7 +115,7 @@ TEST(Database, ADeletedSecretIsMadeAgainWhenAPodCannotMountIt) {
 
 TEST(Database, PasswordsAreInNoObjectButSecrets) {
     auto plan = plan::planApp(app(), {.children = {}, .now = {}});
-    ASSERT_EQ(plan.secrets.size(), 2U);
+    ASSERT_EQ(plan.secrets.size(), 3U);
     EXPECT_THAT(textAt(plan.secrets[0].object, "/stringData/uri"),
                 HasSubstr("postgresql://app:${password:database}@shop-pg-rw.ns.svc:5432/app"));
     for (const auto& intent : plan.intents) {
@@ -261,7 +261,7 @@ TEST(Database, StandbysGoOneByOne) {
 }
 
 TEST(Database, SettingsAreSentToThePrimary) {
-    auto before = app(R"({"parameters":[{"name":"work_mem","value":"8MB"}]})");
+    auto before = app(R"({"parameters":[{"name":"temp_buffers","value":"8MB"}]})");
     auto after = app(R"({"parameters":[{"name":"max_connections","value":"300"}]})");
     auto plan = plan::planApp(after, running(before, kThree));
     ASSERT_EQ(plan.commands.size(), 1U);
@@ -269,9 +269,10 @@ TEST(Database, SettingsAreSentToThePrimary) {
     EXPECT_EQ(plan.commands[0].method + " " + plan.commands[0].path, "PATCH /config");
     ASSERT_TRUE(plan.commands[0].login);
     auto sent = *base::parseJson(plan.commands[0].body);
-    EXPECT_EQ(sent,
-              *base::parseJson(
-                  R"({"postgresql":{"parameters":{"max_connections":"300","work_mem":null}}})"));
+    EXPECT_EQ(
+        sent,
+        *base::parseJson(
+            R"({"postgresql":{"parameters":{"max_connections":"300","temp_buffers":null}}})"));
     // No pod starts anew for a setting.
     EXPECT_TRUE(replaced(plan).empty());
 }

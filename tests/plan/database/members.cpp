@@ -124,7 +124,7 @@ plan::Observed running(const api::ScalableApp& app, const std::vector<Member>& m
     for (const auto& intent : plan::planApp(app, seen).intents) {
         Json object = intent.object;
         object["metadata"]["uid"] = base::textAt(object, "/metadata/name") + "-uid";
-        if (object["kind"] == "StatefulSet") {
+        if (object["kind"] == "StatefulSet" && object["metadata"]["name"] == "shop-pg") {
             finish(object, members);
             auto settings = *base::parseJson(base::textAt(
                 object, "/spec/template/metadata/annotations/scalableapp.dev~1patroni.yml"));
@@ -136,6 +136,24 @@ plan::Observed running(const api::ScalableApp& app, const std::vector<Member>& m
         seen.children.push_back(std::move(object));
     }
     return seen;
+}
+
+std::string conditionOf(const plan::Plan& plan, const std::string& type, const std::string& field) {
+    for (const auto& condition : base::arrayAt(plan.status, "/conditions")) {
+        if (condition["type"] == type) {
+            return condition[field];
+        }
+    }
+    return "";
+}
+
+Json settingsSent(const plan::Plan& plan) {
+    for (const auto& command : plan.commands) {
+        if (command.path == "/config") {
+            return *base::parseJson(command.body);
+        }
+    }
+    return Json::object();
 }
 
 Json* find(plan::Observed& seen, const std::string& kind, const std::string& name) {

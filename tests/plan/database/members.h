@@ -33,6 +33,13 @@ api::ScalableApp app(const std::string& database = "{}", const std::string& spec
 
 plan::Observed running(const api::ScalableApp& app, const std::vector<Member>& members);
 
+// Of the status's condition of this type; empty if there is none.
+std::string conditionOf(const plan::Plan& plan, const std::string& type,
+                        const std::string& field = "reason");
+
+// The patch of Patroni's settings that the plan sends; an empty object if it sends none.
+base::Json settingsSent(const plan::Plan& plan);
+
 // As `running` makes them: shop-pg-0, ...
 std::string podName(size_t number);
 base::Json* find(plan::Observed& seen, const std::string& kind, const std::string& name);

@@ -1,0 +1,146 @@
+#include "api/backup.h"
+
+#include "api/pattern.h"
+#include "api/tasks.h"
+
+namespace api {
+namespace {
+
+constexpr int64_t kWeekSeconds = 604800;
+
+void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about) {
+    from.text(name, out, {1, 253}, about);
+    requirePattern(from, name, out, "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
+                   "must be the name of a Secret in this namespace");
+}
+
+// The values end in a configuration file, one to a line.
+void readBucket(Fields& from, Bucket& out, std::string_view aboutPath) {
+    from.text("endpoint", out.endpoint, {1, 253},
+              "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, "
+              "Amazon S3 in `region`.");
+    requirePattern(from, "endpoint", out.endpoint, "^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$",
+                   "must be a host name or a URL without a path, such as https://s3.example.com");
+    from.requiredText("bucket", out.bucket, {1, 63}, "name the bucket",
+                      "Name of the bucket, which must exist.");
+    requirePattern(from, "bucket", out.bucket, "^[-._a-z0-9]+$",
+                   "must be only the name of the bucket, in lower case and without s3://");
+    from.text("region", out.region, {1, 63}, "Region of the bucket.");
+    requirePattern(from, "region", out.region, "^[-_A-Za-z0-9]+$",
+                   "must be the name of a region, such as eu-central-1");
+    from.text("path", out.path, {1, 256}, aboutPath);
+    requirePattern(from, "path", out.path,
+                   "^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$",
+                   "must be folder names separated by '/', with no '/' at either end");
+    readSecretName(from, "secretName", out.secretName,
+                   "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and "
+                   "`ca.crt` if the store has a private CA. If unset, the pods use the cloud "
+                   "identity of their ServiceAccount.");
+}
+
+void readRehearsal(Fields& backup, Rehearsal& out) {
+    backup.object(
+        "rehearsal",
+        "Periodic test that restores the newest backup and its WAL into a temporary pod and PVC, "
+        "and runs a query.",
+        [&](Fields& from) {
+            from.boolean("enabled", out.enabled, "Whether rehearsals run on the schedule.");
+            from.text("schedule", out.schedule, {1, 200}, "Cron expression for rehearsals.");
+            checkSchedule(from, out.schedule);
+            from.text("query", out.query, {1, 4096},
+                      "SQL that the application's user runs in the restored copy. An error, no "
+                      "row, NULL or false fails the rehearsal. The first value appears in the "
+                      "status.");
+            from.integer("timeoutSeconds", out.timeoutSeconds, 1, kWeekSeconds,
+                         "Time after which a rehearsal is stopped and fails, in seconds.");
+        },
+        Absent::AllDefaults);
+}
+
+void readSource(Fields& source, Restore& out) {
+    source.text("application", out.application, {1, 40},
+                "A ScalableApp in this namespace that has its backups on a volume.");
+    requirePattern(source, "application", out.application, "^[a-z]([-a-z0-9]*[a-z0-9])?$",
+                   "must be the name of a ScalableApp in this namespace");
+    source.object("s3", "The bucket with the backups.", [&](Fields& from) {
+        from.require("path", "give NAMESPACE/NAME of the application that was backed up");
+        readBucket(from, out.s3.emplace(),
+                   "Folder of the backups: `status.backup.path` of the source. Its last part, the "
+                   "UID, can be omitted if there is only one.");
+    });
+    readSecretName(
+        source, "encryptionSecretName", out.encryptionSecretName,
+        "Secret with the backups' passphrase in the key `passphrase`. Required with `s3`.");
+    source.rule(out.application.empty() == out.s3.has_value(),
+                "`from` needs either `application` or `s3`",
+                {"has(self.application) != has(self.s3)"});
+    source.rule(
+        out.s3.has_value() != out.encryptionSecretName.empty(),
+        "`encryptionSecretName` must be set with `s3`, and only then: it names the Secret with the "
+        "passphrase of the backups",
+        {"has(self.s3) == has(self.encryptionSecretName)"});
+}
+
+}  // namespace
+
+void readBackup(Fields& database, std::optional<Backup>& out) {
+    database.object(
+        "backup",
+        "Continuous WAL archiving and scheduled backups, for point-in-time recovery. `{}` stores "
+        "them on a PVC in the cluster.",
+        [&](Fields& from) {
+            auto& backup = out.emplace();
+            from.text("schedule", backup.schedule, {1, 200},
+                      "Cron expression for backups. One backup a week is full, and the others are "
+                      "incremental.");
+            checkSchedule(from, backup.schedule);
+            from.text("timeZone", backup.timeZone, {1, 64},
+                      "IANA time zone of both schedules, such as `Europe/Berlin`. If unset, "
+                      "usually UTC.");
+            from.integer("retentionDays", backup.retentionDays, 1, 3650,
+                         "Number of days for which every moment can be restored.");
+            from.object(
+                "s3", "Stores the backups in a bucket instead of on a PVC.", [&](Fields& s3) {
+                    readBucket(
+                        s3, backup.s3.emplace(),
+                        "Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.");
+                });
+            readSecretName(from, "encryptionSecretName", backup.encryptionSecretName,
+                           "Secret with the passphrase that encrypts the backups, in the key "
+                           "`passphrase`. Required with `s3`. The passphrase cannot be changed.");
+            from.rule(!backup.s3 || !backup.encryptionSecretName.empty(),
+                      "`s3` needs `encryptionSecretName`: create a Secret with the key "
+                      "`passphrase`, and keep a copy outside the cluster, because no backup can be "
+                      "restored without it",
+                      {"!has(self.s3) || has(self.encryptionSecretName)"});
+            readStorage(from, backup.storage, "The PVC for the backups, if `s3` is not set.");
+            readRehearsal(from, backup.rehearsal);
+            readResources(from, backup.resources,
+                          "Resource requests and limits of the backup pod and of its Jobs.");
+            readOverrides(from, backup.overrides, kOverridesBesideDatabase);
+        });
+}
+
+void readRestore(Fields& database, std::optional<Restore>& out) {
+    database.object(
+        "restore", "Creates the database from a backup. Never overwrites existing data.",
+        [&](Fields& from) {
+            auto& restore = out.emplace();
+            from.require("from", "say where the backups are");
+            from.object("from", "Where the backups are.",
+                        [&](Fields& source) { readSource(source, restore); });
+            from.text("targetTime", restore.targetTime, {1, 40},
+                      "Moment to restore, such as `2027-01-31T09:30:00Z`. If unset, the end of the "
+                      "WAL archive.");
+            requirePattern(from, "targetTime", restore.targetTime,
+                           "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?"
+                           "(Z|[-+][0-9]{2}:[0-9]{2})$",
+                           "must be a time with a zone, such as 2027-01-31T09:30:00Z");
+        });
+    database.serverRule(
+        "`restore` may not be added to an existing database: restore into a new ScalableApp, whose "
+        "manifest `kubectl scalableapp restore` prints",
+        {"!has(self.restore) || has(oldSelf.restore)"});
+}
+
+}  // namespace api

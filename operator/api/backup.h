@@ -1,0 +1,60 @@
+// What a spec says about the backups of its database, and about a restore from one.
+//
+//   std::optional<api::Backup> backup;
+//   api::readBackup(database, backup);     // spec.database.backup
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "api/fields.h"
+#include "api/pod_fields.h"
+
+namespace api {
+
+struct Bucket {
+    std::string endpoint;  // empty: Amazon S3
+    std::string bucket;
+    std::string region = "us-east-1";
+    std::string path;
+    std::string secretName;  // empty: the pod's own identity
+    bool operator==(const Bucket&) const = default;
+};
+
+struct Rehearsal {
+    bool enabled = true;
+    std::string schedule = "0 5 * * SUN";
+    std::string query = "SELECT pg_size_pretty(pg_database_size(current_database()))";
+    int64_t timeoutSeconds = 21600;
+    bool operator==(const Rehearsal&) const = default;
+};
+
+struct Backup {
+    std::string schedule = "0 3 * * *";
+    std::string timeZone;
+    int64_t retentionDays = 14;
+    std::optional<Bucket> s3;
+    std::string encryptionSecretName;  // empty: the operator creates one
+    Storage storage{.sizeGiB = 20};    // without `s3`
+    Rehearsal rehearsal;
+    Resources resources;
+    Overrides overrides;
+    bool operator==(const Backup&) const = default;
+};
+
+// Either `application` or `s3` is set.
+struct Restore {
+    std::string application;
+    std::optional<Bucket> s3;
+    std::string encryptionSecretName;
+    std::string targetTime;  // empty: the end of the archive
+    bool operator==(const Restore&) const = default;
+};
+
+void readBackup(Fields& database, std::optional<Backup>& out);
+void readRestore(Fields& database, std::optional<Restore>& out);
+
+}  // namespace api

@@ -1,0 +1,39 @@
+// What a spec declares inside the database: extensions, further databases and roles.
+//
+//   api::DatabaseObjects objects;
+//   api::readDatabaseObjects(database, objects);
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "api/fields.h"
+
+namespace api {
+
+struct FurtherDatabase {
+    std::string name;  // also of the role that owns it
+    std::vector<std::string> extensions;
+    bool operator==(const FurtherDatabase&) const = default;
+};
+
+struct DatabaseRole {
+    std::string name;
+    std::string access = "ReadOnly";  // or "ReadWrite"
+    bool operator==(const DatabaseRole&) const = default;
+};
+
+struct DatabaseObjects {
+    std::vector<std::string> extensions;  // in the application's database
+    std::vector<FurtherDatabase> databases;
+    std::vector<DatabaseRole> roles;
+    bool operator==(const DatabaseObjects&) const = default;
+
+    bool empty() const { return extensions.empty() && databases.empty() && roles.empty(); }
+};
+
+void readDatabaseObjects(Fields& database, DatabaseObjects& out);
+
+}  // namespace api

@@ -1,0 +1,121 @@
+#include "plan/backup/backup.h"
+
+#include "api/labels.h"
+#include "plan/backup/pods.h"
+#include "plan/backup/repository.h"
+#include "plan/backup/state.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/common/polls.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr std::chrono::seconds kPollEvery{15};
+
+bool wanted(const ScalableApp& app) {
+    return app.database && app.database->backup;
+}
+
+Json serviceOf(const ScalableApp& app) {
+    auto port = [](const char* name, int64_t number) {
+        return Json{{"name", name}, {"port", number}, {"targetPort", number}, {"protocol", "TCP"}};
+    };
+    Json selector = selectorFor(app, kBackupTier);
+    selector[api::kRoleLabel] = kRepositoryRole;
+    Json out = childOf(app, "v1", "Service", backupName(app.name), kBackupTier);
+    out["spec"] = {
+        {"selector", std::move(selector)},
+        {"ports", Json::array({port("admin", kPatroniPort), port("pgbackrest", kPgBackRestPort)})}};
+    return out;
+}
+
+// Members of other applications in the namespace may restore from it, with this application's CA.
+Json policyOf(const ScalableApp& app, const Observed& observed) {
+    return openOnly(
+        app, backupName(app.name), kBackupTier,
+        {{.from = podsWith(selectorFor(app, kBackupTier))},
+         {.ports = {kPgBackRestPort}, .from = podsWith({{api::kTierLabel, kDatabaseTier}})},
+         {.ports = {kPatroniPort}, .from = operatorPods(observed.environment.operatorNamespace)}});
+}
+
+bool backupIsRunning(const ScalableApp& app, const Observed& observed) {
+    const auto report = repositoryReport(app, observed);
+    return report && base::boolAt(*report, "/running").value_or(false);
+}
+
+TierIntents intents(const ScalableApp& app, const Observed& observed) {
+    TierIntents out;
+    const auto set = backupSet(app);
+    const auto view = observeSet(set, observed);
+    const auto name = backupName(app.name);
+    if (app.database->backup->encryptionSecretName.empty() &&
+        secretMayBeMissing(observed, "StatefulSet", set.name, name)) {
+        out.secrets.push_back(
+            secretOf(app, name, kBackupTier, {{"passphrase", "${password:backup}"}}));
+    }
+    auto workloads = backupWorkloads(app, observed);
+    if (!workloads) {
+        out.problem = invalidPatch(workloads.error().message);
+        return out;
+    }
+    out.objects = {serviceOf(app), policyOf(app, observed)};
+    for (auto& workload : *workloads) {
+        out.objects.push_back(std::move(workload));
+    }
+    growVolumes(set, view, observed, out);
+    if (!backupIsRunning(app, observed)) {
+        out.replaced = outdatedMembers(view);
+    }
+    return out;
+}
+
+std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
+    auto pods = observeSet(backupSet(app), observed).pods;
+    std::erase_if(pods, [](const Json* pod) { return !isReadyPod(*pod); });
+    return pollEach(
+        pods, {.id = kBackupPoll, .port = kPatroniPort, .path = "/status", .every = kPollEvery});
+}
+
+}  // namespace
+
+Tier backupTier() {
+    constexpr const char* kSeeLog = "see why: kubectl -n $NS logs -l $PODS --prefix";
+    return {.name = kBackupTier,
+            .condition = kBackupCondition,
+            .field = "database.backup",
+            .alsoSets = {kArchiveCondition, kRehearsalCondition},
+            .wanted = wanted,
+            .intents = intents,
+            .state = backupState,
+            .polls = polls,
+            .conditionMetrics =
+                {{kBackupCondition, "scalableapp_backup_current",
+                  "1 while the database has a backup that is as recent as its schedule asks."},
+                 {kArchiveCondition, "scalableapp_archive_healthy",
+                  "1 while the WAL archive keeps up and has no recent gap."},
+                 {kRehearsalCondition, "scalableapp_rehearsal_passed",
+                  "1 if the last restore rehearsal passed."}},
+            .remedies = {
+                {"RepositoryUnavailable", "correct `database.backup`, or the bucket and its keys"},
+                {"SecretMissing", "create the Secret with the key that the message names"},
+                {"WrongPassphrase",
+                 "put the passphrase that the repository was created with into its Secret"},
+                {"BackupFailed", kSeeLog},
+                {"BackupOverdue",
+                 "take one now, and see its result: kubectl scalableapp backup now $APP -n $NS"},
+                {"ArchiveStalled",
+                 "make the repository reachable before the WAL fills the primary's volume"},
+                {"WalMissing",
+                 "a new backup starts by itself; `kubectl scalableapp backup list $APP -n $NS` "
+                 "shows the range that cannot be restored"},
+                {"RehearsalFailed", kSeeLog}}};
+}
+
+}  // namespace plan

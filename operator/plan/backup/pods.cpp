@@ -1,0 +1,188 @@
+#include "plan/backup/pods.h"
+
+#include <algorithm>
+
+#include "api/labels.h"
+#include "plan/backup/repository.h"
+#include "plan/common/names.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/stateful_set.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr int64_t kStartingDeadlineSeconds = 3600;
+// A finished pod keeps its PVC, which for a rehearsal is a full copy of the data.
+constexpr int64_t kKeepRehearsalSeconds = 3600;
+
+Json labelsOf(const ScalableApp& app, const char* role) {
+    Json out = labelsFor(app, kBackupTier);
+    out[api::kRoleLabel] = role;
+    return out;
+}
+
+Json dataMount() {
+    return Json::array({{{"name", "data"}, {"mountPath", "/data"}}});
+}
+
+// The members' ServiceAccount, so that one cloud identity covers every pod that uses the bucket.
+api::Overrides overridesOf(const ScalableApp& app) {
+    auto out = app.database->backup->overrides;
+    if (out.serviceAccountName.empty()) {
+        out.serviceAccountName = databaseName(app);
+    }
+    return out;
+}
+
+base::Result<Json> repositoryPod(const ScalableApp& app, const std::string& image) {
+    const auto& backup = *app.database->backup;
+    auto secrets = bucketMounts(app);
+    Json container{
+        {"ports",
+         Json::array({{{"name", "admin"}, {"containerPort", kPatroniPort}, {"protocol", "TCP"}}})},
+        {"readinessProbe", adminProbe("/status", 3, 2, 5)},
+        {"livenessProbe", adminProbe("/status", 5, 10, 6)}};
+    if (!backup.s3) {
+        container["volumeMounts"] = dataMount();
+        secrets.push_back({.name = "encryption",
+                           .secret = encryptionSecretName(app),
+                           .optional = !backup.encryptionSecretName.empty()});
+    }
+    secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
+    return bundlePod(app, {.labels = labelsOf(app, kRepositoryRole),
+                           .image = image,
+                           .container = kBackupContainer,
+                           .module = "backup.repository",
+                           .settings = {{"repository", repositorySettings(app)},
+                                        {"retentionDays", backup.retentionDays},
+                                        {"members", hostOf(app, databaseName(app))},
+                                        {"dataDirectory", kDataDirectory},
+                                        {"sockets", kSocketDirectory},
+                                        {"volumePath", "/data/repository"},
+                                        {"tlsNames", tlsNamesOf(app, backupName(app.name))}},
+                           .resources = proxyResources(backup.resources),
+                           .secrets = std::move(secrets),
+                           .containerFields = std::move(container),
+                           .overrides = overridesOf(app)});
+}
+
+base::Result<Json> schedulePod(const ScalableApp& app, const std::string& image) {
+    const auto& backup = *app.database->backup;
+    return bundlePod(app, {.labels = labelsOf(app, kScheduleRole),
+                           .image = image,
+                           .container = kBackupContainer,
+                           .module = "backup.request",
+                           .arguments = {hostOf(app, backupName(app.name)), "now"},
+                           .resources = proxyResources(backup.resources),
+                           .podFields = {{"restartPolicy", "Never"}},
+                           .overrides = overridesOf(app)});
+}
+
+// As large as the members' PVCs, which may have grown by themselves.
+Json rehearsalVolume(const ScalableApp& app, const Observed& observed) {
+    const auto& storage = app.database->storage;
+    const int64_t sizeGiB =
+        std::max(storage.sizeGiB, largestGiB(volumesOf(observed, kDatabaseTier)));
+    Json claim{{"accessModes", {"ReadWriteOnce"}},
+               {"resources", {{"requests", {{"storage", std::to_string(sizeGiB) + "Gi"}}}}}};
+    if (!storage.storageClassName.empty()) {
+        claim["storageClassName"] = storage.storageClassName;
+    }
+    return {{"name", "data"},
+            {"ephemeral", {{"volumeClaimTemplate", {{"spec", std::move(claim)}}}}}};
+}
+
+base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image,
+                                const Observed& observed) {
+    const auto& backup = *app.database->backup;
+    auto secrets = bucketMounts(app);
+    secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
+    return bundlePod(app,
+                     {.labels = labelsOf(app, kRehearsalRole),
+                      .image = image,
+                      .container = kBackupContainer,
+                      .module = "backup.rehearsal",
+                      .settings = {{"repository", repositorySettings(app)},
+                                   {"dataDirectory", kDataDirectory},
+                                   {"query", backup.rehearsal.query}},
+                      .needsPostgres = true,
+                      .resources = proxyResources(backup.resources),
+                      .secrets = std::move(secrets),
+                      .containerFields = {{"volumeMounts", dataMount()}},
+                      .podFields = {{"restartPolicy", "Never"},
+                                    {"volumes", Json::array({rehearsalVolume(app, observed)})}},
+                      .overrides = overridesOf(app)});
+}
+
+Json cronJobOf(const ScalableApp& app, const std::string& name, const std::string& schedule,
+               Json job) {
+    const Json labels = job["template"]["metadata"]["labels"];
+    Json out = childOf(app, "batch/v1", "CronJob", name, kBackupTier);
+    out["spec"] = {{"schedule", schedule},
+                   {"concurrencyPolicy", "Forbid"},
+                   {"startingDeadlineSeconds", kStartingDeadlineSeconds},
+                   {"successfulJobsHistoryLimit", 1},
+                   {"failedJobsHistoryLimit", 1},
+                   {"jobTemplate", {{"metadata", {{"labels", labels}}}, {"spec", std::move(job)}}}};
+    if (const auto& zone = app.database->backup->timeZone; !zone.empty()) {
+        out["spec"]["timeZone"] = zone;
+    }
+    return out;
+}
+
+}  // namespace
+
+MemberSet backupSet(const ScalableApp& app) {
+    const auto& backup = *app.database->backup;
+    return {.tier = kBackupTier,
+            .id = kRepositoryRole,
+            .name = backupName(app.name) + (backup.s3 ? "-s3" : ""),
+            .binding = "",
+            .size = 1,
+            .storageGiB = backup.s3 ? 0 : backup.storage.sizeGiB,
+            .storageClass = backup.storage.storageClassName,
+            .labels = {{api::kRoleLabel, kRepositoryRole}}};
+}
+
+std::string rehearsalName(const ScalableApp& app) {
+    return app.name + "-rehearsal";
+}
+
+base::Result<std::vector<Json>> backupWorkloads(const ScalableApp& app, const Observed& observed) {
+    const auto& backup = *app.database->backup;
+    const auto image = bundleImage(app, observed);
+    auto repository = repositoryPod(app, image);
+    auto schedule = schedulePod(app, image);
+    auto rehearsal = rehearsalPod(app, image, observed);
+    for (const auto* pod : {&repository, &schedule, &rehearsal}) {
+        if (!*pod) {
+            return base::fail(pod->error().message);
+        }
+    }
+    const auto set = backupSet(app);
+    Json members =
+        statefulSet(app, set, observeSet(set, observed),
+                    {.replicas = 1, .pod = std::move(*repository), .keepsTemplate = false});
+    // Whatever `deletionPolicy` says: after the database's PVCs are deleted it has the only copy.
+    if (!backup.s3) {
+        members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
+    }
+    Json rehearsals = cronJobOf(app, rehearsalName(app), backup.rehearsal.schedule,
+                                {{"backoffLimit", 0},
+                                 {"activeDeadlineSeconds", backup.rehearsal.timeoutSeconds},
+                                 {"ttlSecondsAfterFinished", kKeepRehearsalSeconds},
+                                 {"template", std::move(*rehearsal)}});
+    const bool hasBackup =
+        observed.assumeServing || base::at(app.lastStatus, "/backup/last") != nullptr;
+    rehearsals["spec"]["suspend"] = !backup.rehearsal.enabled || !hasBackup;
+    return std::vector<Json>{std::move(members),
+                             cronJobOf(app, backupName(app.name), backup.schedule,
+                                       {{"backoffLimit", 3}, {"template", std::move(*schedule)}}),
+                             std::move(rehearsals)};
+}
+
+}  // namespace plan

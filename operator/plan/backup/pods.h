@@ -1,0 +1,30 @@
+// The backup pod and the CronJobs.
+//
+//   auto workloads = plan::backupWorkloads(app, observed);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "plan/stateful/member_set.h"
+
+namespace plan {
+
+// Values of the role label.
+inline constexpr const char* kRepositoryRole = "repository";
+inline constexpr const char* kScheduleRole = "schedule";
+inline constexpr const char* kRehearsalRole = "rehearsal";
+
+// A set of one pod. With `s3` it has no PVC and another name, because claim templates are immutable.
+MemberSet backupSet(const api::ScalableApp& app);
+
+std::string rehearsalName(const api::ScalableApp& app);
+
+// Error: `backup.overrides` cannot be applied.
+base::Result<std::vector<base::Json>> backupWorkloads(const api::ScalableApp& app,
+                                                      const Observed& observed);
+
+}  // namespace plan

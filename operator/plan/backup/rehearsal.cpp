@@ -1,0 +1,87 @@
+#include "plan/backup/rehearsal.h"
+
+#include <algorithm>
+#include <string>
+
+#include "base/text.h"
+#include "plan/backup/pods.h"
+#include "plan/backup/repository.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/release.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestLabel = 64;
+
+// The termination message of operator/patroni/backup/rehearsal.py.
+Json reportIn(const std::vector<const Json*>& pods) {
+    for (const auto* pod : pods) {
+        for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
+            auto report = base::parseJson(textAt(container, "/state/terminated/message"));
+            if (report && textAt(container, "/name") == kBackupContainer) {
+                return std::move(report).value();
+            }
+        }
+    }
+    return Json::object();
+}
+
+std::string whyItFailed(const Json& job, const std::vector<const Json*>& pods, const Json& report) {
+    if (auto error = textAt(report, "/error"); !error.empty()) {
+        return error;
+    }
+    if (ranOutOfTime(job, pods)) {
+        return "it did not finish within `database.backup.rehearsal.timeoutSeconds`";
+    }
+    const auto exit = exitOf(pods);
+    return exit.empty() ? "its pod was removed" : exit;
+}
+
+Json resultOf(const Json& job, const Observed& observed) {
+    const auto pods = podsOfJob(job, observed);
+    const Json report = reportIn(pods);
+    const auto* complete = endedAs(job, "Complete");
+    const auto* end = complete != nullptr ? complete : endedAs(job, "Failed");
+    const auto message =
+        complete != nullptr ? textAt(report, "/result") : whyItFailed(job, pods, report);
+    Json out{{"job", textAt(job, "/metadata/name")},
+             {"passed", complete != nullptr},
+             {"finishedAt", end == nullptr ? "" : textAt(*end, "/lastTransitionTime")},
+             {"message", base::oneLine(message).substr(0, kLongestMessage)}};
+    if (auto seconds = base::intAt(report, "/seconds")) {
+        out["seconds"] = std::max<int64_t>(*seconds, 0);
+    }
+    if (auto backup = textAt(report, "/backup"); !backup.empty()) {
+        out["backup"] = backup.substr(0, kLongestLabel);
+    }
+    return out;
+}
+
+}  // namespace
+
+Json lastRehearsal(const api::ScalableApp& app, const Observed& observed) {
+    const auto* recorded = base::at(app.lastStatus, "/backup/rehearsal");
+    Json out = recorded == nullptr ? Json() : *recorded;
+    for (const auto* job : jobsOf(observed, kBackupTier)) {
+        if (textAt(*job, "/metadata/labels/scalableapp.dev~1role") != kRehearsalRole ||
+            !isFinished(*job)) {
+            continue;
+        }
+        Json result = resultOf(*job, observed);
+        // The same Job replaces the record only while its pod still has the report.
+        const bool same = textAt(result, "/job") == textAt(out, "/job");
+        if (same ? result.contains("seconds")
+                 : textAt(result, "/finishedAt") >= textAt(out, "/finishedAt")) {
+            return result;
+        }
+        break;
+    }
+    return out;
+}
+
+}  // namespace plan

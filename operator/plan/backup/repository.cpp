@@ -1,0 +1,108 @@
+#include "plan/backup/repository.h"
+
+#include "plan/common/polls.h"
+#include "plan/diff.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+Json bucketSettings(const api::Bucket& bucket, const std::string& path) {
+    return {{"endpoint", bucket.endpoint},
+            {"bucket", bucket.bucket},
+            {"region", bucket.region},
+            {"path", path},
+            {"secretName", bucket.secretName}};
+}
+
+// Optional: a member must start even if somebody has deleted one of them.
+void addBucketMounts(const std::string& prefix, const api::Bucket& bucket,
+                     const std::string& encryption, std::vector<SecretMount>& out) {
+    if (!bucket.secretName.empty()) {
+        out.push_back({.name = prefix + "s3", .secret = bucket.secretName, .optional = true});
+    }
+    out.push_back({.name = prefix + "encryption", .secret = encryption, .optional = true});
+}
+
+std::string caOfSource(const api::Restore& restore) {
+    ScalableApp source;
+    source.name = restore.application;
+    return databaseCaName(source);
+}
+
+}  // namespace
+
+std::string bucketPath(const ScalableApp& app, const api::Bucket& bucket) {
+    return (bucket.path.empty() ? "" : bucket.path + "/") + app.namespace_ + "/" + app.name +
+           (app.uid.empty() ? "" : "/" + app.uid);
+}
+
+std::string encryptionSecretName(const ScalableApp& app) {
+    const auto& name = app.database->backup->encryptionSecretName;
+    return name.empty() ? backupName(app.name) : name;
+}
+
+Json repositorySettings(const ScalableApp& app) {
+    Json out{{"encryptionSecretName", encryptionSecretName(app)}};
+    if (const auto& bucket = app.database->backup->s3) {
+        out["s3"] = bucketSettings(*bucket, bucketPath(app, *bucket));
+    } else {
+        out["host"] = hostOf(app, backupName(app.name));
+    }
+    const std::string id = intentHash(out);
+    out["id"] = id;
+    return out;
+}
+
+std::vector<SecretMount> bucketMounts(const ScalableApp& app) {
+    std::vector<SecretMount> out;
+    if (const auto& bucket = app.database->backup->s3) {
+        addBucketMounts("", *bucket, encryptionSecretName(app), out);
+    }
+    return out;
+}
+
+std::optional<Json> repositoryReport(const ScalableApp& app, const Observed& observed) {
+    for (const auto& [pod, answer] : answersTo(observed, kBackupPoll)) {
+        auto report = base::parseJson(answer->body);
+        if (report &&
+            base::textAt(*report, "/id") == base::textAt(repositorySettings(app), "/id")) {
+            return std::make_optional<Json>(std::move(report).value());
+        }
+    }
+    return std::nullopt;
+}
+
+bool repositoryIsWritable(const ScalableApp& app, const Observed& observed) {
+    const auto report = repositoryReport(app, observed);
+    return report && base::boolAt(*report, "/writable").value_or(false);
+}
+
+std::vector<SecretMount> memberBackupMounts(const ScalableApp& app) {
+    auto out = app.database->backup ? bucketMounts(app) : std::vector<SecretMount>();
+    if (const auto& restore = app.database->restore) {
+        if (restore->s3) {
+            addBucketMounts("restore-", *restore->s3, restore->encryptionSecretName, out);
+        } else {
+            out.push_back({.name = "restore-ca", .secret = caOfSource(*restore), .optional = true});
+        }
+    }
+    return out;
+}
+
+Json restoreSettings(const ScalableApp& app) {
+    const auto& restore = *app.database->restore;
+    Json source{{"host", hostOf(app, backupName(restore.application))},
+                {"caSecretName", caOfSource(restore)}};
+    if (restore.s3) {
+        source = {{"s3", bucketSettings(*restore.s3, restore.s3->path)},
+                  {"encryptionSecretName", restore.encryptionSecretName}};
+    }
+    return {{"source", std::move(source)},
+            {"targetTime", restore.targetTime},
+            {"for", app.namespace_ + "/" + app.name}};
+}
+
+}  // namespace plan

@@ -1,0 +1,260 @@
+#include "plan/backup/state.h"
+
+#include <algorithm>
+#include <string>
+
+#include "api/condition.h"
+#include "base/text.h"
+#include "plan/backup/pods.h"
+#include "plan/backup/rehearsal.h"
+#include "plan/backup/repository.h"
+#include "plan/common/children.h"
+#include "plan/common/requeue.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+using namespace std::chrono_literals;
+
+constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestValue = 64;
+constexpr size_t kMostGaps = 8;
+constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
+constexpr auto kClockSkew = 1min;
+// A gap that a new backup has closed is over, but somebody should learn why WAL was lost.
+constexpr auto kReportGapFor = 24h;
+
+std::string messageAt(const Json& object, const char* pointer) {
+    return base::oneLine(textAt(object, pointer).substr(0, kLongestMessage));
+}
+
+std::optional<base::WallTime> timeAt(const Json& object, const char* pointer) {
+    base::WallTime out;
+    return base::parseTime(textAt(object, pointer), out) ? std::optional(out) : std::nullopt;
+}
+
+// A pod's answer enters the status only within the bounds of the schema.
+Json bounded(const Json& from, std::initializer_list<const char*> texts,
+             std::initializer_list<const char*> counts) {
+    Json out = Json::object();
+    for (const std::string name : texts) {
+        if (auto value = textAt(from, "/" + name); !value.empty()) {
+            out[name] = value.substr(0, kLongestValue);
+        }
+    }
+    for (const std::string name : counts) {
+        if (auto value = base::intAt(from, "/" + name)) {
+            out[name] = std::max<int64_t>(*value, 0);
+        }
+    }
+    return out;
+}
+
+Json catalogIn(const Json& from) {
+    Json out = bounded(from, {"earliest", "latest"}, {"count"});
+    if (const auto* last = base::at(from, "/last")) {
+        out["last"] = bounded(*last, {"name", "type", "startedAt", "finishedAt"},
+                              {"databaseBytes", "storedBytes"});
+    }
+    const auto& gaps = base::arrayAt(from, "/gaps");
+    for (size_t i = 0; i < std::min(gaps.size(), kMostGaps); ++i) {
+        if (Json gap = bounded(gaps[i], {"from", "to", "missing"}, {}); gap.contains("from")) {
+            out["gaps"].push_back(std::move(gap));
+        }
+    }
+    return out;
+}
+
+// While the pod cannot list the repository, the status keeps what it listed last.
+Json summaryOf(const ScalableApp& app, const std::optional<Json>& report) {
+    const auto set = backupSet(app);
+    const auto& bucket = app.database->backup->s3;
+    const std::string path = bucket ? bucketPath(app, *bucket) : "";
+    const std::string location =
+        bucket ? "s3://" + bucket->bucket + "/" + path : "PVC data-" + set.name + "-0";
+    Json out = Json::object();
+    if (report && report->contains("count")) {
+        out = catalogIn(*report);
+    } else if (textAt(app.lastStatus, "/backup/location") == location) {
+        out = catalogIn(app.lastStatus.at("backup"));
+    }
+    out["location"] = location;
+    out["pod"] = set.name + "-0";
+    if (bucket) {
+        out["path"] = path;
+    }
+    if (report && base::boolAt(*report, "/running").value_or(false)) {
+        out["running"] = true;
+    }
+    return out;
+}
+
+std::optional<Cause> reportedProblem(const Json& report) {
+    if (!report.contains("problem")) {
+        return std::nullopt;
+    }
+    Cause out{.reason = "BackupFailed",
+              .subject = "",
+              .detail = messageAt(report, "/problem/message"),
+              .since = ""};
+    for (const char* known : {"RepositoryUnavailable", "SecretMissing", "WrongPassphrase"}) {
+        out.reason = textAt(report, "/problem/reason") == known ? known : out.reason;
+    }
+    return out;
+}
+
+std::optional<Cause> overdue(const ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto started = timeAt(out.summary, "/last/startedAt");
+    if (!started || out.summary.contains("running")) {
+        return std::nullopt;
+    }
+    // An hour more, for a daily backup with a retention of one day.
+    auto due = *started + 24h * app.database->backup->retentionDays + 1h;
+    std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
+    const auto* cronJob = findChild(observed, "CronJob", backupName(app.name));
+    const auto scheduled =
+        cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
+    if (scheduled && *scheduled > *started + kClockSkew) {
+        // From the first run that was missed, or a frequent schedule would never be overdue.
+        const bool wasOverdue =
+            textAt(app.lastStatus, "/backup/missedSince") > textAt(out.summary, "/last/startedAt");
+        const auto missed = wasOverdue
+                                ? timeAt(app.lastStatus, "/backup/missedSince").value_or(*scheduled)
+                                : *scheduled;
+        out.summary["missedSince"] = base::formatTime(missed);
+        due = missed + kStartGrace;
+        why = "is from before the scheduled run of " + base::formatTime(missed);
+    }
+    if (observed.now < due) {
+        sooner(out.requeueAfter, untilAfter(due, observed.now));
+        return std::nullopt;
+    }
+    return Cause{.reason = "BackupOverdue",
+                 .subject = "",
+                 .detail = "the last backup, of " + base::formatTime(*started) + ", " + why,
+                 .since = ""};
+}
+
+std::optional<ExtraCondition> recentGap(base::WallTime now, TierState& out) {
+    const auto& gaps = base::arrayAt(out.summary, "/gaps");
+    const auto closed = gaps.empty() ? std::nullopt : timeAt(gaps.back(), "/to");
+    if (gaps.empty() || (closed && now >= *closed + kReportGapFor)) {
+        return std::nullopt;
+    }
+    if (closed) {
+        sooner(out.requeueAfter, untilAfter(*closed + kReportGapFor, now));
+    }
+    return ExtraCondition{
+        .type = kArchiveCondition,
+        .reason = "WalMissing",
+        .message = "the archive lacks " + textAt(gaps.back(), "/missing") + ": no moment after " +
+                   textAt(gaps.back(), "/from") + " can be restored until " +
+                   (closed ? base::formatTime(*closed) : "the next backup has finished")};
+}
+
+ExtraCondition archiveOf(const ScalableApp& app, const Observed& observed, TierState& out) {
+    const Json tag = primaryTag(app, observed, "archive").value_or(Json());
+    const auto error = messageAt(tag, "/error");
+    if (const auto since = base::intAt(tag, "/stalledSince")) {
+        const auto seconds = std::clamp<int64_t>(*since, 0, INT32_MAX * int64_t{2});
+        return {.type = kArchiveCondition,
+                .reason = "ArchiveStalled",
+                .message = "WAL has waited on the primary's volume since " +
+                           base::formatTime(base::WallTime(std::chrono::seconds(seconds))) +
+                           (error.empty() ? "" : ": " + error)};
+    }
+    if (auto gap = recentGap(observed.now, out)) {
+        return *gap;
+    }
+    const bool archives = textAt(tag, "/id") == textAt(repositorySettings(app), "/id");
+    return {.type = kArchiveCondition,
+            .value = archives,
+            .reason = archives ? "Archiving" : "NotArchivingYet",
+            .message = archives        ? "the primary archives its WAL"
+                       : error.empty() ? "no primary archives to this repository yet"
+                                       : error,
+            .unknown = !archives};
+}
+
+ExtraCondition rehearsalOf(const Json& last) {
+    const bool passed = base::boolAt(last, "/passed").value_or(false);
+    return {.type = kRehearsalCondition,
+            .value = passed,
+            .reason = passed ? "Restored" : "RehearsalFailed",
+            .message = passed ? "backup " + textAt(last, "/backup") + " was restored in " +
+                                    std::to_string(base::intAt(last, "/seconds").value_or(0)) +
+                                    " s, and the query returned " + textAt(last, "/message")
+                              : "Job " + textAt(last, "/job") + ": " + textAt(last, "/message")};
+}
+
+std::string progressOf(const ScalableApp& app, const Json& summary,
+                       const std::optional<Json>& report) {
+    if (!summary.contains("last")) {
+        const auto waiting = report ? messageAt(*report, "/waiting") : "waiting for the backup pod";
+        return "no backup yet, " + (waiting.empty() ? "taking the first one" : waiting);
+    }
+    return "last backup " + textAt(summary, "/last/finishedAt") +
+           (app.database->backup->s3 ? "" : ", on a PVC that does not survive the cluster");
+}
+
+// Ready stays True, so these are the only events about backups.
+void warnOnce(const ScalableApp& app, const char* type, const std::string& reason,
+              const std::string& message, TierState& out) {
+    const auto* before = api::findCondition(app.conditions, type);
+    if (before == nullptr || before->reason != reason) {
+        out.events.push_back(
+            {.warning = true, .reason = reason, .action = "Backup", .note = message});
+    }
+}
+
+std::optional<Cause> causeOf(const ScalableApp& app, const Observed& observed,
+                             const std::optional<Json>& report, TierState& out) {
+    const auto set = backupSet(app);
+    const auto late = overdue(app, observed, out);
+    auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, kBackupTier)));
+    if (ofPod && !ofPod->starting) {
+        return ofPod;
+    }
+    if (auto problem = report ? reportedProblem(*report) : std::nullopt) {
+        return problem;
+    }
+    return late ? late : growthProblem(set, observeSet(set, observed), observed);
+}
+
+}  // namespace
+
+TierState backupState(const ScalableApp& app, const Observed& observed) {
+    const auto report = repositoryReport(app, observed);
+    TierState out;
+    out.settled = true;
+    out.summary = summaryOf(app, report);
+    out.progress = progressOf(app, out.summary, report);
+    out.cause = causeOf(app, observed, report, out);
+    out.serving = out.summary.contains("last") && !out.cause;
+    if (!out.summary.contains("last")) {
+        out.doing = "WaitingForFirstBackup";
+    }
+    if (out.cause) {
+        warnOnce(app, kBackupCondition, out.cause->reason, out.cause->text(kBackupTier), out);
+    } else if (!out.serving || out.summary.contains("running")) {
+        out.pollEvery = 2s;
+    }
+    out.conditions.push_back(archiveOf(app, observed, out));
+    if (const Json last = lastRehearsal(app, observed); !last.is_null()) {
+        out.summary["rehearsal"] = last;
+        out.conditions.push_back(rehearsalOf(last));
+    }
+    for (const auto& condition : out.conditions) {
+        if (!condition.value && !condition.unknown) {
+            warnOnce(app, condition.type.c_str(), condition.reason, "backup: " + condition.message,
+                     out);
+        }
+    }
+    return out;
+}
+
+}  // namespace plan

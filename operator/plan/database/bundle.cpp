@@ -1,0 +1,158 @@
+#include "plan/database/bundle.h"
+
+#include "plan/common/children.h"
+#include "plan/database/observed.h"
+#include "plan/database/parameters.h"
+#include "plan/database/pods.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/secrets.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kSettingsAnnotation = "scalableapp.dev/settings.json";
+constexpr int64_t kUser = 999;
+constexpr int64_t kDefaultMaxConnections = 100;
+
+void addVolume(Json volume, const std::string& path, bool readOnly, Json& pod) {
+    Json mount{{"name", volume["name"]}, {"mountPath", path}};
+    if (readOnly) {
+        mount["readOnly"] = true;
+    }
+    pod["spec"]["containers"][0]["volumeMounts"].push_back(std::move(mount));
+    pod["spec"]["volumes"].push_back(std::move(volume));
+}
+
+Json containerOf(const ScalableApp& app, const BundlePod& pod) {
+    Json command = Json::array({kBundlePython, "-I", "-m", pod.module});
+    if (!pod.settings.is_null()) {
+        command.push_back("/etc/patroni/settings.json");
+    }
+    for (const auto& argument : pod.arguments) {
+        command.push_back(argument);
+    }
+    Json out{{"name", pod.container},
+             {"image", pod.needsPostgres ? app.database->image : pod.image},
+             {"command", std::move(command)},
+             {"resources", pod.resources},
+             {"securityContext", lockedContainer()}};
+    if (!pod.needsPostgres) {
+        out["env"] = Json::array({agentPassword(app)});
+    }
+    out.update(pod.containerFields);
+    return out;
+}
+
+}  // namespace
+
+void mountSecrets(const std::vector<SecretMount>& mounts, Json& pod) {
+    for (const auto& mount : mounts) {
+        Json secret{{"secretName", mount.secret}};
+        if (mount.optional) {
+            secret["optional"] = true;
+        }
+        addVolume({{"name", "secret-" + mount.name}, {"secret", std::move(secret)}},
+                  "/etc/scalableapp/" + mount.name, true, pod);
+    }
+}
+
+std::vector<SecretMount> certificateMounts(const ScalableApp& app) {
+    std::vector<SecretMount> out{{.name = "ca", .secret = databaseCaName(app)}};
+    if (const auto& tls = app.database->tls; tls && !tls->secretName.empty()) {
+        out.push_back({.name = "tls", .secret = tls->secretName, .optional = true});
+    }
+    return out;
+}
+
+std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& service) {
+    return {service, service + "." + app.namespace_, hostOf(app, service),
+            hostOf(app, service) + ".cluster.local"};
+}
+
+std::string bundleImage(const ScalableApp& app, const Observed& observed) {
+    if (const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+        members != nullptr && hasDuties(*members)) {
+        for (const auto& container :
+             base::arrayAt(*members, "/spec/template/spec/initContainers")) {
+            if (base::viewAt(container, "/name") == kInstallContainer) {
+                return base::textAt(container, "/image");
+            }
+        }
+    }
+    return newestBundleImage(observed);
+}
+
+base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
+    Json out{{"metadata", {{"labels", pod.labels}}},
+             {"spec",
+              {{"automountServiceAccountToken", false},
+               {"enableServiceLinks", false},
+               {"securityContext",
+                {{"runAsNonRoot", true},
+                 {"runAsUser", kUser},
+                 {"runAsGroup", kUser},
+                 {"fsGroup", kUser},
+                 {"fsGroupChangePolicy", "OnRootMismatch"},
+                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
+               {"containers", Json::array({containerOf(app, pod)})}}}};
+    out["spec"].update(pod.podFields);
+    // In memory, because keys and passphrases are written there.
+    addVolume({{"name", "tmp"}, {"emptyDir", {{"medium", "Memory"}}}}, "/tmp", false, out);
+    if (!pod.settings.is_null()) {
+        out["metadata"]["annotations"][kSettingsAnnotation] = base::dumpJson(pod.settings);
+        Json items = Json::array({annotationFile("settings.json", kSettingsAnnotation)});
+        addVolume({{"name", "settings"}, {"downwardAPI", {{"items", std::move(items)}}}},
+                  "/etc/patroni", true, out);
+    }
+    if (pod.needsPostgres) {
+        out["spec"]["initContainers"] = Json::array({installContainer(pod.image, pod.resources)});
+        addVolume({{"name", "patroni"}, {"emptyDir", Json::object()}}, "/patroni", true, out);
+    }
+    mountSecrets(pod.secrets, out);
+    return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.database->overrides),
+                         pod.labels);
+}
+
+SecretIntent loginSecret(const ScalableApp& app, const DatabaseLogin& login) {
+    const std::string port = std::to_string(kPostgresPort);
+    const std::string password = "${password:" + login.purpose + "}";
+    const std::string scheme = "postgresql://" + login.user + ":" + password + "@";
+    const std::string address = login.host + ":" + port + "/" + login.database;
+    return secretOf(app, login.secret, login.tier,
+                    {{"type", "postgresql"},
+                     {"provider", "scalableapp"},
+                     {"host", login.host},
+                     {"port", port},
+                     {"database", login.database},
+                     {"username", login.user},
+                     {"password", password},
+                     {"uri", scheme + address},
+                     {"ro-uri", scheme + login.readHost + ":" + port + "/" + login.readDatabase},
+                     {"jdbc-uri", "jdbc:postgresql://" + address + "?user=" + login.user +
+                                      "&password=" + password}});
+}
+
+std::optional<Json> primaryTag(const ScalableApp& app, const Observed& observed,
+                               const std::string& name) {
+    const auto cluster = databaseCluster(app, observed);
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return std::nullopt;
+    }
+    return std::make_optional<Json>(primary->duties.value(name, Json()));
+}
+
+int64_t maxConnections(const api::Database& database) {
+    for (const auto& parameter : database.parameters) {
+        if (auto amount = parameterAmount(parameter);
+            amount && parameter.name == "max_connections") {
+            return static_cast<int64_t>(*amount);
+        }
+    }
+    return kDefaultMaxConnections;
+}
+
+}  // namespace plan

@@ -1,0 +1,83 @@
+// What the pooler and the backups need of the database tier: its names, and pods that run a program
+// of the bundle (operator/patroni).
+//
+//   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(app, observed),
+//                                    .module = "pooler.main", .settings = settings});
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "base/result.h"
+#include "plan/database/names.h"
+#include "plan/plan.h"
+
+namespace plan {
+
+inline constexpr const char* kBundlePython = "/patroni/bin/python3";
+
+// A Secret as the folder /etc/scalableapp/NAME (operator/patroni/paths.py).
+struct SecretMount {
+    std::string name;
+    std::string secret;
+    // The program reports a missing Secret itself, with the field that names it.
+    bool optional = false;
+};
+
+// Into the first container of the template.
+void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
+
+// The application's CA, and the user's certificate if there is one.
+std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);
+
+// The names by which clients may address this Service.
+std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
+
+// The image that the members have, because both ends of pgBackRest must have the same version.
+std::string bundleImage(const api::ScalableApp& app, const Observed& observed);
+
+struct BundlePod {
+    base::Json labels;
+    std::string image;         // of the bundle
+    std::string container;     // its name
+    std::string module;        // of Python
+    base::Json settings = {};  // its argument, as a file; null: `arguments` instead
+    std::vector<std::string> arguments = {};
+    bool needsPostgres = false;  // it runs in the database's image
+    base::Json resources;
+    std::vector<SecretMount> secrets = {};
+    base::Json containerFields = base::Json::object();
+    base::Json podFields = base::Json::object();  // of its spec; `volumes` are added
+    api::Overrides overrides = {};
+};
+
+// Error: the patch of `overrides` cannot be applied.
+base::Result<base::Json> bundlePod(const api::ScalableApp& app, const BundlePod& pod);
+
+// A Secret with the application's login at these hosts, in the layout of the Service Binding
+// specification. Reads use `readDatabase`.
+struct DatabaseLogin {
+    std::string secret;
+    std::string tier;
+    std::string host;
+    std::string readHost;
+    std::string user = "app";
+    std::string purpose = "database";  // of its password
+    std::string database = "app";
+    std::string readDatabase = "app";
+};
+SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login);
+
+// A tag of the primary (operator/patroni/duties.py); null if it has none. Empty: no primary answers.
+std::optional<base::Json> primaryTag(const api::ScalableApp& app, const Observed& observed,
+                                     const std::string& name);
+
+int64_t maxConnections(const api::Database& database);
+
+}  // namespace plan

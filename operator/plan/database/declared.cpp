@@ -1,0 +1,197 @@
+#include "plan/database/declared.h"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+#include "base/text.h"
+#include "plan/database/bundle.h"
+#include "plan/database/observed.h"
+#include "plan/diff.h"
+#include "plan/stateful/secrets.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr size_t kLongestMessage = 200;
+
+struct FurtherLogin {
+    std::string role;
+    std::string database;
+};
+
+std::vector<FurtherLogin> loginsOf(const api::DatabaseObjects& objects) {
+    std::vector<FurtherLogin> out;
+    out.reserve(objects.databases.size() + objects.roles.size());
+    for (const auto& database : objects.databases) {
+        out.push_back({.role = database.name, .database = database.name});
+    }
+    for (const auto& role : objects.roles) {
+        out.push_back({.role = role.name, .database = "app"});
+    }
+    return out;
+}
+
+std::string secretNameOf(const ScalableApp& app, std::string role) {
+    std::ranges::replace(role, '_', '-');
+    return databaseBindingName(app) + "-" + role;
+}
+
+std::string purposeOf(const std::string& role) {
+    return "database-role-" + role;
+}
+
+// Null until the primary has seen the spec as it is now.
+const Json* resultOf(const ScalableApp& app, const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/objects");
+    return tag != nullptr && base::textAt(*tag, "/id") == base::textAt(objectSettings(app), "/id")
+               ? tag
+               : nullptr;
+}
+
+std::optional<Cause> causeIn(const Json& result) {
+    auto text = [&](const char* field) {
+        return base::oneLine(base::textAt(result, field).substr(0, kLongestMessage));
+    };
+    if (text("/reason") == "ExtensionMissing") {
+        return Cause{.reason = "ExtensionMissing",
+                     .subject = text("/subject"),
+                     .detail =
+                         "the image does not have it: correct its name, or set "
+                         "`database.image` to an image that has it",
+                     .since = "",
+                     .needsHelp = true};
+    }
+    if (text("/reason") == "CannotCreate") {
+        return Cause{.reason = "CannotCreate",
+                     .subject = text("/subject"),
+                     .detail = text("/message"),
+                     .since = ""};
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects) {
+    static const std::set<std::string> kPreloaded{
+        "citus",          "pg_cron",         "pg_duckdb",          "pg_hint_plan",
+        "pg_net",         "pg_qualstats",    "pg_search",          "pg_squeeze",
+        "pg_stat_kcache", "pg_stat_monitor", "pg_stat_statements", "pg_wait_sampling",
+        "pgaudit",        "pglogical",       "timescaledb",        "vchord"};
+    std::vector<std::string> out;
+    auto add = [&](const std::vector<std::string>& extensions) {
+        std::ranges::copy_if(extensions, std::back_inserter(out),
+                             [](const std::string& name) { return kPreloaded.contains(name); });
+    };
+    add(objects.extensions);
+    for (const auto& database : objects.databases) {
+        add(database.extensions);
+    }
+    return out;
+}
+
+Json objectSettings(const ScalableApp& app) {
+    const auto& objects = app.database->objects;
+    Json out{{"extensions", objects.extensions},
+             {"preloaded", preloadedExtensions(objects)},
+             {"databases", Json::array()},
+             {"roles", Json::array()},
+             {"owner", "ScalableApp " + app.name + " " + app.uid}};
+    for (const auto& database : objects.databases) {
+        out["databases"].push_back({{"name", database.name}, {"extensions", database.extensions}});
+    }
+    for (const auto& role : objects.roles) {
+        out["roles"].push_back({{"name", role.name}, {"access", role.access}});
+    }
+    const std::string id = intentHash(out);
+    out["id"] = id;
+    return out;
+}
+
+// Not as files: a library that reads /bindings would find several databases and no way to choose.
+std::vector<Binding> declaredBindings(const ScalableApp& app) {
+    std::vector<Binding> out;
+    for (const auto& login : loginsOf(app.database->objects)) {
+        std::string name = login.role;
+        std::ranges::transform(name, name.begin(),
+                               [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+        out.push_back({.type = kDatabaseTier,
+                       .secret = secretNameOf(app, login.role),
+                       .environment = {{"DATABASE_" + name + "_URL", "uri"}},
+                       .mounted = false});
+    }
+    return out;
+}
+
+std::vector<SecretIntent> declaredSecrets(const ScalableApp& app, const Observed& observed) {
+    std::vector<SecretIntent> out;
+    const auto& made = base::arrayAt(app.lastStatus, "/database/secrets");
+    for (const auto& login : loginsOf(app.database->objects)) {
+        const auto name = secretNameOf(app, login.role);
+        if (std::find(made.begin(), made.end(), Json(name)) == made.end() ||
+            secretMayBeMissing(observed, "StatefulSet", databaseName(app), name)) {
+            out.push_back(loginSecret(app, {.secret = name,
+                                            .tier = kDatabaseTier,
+                                            .host = hostOf(app, databaseWriteName(app)),
+                                            .readHost = hostOf(app, databaseReadName(app)),
+                                            .user = login.role,
+                                            .purpose = purposeOf(login.role),
+                                            .database = login.database,
+                                            .readDatabase = login.database}));
+        }
+    }
+    return out;
+}
+
+std::vector<PodRequest> passwordCommands(const ScalableApp& app, const Observed& observed,
+                                         const DatabaseCluster& cluster) {
+    std::vector<PodRequest> out;
+    const auto* result = resultOf(app, cluster);
+    if (result == nullptr) {
+        return out;
+    }
+    const auto& lacking = base::arrayAt(*result, "/needPassword");
+    // By the spec, because a pod's answer must not choose which password it is sent.
+    for (const auto& login : loginsOf(app.database->objects)) {
+        if (std::find(lacking.begin(), lacking.end(), Json(login.role)) == lacking.end()) {
+            continue;
+        }
+        const Json body{{"role", login.role},
+                        {"password", "${password:" + purposeOf(login.role) + "}"}};
+        if (auto command = databaseCommand(app, observed, cluster.primary()->name, "POST",
+                                           "/password", body)) {
+            command->id += "/" + login.role;
+            command->passwordAt = "/password";
+            out.push_back(std::move(*command));
+        }
+    }
+    return out;
+}
+
+void reportDeclared(const ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
+    if (app.database->objects.empty()) {
+        return;
+    }
+    if (app.management == api::Management::Manage) {
+        for (const auto& login : loginsOf(app.database->objects)) {
+            out.summary["secrets"].push_back(secretNameOf(app, login.role));
+        }
+    }
+    const auto* result = resultOf(app, cluster);
+    if (result != nullptr && !result->contains("reason") && !result->contains("needPassword")) {
+        return;
+    }
+    out.preparing = true;
+    out.doing = out.doing.empty() ? "CreatingObjects" : out.doing;
+    if (result != nullptr && (!out.cause || out.cause->starting)) {
+        auto cause = causeIn(*result);
+        out.cause = cause ? cause : out.cause;
+    }
+}
+
+}  // namespace plan

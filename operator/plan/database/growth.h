@@ -1,0 +1,17 @@
+// The size that the members' PVCs need, with `storage.maxSizeGiB`.
+//
+//   plan::growVolumes(plan::withRoomToGrow(app, set, view, cluster), view, observed, intents);
+//
+// Thread safety: pure function.
+#pragma once
+
+#include "plan/database/patroni.h"
+#include "plan/stateful/member_set.h"
+
+namespace plan {
+
+// `set` with the size that all of its PVCs should have now.
+MemberSet withRoomToGrow(const api::ScalableApp& app, MemberSet set, const SetView& view,
+                         const DatabaseCluster& cluster);
+
+}  // namespace plan

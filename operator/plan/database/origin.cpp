@@ -1,0 +1,102 @@
+#include "plan/database/origin.h"
+
+#include <algorithm>
+#include <string>
+
+#include "base/text.h"
+#include "plan/database/settings.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestValue = 64;
+
+// What a member with the current template wrote when it gave up, after `prefix`.
+std::string lastWords(const SetView& view, const std::string& prefix) {
+    const auto outdated = outdatedMembers(view);
+    for (const auto* pod : view.pods) {
+        if (std::ranges::find(outdated, pod) != outdated.end()) {
+            continue;
+        }
+        for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
+            for (const char* field :
+                 {"/state/terminated/message", "/lastState/terminated/message"}) {
+                if (const auto message = base::textAt(container, field);
+                    message.starts_with(prefix)) {
+                    return base::oneLine(message.substr(prefix.size(), kLongestMessage));
+                }
+            }
+        }
+    }
+    return "";
+}
+
+void reportFirstStart(const ScalableApp& app, const SetView& view, TierState& out) {
+    if (auto why = lastWords(view, "restore failed: "); !why.empty()) {
+        out.cause = Cause{.reason = "RestoreFailed",
+                          .subject = "",
+                          .detail = why,
+                          .since = "",
+                          .needsHelp = true};
+    } else if (why = lastWords(view, "initdb failed: "); !why.empty()) {
+        out.cause = Cause{
+            .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
+    } else if (app.database->restore && out.doing == "WaitingForPrimary") {
+        out.doing = "Restoring";
+    }
+}
+
+void reportRestore(const ScalableApp& app, const DatabaseMember& primary, TierState& out) {
+    const auto* record = base::at(primary.duties, "/restored");
+    if (record != nullptr && base::textAt(*record, "/for") == app.namespace_ + "/" + app.name) {
+        for (const char* field : {"backup", "targetTime", "lastTransactionAt", "finishedAt"}) {
+            if (auto value = base::textAt(*record, std::string("/") + field); !value.empty()) {
+                out.summary["restored"][field] = value.substr(0, kLongestValue);
+            }
+        }
+        out.summary["restored"]["seconds"] =
+            std::max<int64_t>(base::intAt(*record, "/seconds").value_or(0), 0);
+    }
+    const auto& restore = app.database->restore;
+    if (restore && (!out.summary.contains("restored") ||
+                    base::textAt(out.summary, "/restored/targetTime") != restore->targetTime)) {
+        out.doing = out.doing.empty() ? "Restoring" : out.doing;
+        out.cause = Cause{.reason = "RestoreNotApplied",
+                          .subject = "",
+                          .detail =
+                              "the PVCs already have other data, which a restore never "
+                              "overwrites: restore under another name, or remove "
+                              "`database.restore` to use this data",
+                          .since = "",
+                          .needsHelp = true};
+    }
+}
+
+}  // namespace
+
+void reportOrigin(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+                  const std::optional<Json>& settings, TierState& out) {
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        if (base::intAt(app.lastStatus, "/database/timeline").value_or(0) == 0) {
+            reportFirstStart(app, view, out);
+        }
+        return;
+    }
+    reportRestore(app, *primary, out);
+    const auto locale = settings && !settings->empty() ? localeIn(*settings) : "";
+    if (!locale.empty() && locale != app.database->locale && !out.cause) {
+        out.cause = Cause{.reason = "LocaleFixed",
+                          .subject = app.database->locale,
+                          .detail = "the database was created with " +
+                                    base::oneLine(locale.substr(0, kLongestValue)) +
+                                    ", which cannot change: set `database.locale` back",
+                          .since = ""};
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,182 @@
+#include "plan/database/settings.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include "base/quantity.h"
+#include "plan/backup/repository.h"
+#include "plan/database/declared.h"
+#include "plan/database/pods.h"
+#include "plan/pooler/binding.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kDuties = "scalableapp";
+// Written once, with the first settings. A database without it keeps the first release's defaults,
+// because the newer ones need a restart.
+constexpr const char* kCreated = "scalableapp_created";
+constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
+constexpr const char* kArchiveCommand =
+    R"(/patroni/bin/pgbackrest --config=/tmp/scalableapp/archive.conf --stanza=app archive-push "%p")";
+constexpr int64_t kLeastTunedMiB = 512;  // below it PostgreSQL's own defaults fit
+
+std::string parameterIn(const Json& settings, const std::string& name) {
+    return base::textAt(settings, "/postgresql/parameters/" + name);
+}
+
+// 0: there is no limit.
+int64_t memoryLimitMiB(const api::Database& database) {
+    auto limit =
+        base::Quantity::parse(base::textAt(memberResources(database.resources), "/limits/memory"));
+    return limit ? wholeMiB(*limit) : 0;
+}
+
+void followMemoryLimit(const api::Database& database, Json& parameters) {
+    const int64_t limit = memoryLimitMiB(database);
+    if (limit < kLeastTunedMiB) {
+        return;
+    }
+    auto byDefault = [&](const char* name, int64_t mebibytes) {
+        if (!parameters.contains(name)) {
+            parameters[name] = std::to_string(mebibytes) + "MB";
+        }
+    };
+    byDefault("shared_buffers", limit / 4);
+    byDefault("effective_cache_size", limit * 3 / 4);
+    byDefault("maintenance_work_mem", std::clamp<int64_t>(limit / 16, 64, 1024));
+    byDefault("work_mem", std::clamp<int64_t>(limit / 512, 4, 64));
+}
+
+// A library stays when its extension leaves the spec, because tables may depend on it.
+void preload(const api::Database& database, const Json& present, Json& parameters) {
+    std::vector<std::string> names;
+    std::istringstream before(parameterIn(present, "shared_preload_libraries"));
+    for (std::string name; std::getline(before, name, ',');) {
+        names.push_back(name);
+    }
+    for (const auto& name : preloadedExtensions(database.objects)) {
+        if (std::ranges::find(names, name) == names.end()) {
+            names.insert(name == "citus" ? names.begin() : names.end(),
+                         name);  // it has to be first
+        }
+    }
+    std::string list;
+    for (const auto& name : names) {
+        list += (list.empty() ? "" : ",") + name;
+    }
+    if (!list.empty()) {
+        parameters["shared_preload_libraries"] = list;
+    }
+    if (std::ranges::find(names, "pg_cron") != names.end()) {
+        parameters["cron.database_name"] = "app";
+        parameters["cron.use_background_workers"] = "on";  // it has no password to log in with
+    }
+}
+
+void archive(bool modeIsOn, bool hasRepository, Json& parameters) {
+    if (modeIsOn) {
+        parameters["archive_mode"] = "on";
+        parameters["archive_command"] = hasRepository ? kArchiveCommand : "true";
+    }
+    if (hasRepository) {
+        parameters["archive_timeout"] = "60s";
+    }
+}
+
+// `repository`: where WAL is archived, or null.
+Json settingsOf(const ScalableApp& app, const Json& present, const Json& repository, bool onlyTls) {
+    const auto& database = *app.database;
+    Json out = patroniSettings(database);
+    if (onlyTls) {
+        out["postgresql"]["pg_hba"].back() = kTlsRule;
+    }
+    auto& parameters = out["postgresql"]["parameters"];
+    const bool hasNewDefaults = present.contains(kCreated);
+    if (hasNewDefaults) {
+        parameters["wal_level"] = "logical";
+        followMemoryLimit(database, parameters);
+    }
+    archive(hasNewDefaults || database.backup || parameterIn(present, "archive_mode") == "on",
+            !repository.is_null(), parameters);
+    preload(database, present, parameters);
+    Json duties = Json::object();
+    if (database.backup) {
+        duties["backupServer"] = true;
+    }
+    if (!repository.is_null()) {
+        duties["archive"] = repository;
+    }
+    if (!database.objects.empty()) {
+        duties["objects"] = objectSettings(app);
+    }
+    if (database.pooler && database.pooler->mode == api::kTransactionMode) {
+        duties["poolers"] = poolerSelector(app);
+    }
+    if (database.maxSizeGiB) {
+        duties["reportDiskUsage"] = true;
+    }
+    out[kDuties] = base::dumpJson(duties);
+    return out;
+}
+
+// WAL that cannot be archived fills the volume, so the members keep their repository until the
+// backup pod has written to the new one.
+Json repositoryInForce(const ScalableApp& app, const Observed& observed, const Json& present) {
+    if (!app.database->backup) {
+        return nullptr;
+    }
+    if (repositoryIsWritable(app, observed)) {
+        return repositorySettings(app);
+    }
+    auto duties = base::parseJson(base::textAt(present, std::string("/") + kDuties));
+    const auto* before = duties ? base::at(*duties, "/archive") : nullptr;
+    return before == nullptr ? Json() : *before;
+}
+
+bool asksForOnlyTls(const api::Database& database) {
+    return database.tls && database.tls->required;
+}
+
+}  // namespace
+
+Json firstSettings(const ScalableApp& app) {
+    const Json created{{"locale", app.database->restore ? "" : app.database->locale}};
+    Json origin{{kCreated, created}};
+    origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
+    Json out = settingsOf(app, origin, nullptr, asksForOnlyTls(*app.database));
+    out[kCreated] = created;
+    return out;
+}
+
+Json wantedSettings(const ScalableApp& app, const Observed& observed,
+                    const DatabaseCluster& cluster, const Json& present) {
+    // A member without TLS would refuse every client.
+    const bool allHaveTls = cluster.primary() != nullptr &&
+                            std::ranges::all_of(cluster.members, [](const DatabaseMember& member) {
+                                return member.duties.contains("tls");
+                            });
+    return settingsOf(app, present, repositoryInForce(app, observed, present),
+                      asksForOnlyTls(*app.database) && (allHaveTls || requiresTls(present)));
+}
+
+bool requiresTls(const Json& settings) {
+    const auto& rules = base::arrayAt(settings, "/postgresql/pg_hba");
+    return !rules.empty() && rules.back() == kTlsRule;
+}
+
+std::string localeIn(const Json& settings) {
+    return base::stringAt(settings, std::string("/") + kCreated + "/locale")
+        .value_or(api::kDefaultLocale);
+}
+
+bool needsDuties(const api::Database& database) {
+    return database.backup || database.pooler || database.tls || database.maxSizeGiB ||
+           !database.objects.empty();
+}
+
+}  // namespace plan

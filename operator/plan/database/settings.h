@@ -1,0 +1,34 @@
+// Patroni's dynamic configuration, which all members share: what depends on when the database was
+// created and on how far a change has got.
+//
+//   Json wanted = plan::wantedSettings(app, observed, cluster, present);
+//   Json patch = plan::settingsPatch(present, wanted);
+//
+// Its key `scalableapp` has the settings of operator/patroni/duties.py as JSON text, so that a patch
+// replaces them as a whole. Thread safety: pure functions.
+#pragma once
+
+#include <string>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/database/patroni.h"
+#include "plan/plan.h"
+
+namespace plan {
+
+// Those that a new database starts with.
+base::Json firstSettings(const api::ScalableApp& app);
+
+base::Json wantedSettings(const api::ScalableApp& app, const Observed& observed,
+                          const DatabaseCluster& cluster, const base::Json& present);
+
+bool requiresTls(const base::Json& settings);
+
+// The locale that the database was created with; empty: it was restored from a backup.
+std::string localeIn(const base::Json& settings);
+
+// The spec asks for something that only members with operator/patroni/duties.py can do.
+bool needsDuties(const api::Database& database);
+
+}  // namespace plan

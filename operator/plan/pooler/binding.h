@@ -1,0 +1,33 @@
+// What the database tier needs of the pooler: when the application connects through it.
+//
+//   auto secret = plan::poolerIsBound(app) ? plan::poolerName(app) : plan::databaseBindingName(app);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <string>
+
+#include "api/labels.h"
+#include "api/scalable_app.h"
+
+namespace plan {
+
+inline constexpr const char* kPoolerTier = "pooler";
+
+// Of its Deployment, its Service and its Secret.
+inline std::string poolerName(const api::ScalableApp& app) {
+    return app.name + "-pooler";
+}
+
+inline std::string poolerSelector(const api::ScalableApp& app) {
+    return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + "=" + kPoolerTier;
+}
+
+// An application whose database already serves changes over only after a pooler has been ready.
+inline bool poolerIsBound(const api::ScalableApp& app) {
+    return app.database && app.database->pooler &&
+           (base::boolAt(app.lastStatus, "/pooler/bound").value_or(false) ||
+            base::intAt(app.lastStatus, "/database/timeline").value_or(0) == 0);
+}
+
+}  // namespace plan

@@ -1,0 +1,159 @@
+#include "plan/pooler/pooler.h"
+
+#include <algorithm>
+
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pooler/binding.h"
+#include "plan/pooler/pods.h"
+#include "plan/stateful/secrets.h"
+#include "plan/stateful/stateful_set.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kCondition = "PoolerReady";
+// For the superuser, the agents, migrations and DATABASE_DIRECT_URL.
+constexpr int64_t kReservedConnections = 10;
+
+bool wanted(const ScalableApp& app) {
+    return app.database && app.database->pooler;
+}
+
+std::optional<Cause> poolProblem(const api::Database& database, const api::Pooler& pooler) {
+    const int64_t room = maxConnections(database) - kReservedConnections;
+    if (pooler.replicas * pooler.poolSize <= room) {
+        return std::nullopt;
+    }
+    return Cause{
+        .reason = "PoolTooLarge",
+        .subject = "",
+        .detail =
+            std::to_string(pooler.replicas) + " pods with `poolSize` " +
+            std::to_string(pooler.poolSize) + " need more than the " + std::to_string(room) +
+            " connections that the database has for them: lower `database.pooler.poolSize` to " +
+            std::to_string(std::max<int64_t>(room / pooler.replicas, 1)) +
+            ", or raise `max_connections` in `database.parameters`",
+        .since = "",
+        .needsHelp = true};
+}
+
+Json serviceOf(const ScalableApp& app) {
+    Json out = childOf(app, "v1", "Service", poolerName(app), kPoolerTier);
+    out["spec"] = {{"selector", selectorFor(app, kPoolerTier)},
+                   {"ports", Json::array({{{"name", "postgresql"},
+                                           {"port", kPostgresPort},
+                                           {"targetPort", kPostgresPort},
+                                           {"protocol", "TCP"}}})}};
+    return out;
+}
+
+TierIntents intents(const ScalableApp& app, const Observed& observed) {
+    const auto& pooler = *app.database->pooler;
+    const auto name = poolerName(app);
+    TierIntents out;
+    if (secretMayBeMissing(observed, "Deployment", name, name)) {
+        out.secrets.push_back(loginSecret(app, {.secret = name,
+                                                .tier = kPoolerTier,
+                                                .host = hostOf(app, name),
+                                                .readHost = hostOf(app, name),
+                                                .readDatabase = "app_ro"}));
+    }
+    auto deployment = poolerDeployment(app, pooler, observed);
+    out.problem =
+        deployment ? poolProblem(*app.database, pooler) : invalidPatch(deployment.error().message);
+    if (out.problem) {
+        return out;
+    }
+    const Opening members{.ports = {kPatroniPort},
+                          .from = podsWith(selectorFor(app, kDatabaseTier))};
+    out.objects = {
+        serviceOf(app),
+        closedTo(
+            app, name, kPoolerTier,
+            {.application = {kPostgresPort}, .operator_ = {kPatroniPort}, .further = {members}},
+            observed.environment.operatorNamespace),
+        memberBudget(app, {.tier = kPoolerTier, .id = "", .name = name, .binding = ""}, name),
+        std::move(deployment).value()};
+    out.scales.push_back({"apps/v1", "Deployment", app.namespace_, name, pooler.replicas});
+    return out;
+}
+
+TierState state(const ScalableApp& app, const Observed& observed) {
+    const int64_t replicas = app.database->pooler->replicas;
+    const auto workload = workloadOf(poolerName(app), childrenOf(observed, kPoolerTier));
+    const int64_t ready = countAt(workload.deployment, "/status/readyReplicas");
+    TierState out;
+    out.serving = ready > 0;
+    out.doing = unfinished(workload, replicas, ready, replicas);
+    out.settled = out.doing.empty();
+    out.progress = countOf(ready, replicas);
+    out.cause = rootCause(workload);
+    // Its pods get ready by a query, so without a primary the cause is the database's.
+    if (out.cause && (out.cause->starting || out.cause->reason == "NotReady") &&
+        !primaryTag(app, observed, "tls")) {
+        out.cause.reset();
+    }
+    out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
+                   {"ready", ready},
+                   {"summary", std::to_string(ready) + "/" + std::to_string(replicas)},
+                   {"bound", poolerIsBound(app) || ready > 0}};
+    out.singlePoints =
+        replicas > 1
+            ? sharedPlaces(kPoolerTier, workload.readyPods)
+            : std::vector<SinglePoint>{{kPoolerTier, "the only pod",
+                                        "no query reaches the database while it restarts or "
+                                        "moves; `replicas` of 2 or more removes it"}};
+    out.endpoints = {{kPoolerTier, "postgresql://" + hostOf(app, poolerName(app)) + ":" +
+                                       std::to_string(kPostgresPort) + "/app"}};
+    return out;
+}
+
+bool connectsThroughPooler(const ScalableApp& app, const Json& pod) {
+    const auto phase = base::viewAt(pod, "/status/phase");
+    if (base::viewAt(pod, "/kind") != "Pod" || phase == "Succeeded" || phase == "Failed") {
+        return false;
+    }
+    const auto& variables = base::arrayAt(pod, "/spec/containers/0/env");
+    return std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
+        return base::viewAt(variable, "/valueFrom/secretKeyRef/name") == poolerName(app);
+    });
+}
+
+// Until the rollout has given every pod the direct address.
+std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+    const bool used =
+        app.database && std::ranges::any_of(observed.children, [&](const Json& child) {
+            return connectsThroughPooler(app, child);
+        });
+    return used ? childrenOf(observed, kPoolerTier) : std::vector<const Json*>();
+}
+
+std::optional<Hop> hop(const HopEvidence& seen) {
+    return hopByCondition(seen, kPoolerTier, kCondition);
+}
+
+}  // namespace
+
+Tier poolerTier() {
+    return {.name = kPoolerTier,
+            .condition = kCondition,
+            .field = "database.pooler",
+            .wanted = wanted,
+            .intents = intents,
+            .state = state,
+            .lingering = lingering,
+            .hop = hop,
+            .probePort = "admin",
+            .remedies = {
+                {"PoolTooLarge", "lower `database.pooler.poolSize`, or raise `max_connections`"}}};
+}
+
+}  // namespace plan

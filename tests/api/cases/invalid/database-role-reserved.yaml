@@ -1,0 +1,7 @@
+# `name` is reserved
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  database: {roles: [{name: postgres}]}

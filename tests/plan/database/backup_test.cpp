@@ -1,0 +1,131 @@
+// When members archive, and what the status says about backups.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/backup/repository.h"
+#include "plan/database/members.h"
+
+namespace database_test {
+namespace {
+
+using base::Json;
+using testing::HasSubstr;
+using namespace std::chrono_literals;
+
+constexpr const char* kBucket =
+    R"({"replicas": 0, "backup": {"encryptionSecretName": "phrase", "s3": {"bucket": "b", "path": "p"}}})";
+
+class Backups : public testing::Test {
+  protected:
+    void start(const std::string& database, const std::string& tags = "") {
+        shop = app(database);
+        seen = running(shop, {{"leader", {.tags = tags}}});
+    }
+
+    std::string ago(std::chrono::seconds time) const { return base::formatTime(seen.now - time); }
+
+    void report(Json answer) {
+        answer["id"] = answer.value("id", plan::repositorySettings(shop)["id"]);
+        seen.answers["backup/status/shop-backup-0"] = {200, base::dumpJson(answer)};
+    }
+
+    Json backupFrom(std::chrono::seconds age) const {
+        return {{"count", 1}, {"last", {{"startedAt", ago(age)}, {"finishedAt", ago(age)}}}};
+    }
+
+    plan::Plan next() {
+        auto out = plan::planApp(shop, seen);
+        shop.lastStatus = out.status;
+        return out;
+    }
+
+    api::ScalableApp shop;
+    plan::Observed seen;
+};
+
+TEST_F(Backups, MembersArchiveOnlyToARepositoryThatWasWritten) {
+    start(kBucket);
+    report({{"problem", {{"reason", "RepositoryUnavailable"}, {"message", "403"}}}});
+    EXPECT_EQ(settingsSent(next()), Json::object());
+    EXPECT_EQ(conditionOf(next(), "BackupReady"), "RepositoryUnavailable");
+    report({{"writable", true}, {"id", "of another bucket"}});
+    EXPECT_EQ(settingsSent(next()), Json::object());
+
+    report({{"writable", true}});
+    const Json sent = settingsSent(next());
+    EXPECT_THAT(base::textAt(sent, "/postgresql/parameters/archive_command"),
+                HasSubstr("archive-push"));
+    EXPECT_THAT(base::textAt(sent, "/scalableapp"), HasSubstr("p/ns/shop/app-uid"));
+
+    auto& settings = seen.answers["database/shop-pg-0/config"].body;
+    auto inForce = *base::parseJson(settings);
+    inForce.merge_patch(sent);
+    settings = base::dumpJson(inForce);
+    seen.answers.erase("backup/status/shop-backup-0");
+    EXPECT_EQ(settingsSent(next()), Json::object()) << "a silent backup pod must not open a gap";
+    shop = app(R"({"replicas": 0})");
+    EXPECT_EQ(base::textAt(settingsSent(next()), "/postgresql/parameters/archive_command"), "true");
+}
+
+TEST_F(Backups, AreOverdueTenMinutesAfterTheFirstMissedRun) {
+    start(R"({"replicas": 0, "backup": {"schedule": "*/5 * * * *"}})");
+    report(backupFrom(4min));
+    EXPECT_EQ(conditionOf(next(), "BackupReady"), "Serving");
+    for (const char* reason : {"Serving", "Serving", "BackupOverdue"}) {
+        (*find(seen, "CronJob", "shop-backup"))["status"]["lastScheduleTime"] = ago(0s);
+        EXPECT_EQ(conditionOf(next(), "BackupReady"), reason);
+        seen.now += 5min;
+    }
+    report(backupFrom(1min));
+    EXPECT_EQ(conditionOf(next(), "BackupReady"), "Serving");
+    seen.now += 15 * 24h;
+    EXPECT_THAT(conditionOf(next(), "BackupReady", "message"),
+                HasSubstr("older than `retentionDays`"));
+}
+
+TEST_F(Backups, AStallAndAGapAreNamedAndTheGapForADay) {
+    start(kBucket, R"({"archive": {"stalledSince": 1800000000, "error": "no route"}})");
+    EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),
+                HasSubstr("since 2027-01-15T08:00:00Z: no route"));
+    start(kBucket,
+          R"({"archive": {"id": ")" + base::textAt(plan::repositorySettings(shop), "/id") + "\"}}");
+    Json answer = backupFrom(1h);
+    answer["gaps"] = Json::array({{{"from", ago(2h)}, {"to", ago(1h)}, {"missing", "0001"}}});
+    report(answer);
+    EXPECT_EQ(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
+    seen.now += 23h;
+    EXPECT_EQ(conditionOf(next(), "ArchiveHealthy", "status"), "True");
+}
+
+TEST_F(Backups, ARehearsalsResultOutlivesItsJob) {
+    start(kBucket);
+    const auto first = next();
+    EXPECT_EQ((*find(first, "CronJob", "shop-rehearsal"))["spec"]["suspend"], true)
+        << "nothing to restore yet";
+    seen.children.push_back(*base::parseJson(R"({"apiVersion": "batch/v1", "kind": "Job",
+        "metadata": {"name": "r", "labels": {"scalableapp.dev/tier": "backup", "scalableapp.dev/role": "rehearsal"}},
+        "status": {"conditions": [{"type": "Failed", "status": "True", "reason": "DeadlineExceeded",
+                                   "lastTransitionTime": "2027-01-15T07:00:00Z"}]}})"));
+    EXPECT_THAT(conditionOf(next(), "RehearsalPassed", "message"), HasSubstr("timeoutSeconds"));
+    seen.children.pop_back();
+    EXPECT_EQ(conditionOf(next(), "RehearsalPassed"), "RehearsalFailed");
+}
+
+TEST_F(Backups, TheirVolumeIsRetainedWhenTheDataIsDeleted) {
+    const auto plan =
+        plan::planApp(app(R"({"backup": {}})", R"({"deletionPolicy": "Delete"})"), {});
+    EXPECT_EQ(base::textAt(*find(plan, "StatefulSet", "shop-backup"),
+                           "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted"),
+              "Retain");
+}
+
+TEST_F(Backups, ARestoreOntoExistingDataIsNotReady) {
+    const std::string database = R"({"replicas": 0, "restore": {"from": {"application": "old"}}})";
+    start(database);
+    EXPECT_EQ(conditionOf(next(), "Stalled"), "RestoreNotApplied");
+    start(database, R"({"restored": {"for": "ns/shop", "backup": "F"}})");
+    EXPECT_EQ(conditionOf(next(), "Stalled"), "");
+}
+
+}  // namespace
+}  // namespace database_test

@@ -1,0 +1,78 @@
+// Who connects through the pooler, and from when until when.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/database/members.h"
+
+namespace database_test {
+namespace {
+
+using base::Json;
+
+std::string secretOf(const Json& workload, const std::string& variable) {
+    for (const auto& one : base::arrayAt(workload, "/spec/template/spec/containers/0/env")) {
+        if (one["name"] == variable) {
+            return base::textAt(one, "/valueFrom/secretKeyRef/name");
+        }
+    }
+    return "";
+}
+
+TEST(Pooler, MigrationsConnectDirectly) {
+    const auto objects =
+        plan::objectsOf(app(R"({"pooler": {}})", R"({"migration": {"command": ["m"]}})"));
+    std::vector<std::string> secrets;
+    for (const auto& [object] : objects.intents) {
+        if (!secretOf(object, "DATABASE_URL").empty()) {
+            secrets.push_back(secretOf(object, "DATABASE_URL"));
+            EXPECT_EQ(secretOf(object, "DATABASE_DIRECT_URL"), "shop-database");
+        }
+    }
+    EXPECT_THAT(secrets, testing::ElementsAre("shop-database", "shop-pooler"));
+}
+
+TEST(Pooler, ARunningApplicationChangesOverOnceOneIsReadyAndKeepsItUntilItHasLeft) {
+    auto shop = app(R"({"replicas": 0, "pooler": {}})");
+    shop.lastStatus = {{"database", {{"timeline", 3}}}};
+    auto seen = running(shop, {{"leader"}});
+    auto webSecret = [&] {
+        shop.lastStatus = plan::planApp(shop, seen).status;
+        const auto plan = plan::planApp(shop, seen);
+        return secretOf(*find(plan, "Deployment", "shop-web"), "DATABASE_URL");
+    };
+    EXPECT_EQ(webSecret(), "shop-database");
+    for (const int ready : {1, 0}) {
+        (*find(seen, "Deployment", "shop-pooler"))["status"]["readyReplicas"] = ready;
+        EXPECT_EQ(webSecret(), "shop-pooler");
+    }
+
+    const auto without = app(R"({"replicas": 0})");
+    EXPECT_EQ(plan::planApp(without, seen).removals.size(), 4U);
+    seen.children.push_back(*base::parseJson(R"({"kind": "Pod", "metadata": {"name": "old"},
+        "spec": {"containers": [{"env": [{"valueFrom": {"secretKeyRef": {"name": "shop-pooler"}}}]}]}})"));
+    EXPECT_EQ(plan::planApp(without, seen).removals.size(), 0U);
+}
+
+TEST(Pooler, PoolsThatTheDatabaseCannotServeAreRefused) {
+    EXPECT_THAT(plan::objectsOf(app(R"({"pooler": {"poolSize": 46}})")).refusals,
+                testing::ElementsAre(testing::HasSubstr("lower `database.pooler.poolSize` to 45")));
+    EXPECT_TRUE(
+        plan::objectsOf(
+            app(R"({"pooler": {"poolSize": 46}, "parameters": [{"name": "max_connections", "value": "200"}]})"))
+            .refusals.empty());
+}
+
+TEST(Pooler, ANewBundleDoesNotRestartIt) {
+    const auto shop = app(R"({"replicas": 0, "pooler": {}})");
+    auto seen = running(shop, {{"leader"}});
+    (*find(seen, "StatefulSet",
+           "shop-pg"))["spec"]["template"]["spec"]["initContainers"][0]["image"] = "newer";
+    const auto plan = plan::planApp(shop, seen);
+    EXPECT_EQ(find(plan, "Deployment", "shop-pooler")->at("spec").at("template"),
+              (*find(seen, "Deployment", "shop-pooler"))["spec"]["template"]);
+    EXPECT_THAT(conditionOf(plan, "RestartPending", "message"),
+                testing::HasSubstr("--tier pooler"));
+}
+
+}  // namespace
+}  // namespace database_test
