@@ -55,6 +55,20 @@ void strip(Json& value) {
     }
 }
 
+// The password salt is random, and so is what is derived from it. counts() shows a second creation.
+void maskRandomData(Json& object) {
+    if (base::textAt(object, "/kind") != "Secret" && base::at(object, "/data/salt") == nullptr) {
+        return;
+    }
+    for (const char* field : {"data", "stringData"}) {
+        if (object.contains(field)) {
+            for (auto& value : object[field]) {
+                value = "random";
+            }
+        }
+    }
+}
+
 std::string collectionIn(const std::string& target) {
     return test::Target(target).plural;
 }
@@ -303,6 +317,7 @@ std::string Scenario::state() const {
         }
         for (auto object : objects) {
             strip(object);
+            maskRandomData(object);
             // Sorted by name: the order of fields is no difference.
             out[collection][base::stringAt(object, "/metadata/name").value_or("")] =
                 nlohmann::json::parse(object.dump());
@@ -315,7 +330,8 @@ Counts Scenario::counts() const {
     Counts out;
     for (const auto& request : server_->requests()) {
         auto kind = collectionIn(request.target);
-        if (isAside(kind)) {
+        // The operator may not read Secrets, so it asks by a dry run whether one exists.
+        if (isAside(kind) || request.target.find("dryRun=") != std::string::npos) {
             continue;
         }
         if (request.status == 201) {
