@@ -46,7 +46,7 @@ class Backup:
     stored_bytes: int
     first: Segment
     stop_position: int
-    is_current: bool = True  # false: the database was created anew since
+    is_current: bool = True  # false: the database has been recreated since
     # The rest is what the archive adds to it.
     latest: int = 0  # 0: it lacks WAL that it needs to start
     last: Segment = (0, 0)

@@ -72,7 +72,7 @@ class Repository:
         except pgbackrest.Problem as problem:
             if problem.code != STANZA_MISMATCH:
                 raise
-            # The database began anew. The backups of the one before it stay until they expire.
+            # The database was recreated. The backups of the previous one stay until they expire.
             self.configuration.run("stanza-upgrade")
         self.writable = True
 

@@ -17,7 +17,7 @@ Json bucketSettings(const api::Bucket& bucket, const std::string& path) {
             {"secretName", bucket.secretName}};
 }
 
-// Optional: a member must start even if somebody has deleted one of them.
+// Optional: a member must start even if one of these Secrets has been deleted.
 void addBucketMounts(const std::string& prefix, const api::Bucket& bucket,
                      const std::string& encryption, std::vector<SecretMount>& out) {
     if (!bucket.secretName.empty()) {

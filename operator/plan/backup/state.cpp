@@ -25,7 +25,7 @@ constexpr size_t kLongestValue = 64;
 constexpr size_t kMostGaps = 8;
 constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
 constexpr auto kClockSkew = 1min;
-// A gap that a new backup has closed is over, but somebody should learn why WAL was lost.
+// A gap stays reported after a new backup has closed it, so that its alert is not missed.
 constexpr auto kReportGapFor = 24h;
 
 std::string messageAt(const Json& object, const char* pointer) {
