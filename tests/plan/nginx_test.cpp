@@ -106,7 +106,11 @@ TEST_F(Edge, NeverRepeatsARequestThatAPodMayHaveReceived) {
     pollfd waiting{.fd = port.fd(), .events = POLLIN, .revents = 0};
     std::jthread crash([&] {
         ASSERT_EQ(poll(&waiting, 1, 30000), 1);
-        close(accept(port.fd(), nullptr, nullptr));
+        // nginx rightly connects again if the connection ends before it has sent anything.
+        const int connection = accept(port.fd(), nullptr, nullptr);
+        char first = 0;
+        EXPECT_EQ(read(connection, &first, 1), 1);
+        close(connection);
     });
     EXPECT_EQ(edge.get("/", "", "POST").status, 502);
     crash.join();
