@@ -3,6 +3,7 @@ first primary, before anybody else can log in. A restored cluster has them alrea
 import os
 
 import data_directory
+import logins
 import sql
 
 
@@ -16,8 +17,10 @@ with sql.superuser() as cursor:
     # Patroni makes the first two as well, a moment later: a member that was ended in between would lack them for good.
     ensure_user(cursor, "replicator", "REPLICATION", "REPLICATION")
     ensure_user(cursor, "rewind", "REWIND")
-    owner, database = os.environ["APPLICATION_USERNAME"], os.environ["APPLICATION_DATABASE"]
+    user, database = os.environ["APPLICATION_USERNAME"], os.environ["APPLICATION_DATABASE"]
+    owner = logins.OWNER if user == logins.SECOND else user  # the Secret may have been rotated before this data existed
     ensure_user(cursor, owner, "APPLICATION")
+    logins.bring_in_line(logins.Binding(user, {user: os.environ["APPLICATION_PASSWORD"]}, ""), is_primary=True)
     if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", database):
         sql.run(cursor, "CREATE DATABASE {} OWNER {}", database, owner)
     # Not in the application's database: migration tools refuse a schema that is not empty.

@@ -50,11 +50,11 @@ def system_identifier(data: str) -> str | None:
     return str(identifier) if identifier and len(content) >= CONTROL_FILE_BYTES else None
 
 
-def set_aside(data: str, suffix: str) -> None:
+def set_aside(data: str, suffix: str, why: str = "is incomplete") -> None:
     shutil.rmtree(data + suffix, ignore_errors=True)
     os.rename(data, data + suffix)
     sync(os.path.dirname(data))
-    print(f"{data} is incomplete: moved it to {data}{suffix}", flush=True)
+    print(f"{data} {why}: moved it to {data}{suffix}", flush=True)
 
 
 def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:

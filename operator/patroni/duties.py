@@ -1,5 +1,6 @@
-"""What a member does because the spec asks for it: certificates, WAL archiving, declared objects, disk usage. The operator stores
-these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down. Results are tags."""
+"""What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports. The
+operator stores these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down. Results
+are tags."""
 import json
 import logging
 import math
@@ -10,10 +11,15 @@ from collections.abc import Callable
 from typing import Any
 
 import psycopg2
+from psycopg2 import errors
 
 import certificates
 import declared_objects
+import login_check
+import logins
 from backup import archiver, restore
+from mover import importer
+from upgrade import kept
 
 SETTINGS_KEY = "scalableapp"
 CERTIFICATES_EVERY_SECONDS = 10
@@ -44,6 +50,8 @@ class Duties:
         self._certificates = own
         self._serves_tls = serves_tls
         self._archiver = archiver.Archiver(data)
+        self._logins = logins.Follower(login_check.BINDING)
+        self._importer = importer.Importer()
         self._next_certificates = 0.0
         self._next_objects = 0.0
         self._tags: dict[str, Any] = {"tls": self._tls()}
@@ -55,7 +63,7 @@ class Duties:
 
     def tags(self) -> dict[str, Any]:
         # Read here, so that a primary is never seen without it: the operator would take its data for other than restored.
-        tags = {**self._tags, "restored": restore.record_in(self._data)}
+        tags = {**self._tags, "restored": restore.record_in(self._data), "import": self._importer.tag(), **kept.tags(self._data)}
         return {name: value for name, value in tags.items() if value}
 
     def renew_certificates(self, ha: Any, _: dict[str, Any]) -> None:
@@ -84,6 +92,18 @@ class Duties:
             self._tags["objects"] = {"id": wanted["id"], **result}
             self._next_objects = time.monotonic() + (OBJECTS_RETRY_SECONDS if result else OBJECTS_EVERY_SECONDS)
 
+    def follow_logins(self, ha: Any, _: dict[str, Any]) -> None:
+        if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
+            self._logins.follow(is_primary(ha), time.monotonic())
+
+    def follow_import(self, ha: Any, settings: dict[str, Any]) -> None:
+        self._importer.follow(settings.get("import"), is_primary(ha))
+
+    def finish_upgrade(self, ha: Any, settings: dict[str, Any]) -> None:
+        kept.discard_if_confirmed(self._data, settings.get("confirmedMajor"))
+        if is_primary(ha):
+            kept.analyze_if_due(self._data)
+
     def set_password(self, request: Any) -> None:
         """POST /password. request: Patroni's handler."""
         body = request._read_json_content() if request.server.check_access(request) else None
@@ -107,18 +127,19 @@ class Duties:
             for duty in duties:
                 try:
                     duty(ha, settings_of(ha))
-                except psycopg2.OperationalError as error:  # the server is stopping
+                except (psycopg2.OperationalError, errors.ReadOnlySqlTransaction) as error:  # the server is stopping, or not promoted yet
                     logger.debug("%s: %r", duty.__name__, error)
                 except Exception:
                     logger.exception("%s failed", duty.__name__)
 
     def install(self, ha_class: Any, api_class: Any) -> None:
-        """ha_class, api_class: Patroni's. Objects have a thread of their own, because creating an extension can take minutes."""
+        """ha_class, api_class: Patroni's. Duties that can take minutes have threads of their own."""
         initialize = ha_class.__init__
 
         def initialize_and_start(ha: Any, patroni: Any) -> None:
             initialize(ha, patroni)
-            for duties in ((self.renew_certificates, self.archive, self.measure_disk), (self.ensure_objects,)):
+            for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins), (self.ensure_objects,),
+                           (self.follow_import, self.finish_upgrade)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         ha_class.__init__ = initialize_and_start

@@ -33,9 +33,9 @@ def check_version(data):
     """A data folder can only be read by the major version that made it."""
     with open(os.path.join(data, "PG_VERSION"), encoding="ascii") as file:
         of_data = file.read().strip()
-    of_image = subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout.split()[2]
-    if of_image.split(".")[0] != of_data:
-        refuse(f"the data is of PostgreSQL {of_data}, and the image has {of_image}: choose an image of PostgreSQL {of_data}")
+    if (of_image := programs.major_version()) != of_data:
+        refuse(f"the data is of PostgreSQL {of_data}, and the image has {of_image}: choose an image of PostgreSQL {of_data}; "
+               "from there, another version needs `database.upgradeTo`")
 
 
 def publish_tags(ha, volume, tags, checks, duties):
@@ -93,6 +93,7 @@ def prepare(file):
     from patroni.postgresql.bootstrap import Bootstrap
     from patroni.postgresql.config import ConfigHandler
     from patroni.postgresql.rewind import Rewind
+    from upgrade import kept
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)
@@ -101,6 +102,7 @@ def prepare(file):
     if missing := programs.find():
         refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
     data_directory.repair(data, lambda: first_member.read_notes(settings).get(first_member.NOTE))
+    kept.set_aside_if_replaced(data, lambda: first_member.read_notes(settings))
     data_directory.remove_lock_files(data, settings["postgresql"]["parameters"]["unix_socket_directories"])
     if os.path.exists(os.path.join(data, "PG_VERSION")):
         check_version(data)

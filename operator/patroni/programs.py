@@ -1,7 +1,9 @@
 """Finds the programs of PostgreSQL in the user's image."""
 import glob
 import os
+import re
 import shutil
+import subprocess
 
 NEEDED = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_basebackup", "pg_rewind")
 
@@ -12,3 +14,8 @@ def find() -> list[str]:
         folders = glob.glob("/usr/lib/postgresql/*/bin") + ["/usr/local/pgsql/bin"]
         os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
     return [name for name in NEEDED if shutil.which(name) is None]
+
+
+def major_version() -> str:
+    """Of "postgres (PostgreSQL) 17.2" or "postgres (PostgreSQL) 19beta1"."""
+    return str(re.findall(r"\d+", subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout)[0])

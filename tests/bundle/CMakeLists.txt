@@ -1,5 +1,5 @@
 # The programs of operator/patroni, as built, against real servers on loopback.
-foreach(test Backup.OnAVolume Backup.InABucket Pooler Objects Certificates)
+foreach(test Backup.OnAVolume Backup.InABucket Pooler Objects Certificates Logins Import)
   string(REGEX MATCH "^[A-Za-z]+" file ${test})
   string(TOLOWER ${file} file)
   string(REGEX REPLACE ".*\\." "" class ${test})

@@ -17,7 +17,7 @@ class Pooler(Lab):
         self.primary.create_database()
         self.primary.sql("CREATE TABLE orders (n int)", user="app")
         self.pooler = Pod(self, "pooler", HOSTS["pooler"])
-        self.pooler.mount("database", {"username": "app", "password": "it's a secret", "database": "app"})
+        self.primary.evaluate("import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
         self.pooler.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
         self.process = self.pooler.start("prlimit", "--nofile=256:", *self.pooler.module("pooler.main", {
             "mode": "Transaction", "maxClientConnections": 1000, "poolSize": 20, "tlsRequired": True, "writeHost": "pg", "readHost": "pg",
@@ -43,7 +43,7 @@ class Pooler(Lab):
         for _ in range(3):
             enough = self.rows() + 100
             eventually("rows arrive", lambda: self.rows() > enough)
-            self.assertLessEqual(int(self.primary.sql("SELECT count(*) FROM pg_stat_activity WHERE usename = 'app'")), 21)
+            self.assertLessEqual(int(self.primary.sql("SELECT count(*) FROM pg_stat_activity WHERE usename = 'app_pooler'")), 21)
             self.assertEqual(self.post("/pause"), {"drained": True})
             self.primary.stop_postgres()
             self.primary.start_postgres()  # the pooler notices it by itself

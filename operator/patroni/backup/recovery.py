@@ -14,6 +14,7 @@ from typing import Any
 import psycopg2
 
 import paths
+import programs
 from backup import catalog, pgbackrest
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
@@ -48,8 +49,7 @@ def choose(backups: list[catalog.Backup], target: float | None) -> catalog.Backu
 
 
 def check_version(backup: catalog.Backup) -> None:
-    of_image = subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout.split()[2]
-    if of_image.split(".")[0] != backup.version:
+    if (of_image := programs.major_version()) != backup.version:
         raise failure(f"the backup is of PostgreSQL {backup.version}, and the image has {of_image}: "
                       f"set `database.image` to an image of PostgreSQL {backup.version}")
 
@@ -63,12 +63,12 @@ def drop_inherited_settings(data: str) -> None:
             file.truncate()
 
 
-def connect(user: str = "postgres", database: str = "postgres") -> Any:
-    return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10)
+def connect(user: str = "postgres", database: str = "postgres", options: str = "") -> Any:
+    return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10, options=options)
 
 
 class Server:
-    def __init__(self, data: str, settings: dict[str, str]) -> None:
+    def __init__(self, data: str, settings: dict[str, str], program: str = "postgres") -> None:
         paths.write_private("recovery/hba.conf", "local all all trust\n")
         private = {"listen_addresses": "", "port": "5432", "unix_socket_directories": SOCKETS, "ssl": "off", "archive_mode": "off",
                    "hba_file": os.path.join(SOCKETS, "hba.conf"), "ident_file": os.devnull, "hot_standby": "off", "lc_messages": "C",
@@ -77,7 +77,7 @@ class Server:
                    "max_logical_replication_workers": "0", "cron.launch_active_jobs": "off", **settings}
         self.replayed = 0
         self.fatal = ""
-        self._process = subprocess.Popen(["postgres", "-D", data, *(f"--{name}={value}" for name, value in private.items())],
+        self._process = subprocess.Popen([program, "-D", data, *(f"--{name}={value}" for name, value in private.items())],
                                          stderr=subprocess.PIPE, text=True, errors="replace")
         self._reader = threading.Thread(target=self._read_log, daemon=True)
         self._reader.start()

@@ -31,7 +31,7 @@ class Repository:
         self.configuration = pgbackrest.Configuration("repository")
         self.server = pgbackrest.Server(self.configuration)
         self.primary = ""
-        self.system: tuple[str, Any] | None = None  # the member and the timeline for which the stanza was last checked
+        self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
         self.backups: list[catalog.Backup] | None = None
         self.problem: pgbackrest.Problem | None = None
@@ -72,7 +72,7 @@ class Repository:
         except pgbackrest.Problem as problem:
             if problem.code != STANZA_MISMATCH:
                 raise
-            # The database was recreated. The backups of the previous one stay until they expire.
+            # The database was recreated or upgraded. The backups of the previous one stay until they expire.
             self.configuration.run("stanza-upgrade")
         self.writable = True
 
@@ -112,10 +112,11 @@ class Repository:
         if not primary.get("tags", {}).get("backupServer"):
             self.waiting = "waiting for a primary that can be backed up"
             return
-        if self.system != (self.primary, primary.get("timeline")):
+        system = (self.primary, primary.get("timeline"), primary["tags"].get("major"))
+        if self.system != system:
             self.prepare_stanza()
             self.list_backups()
-            self.system = (self.primary, primary.get("timeline"))
+            self.system = system
         archive = primary["tags"].get("archive", {})
         if archive.get("id") != self.repository["id"]:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive["error"] if archive.get("error") else "")

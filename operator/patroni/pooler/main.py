@@ -12,16 +12,17 @@ from typing import Any
 
 import certificates
 import http_api
+import logins
 import paths
 from pooler import pause, pgbouncer
 
-REFRESH_EVERY_SECONDS = 5
+REFRESH_EVERY_SECONDS = 3
 
 
 def await_first_login(ready: threading.Event) -> None:
     """A pod is ready once a query has passed through it. It stays ready in a failover, when a refused connection helps nobody."""
     host = "127.0.0.1" if paths.LISTEN == "0.0.0.0" else paths.LISTEN
-    while pgbouncer.first_row("SELECT 1", 5, host=host, **pgbouncer.login("pooler")) is None:
+    while pgbouncer.first_row("SELECT 1", 5, host=host, **pgbouncer.client_login()) is None:
         time.sleep(1)
     ready.set()
 
@@ -44,14 +45,18 @@ def main() -> None:
     http_api.serve({"GET /ready": lambda _: (200 if ready.is_set() else 503, {}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "POST /pause": pauses.begin, "POST /resume": pauses.end})
+    must_reload = False
     while True:
         try:
             sys.exit(process.wait(REFRESH_EVERY_SECONDS))
         except subprocess.TimeoutExpired:
             pass
         try:
-            if own.refresh(time.time()) | pgbouncer.configure(settings):
-                process.send_signal(signal.SIGHUP)
+            binding = logins.read(pgbouncer.MOUNT)
+            must_reload |= own.refresh(time.time()) | pgbouncer.configure(settings)
+            must_reload = must_reload and not pgbouncer.admin("RELOAD", 5)
+            if not must_reload:
+                logins.report_applied(binding)
         except (OSError, ValueError) as error:
             logging.error("keeping the previous configuration: %s", error)
 

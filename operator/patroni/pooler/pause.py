@@ -21,7 +21,7 @@ class Pause:
         self._change_is_over = False
 
     def _ask(self, host: str, query: str) -> Any:
-        return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.login("database"))
+        return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.server_login())
 
     def _primary(self) -> Any:
         """Identifies the server process that accepts writes. Asked by the Service, which on this node may lag behind Patroni."""

@@ -1,6 +1,7 @@
 """Configures PgBouncer and talks to its admin console."""
 import contextlib
 import os
+import secrets
 import select
 import time
 from typing import Any
@@ -9,20 +10,26 @@ import psycopg2
 from psycopg2 import extensions
 
 import certificates
+import logins
 import paths
 
 PORT = 5432
+MOUNT = "pooler"
 CONFIGURATION = os.path.join(paths.WORK, "pgbouncer.ini")
 READ_SUFFIX = "_ro"
+UNKNOWN_PASSWORD = secrets.token_hex()
 
 
-def login(mount: str) -> dict[str, str]:
-    """mount: "database" for the login at PostgreSQL, "pooler" for that of the clients."""
-    keys = {"user": "username", "password": "password", "dbname": "database"}
-    values = {name: paths.secret(mount, key) or "" for name, key in keys.items()}
+def client_login() -> dict[str, str]:
+    binding = logins.read(MOUNT)
+    values = {"user": binding.user, "password": binding.passwords[binding.user], "dbname": paths.secret(MOUNT, "database") or ""}
     if any(not value or "\n" in value or "\r" in value for value in values.values()):
-        raise ValueError(f"the {mount}'s Secret needs `username`, `password` and `database`, each one line")
+        raise ValueError("the pooler's Secret needs `username`, `password` and `database`, each one line")
     return values
+
+
+def server_login() -> dict[str, str]:
+    return {"user": logins.POOLER, "password": logins.poolers_password(), "dbname": "app"}
 
 
 def quoted(value: str, quote: str) -> str:
@@ -31,8 +38,10 @@ def quoted(value: str, quote: str) -> str:
 
 def configure(settings: dict[str, Any]) -> bool:
     """True if PgBouncer has to reload."""
-    client, server = login("pooler"), login("database")
-    changed = paths.write_private("users.txt", quoted(client["user"], '"') + " " + quoted(client["password"], '"') + "\n")
+    client, server = client_login(), server_login()
+    # PgBouncer goes on accepting a user that has logged in once and is then removed from this file.
+    users = {logins.OWNER: UNKNOWN_PASSWORD, logins.SECOND: UNKNOWN_PASSWORD, **logins.read(MOUNT).passwords}
+    changed = paths.write_private("users.txt", "".join(" ".join(quoted(value, '"') for value in pair) + "\n" for pair in users.items()))
     target = " ".join(name + "=" + quoted(value, "'") for name, value in server.items())
     options = {"listen_addr": paths.LISTEN, "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
                "auth_type": "scram-sha-256", "auth_file": os.path.join(paths.WORK, "users.txt"),

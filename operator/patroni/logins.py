@@ -1,0 +1,124 @@
+"""Keeps PostgreSQL's passwords in line with the Secrets. The application has two users, which take turns in a rotation
+(operator/cli/remote/rotation.h). `app` owns everything, and `app_b` acts as it. So does the poolers' own user, which never
+changes, because PgBouncer fails its clients when the session user under them does."""
+import base64
+import contextlib
+import dataclasses
+import functools
+import hashlib
+import hmac
+import logging
+import os
+import re
+from typing import Any
+
+from psycopg2 import errors
+
+import paths
+import sql
+
+OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
+OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
+EVERY_SECONDS = 10
+
+logger = logging.getLogger(__name__)
+
+
+@dataclasses.dataclass(frozen=True)
+class Binding:
+    user: str
+    passwords: dict[str, str] = dataclasses.field(repr=False)  # of all users that may log in
+    step: str  # of a rotation; empty: none is in progress
+
+
+def read(mount: str) -> Binding:
+    """The Secret may change between two reads, so the key `rotation` is read first, and its pairs count most."""
+    step, *lines = (paths.secret(mount, "rotation") or "").split("\n")
+    passwords = {user: password for user, _, password in (line.partition(" ") for line in lines)}
+    user = paths.secret(mount, "username") or ""
+    return Binding(user, {user: paths.secret(mount, "password") or "", **passwords}, step)
+
+
+def poolers_password() -> str:
+    return hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
+
+
+def report_applied(binding: Binding) -> None:
+    """`kubectl scalableapp rotate` waits for this file."""
+    paths.write_private("logins-applied", binding.step + "\n")
+
+
+@functools.lru_cache(maxsize=16)
+def matches(verifier: str | None, password: str) -> bool:
+    """Compares with a SCRAM verifier (RFC 5802), which needs no login attempt and also works on a standby."""
+    found = re.fullmatch(r"SCRAM-SHA-256\$(\d+):(.+)\$(.+):.+", verifier or "")
+    if not found:
+        return False
+    salted = hashlib.pbkdf2_hmac("sha256", password.encode(errors="surrogateescape"), base64.b64decode(found[2]), int(found[1]))
+    return hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest() == base64.b64decode(found[3])
+
+
+def copy_settings(cursor: Any, user: str) -> None:
+    """Those of a role are not inherited. In the catalog, because ALTER ROLE would quote a list again."""
+    def settings_of(role: str) -> dict[int, list[str]]:
+        return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = %s::regrole", role))
+
+    wanted = settings_of(OWNER)
+    wanted[0] = [*wanted.get(0, ()), "role=" + OWNER]  # 0: in every database
+    if settings_of(user) != wanted:
+        cursor.execute("BEGIN; DELETE FROM pg_db_role_setting WHERE setrole = %s::regrole", (user,))
+        for database, settings in wanted.items():
+            cursor.execute("INSERT INTO pg_db_role_setting VALUES (%s, %s::regrole, %s)", (database, user, settings))
+        cursor.execute("COMMIT")
+
+
+def hand_over_objects(cursor: Any, user: str) -> None:
+    """A session that has run SET ROLE NONE creates them under its own name, where the other users cannot reach them."""
+    for database, in sql.rows(cursor, "SELECT DISTINCT datname FROM pg_shdepend JOIN pg_database d ON d.oid = dbid "
+                                      "WHERE refobjid = %s::regrole AND deptype = 'o' AND classid <> 'pg_default_acl'::regclass", user):
+        with contextlib.suppress(errors.LockNotAvailable), sql.superuser(database) as inside:
+            sql.run(inside, "REASSIGN OWNED BY {} TO {}", user, OWNER)
+
+
+def bring_in_line(binding: Binding, is_primary: bool) -> bool:
+    """True if the server accepts the Secret's logins and no former one. A user of another name is never touched."""
+    ours = {user: password for user, password in binding.passwords.items() if user in (OWNER, SECOND) and password}
+    wanted = {**{user: os.environ[variable] for user, variable in OWN_USERS.items() if os.environ.get(variable)},
+              POOLER: poolers_password(), **ours}
+    with sql.superuser() as cursor:
+        verifiers = dict(sql.rows(cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolname = ANY(%s::name[])",
+                                  [OWNER, SECOND, POOLER, *OWN_USERS]))
+        aliases = [user for user in (SECOND, POOLER) if OWNER in verifiers and (user in wanted or user in verifiers)]
+        wrong = [user for user, password in wanted.items()
+                 if (user in verifiers or user in aliases) and not matches(verifiers.get(user), password)]
+        former = [user for user in (OWNER, SECOND) if binding.user in ours and user not in ours and verifiers.get(user)]
+        if not is_primary:
+            return not wrong and not former
+        for user in aliases:
+            if user not in verifiers:
+                sql.run(cursor, "CREATE ROLE {} IN ROLE {}", user, OWNER)
+            copy_settings(cursor, user)
+            hand_over_objects(cursor, user)
+        for user in wrong:
+            sql.set_password(cursor, user, wanted[user])
+            logger.info("set the password of %s to that of its Secret", user)
+        for user in former:  # its open sessions go on
+            sql.run(cursor, "ALTER ROLE {} PASSWORD NULL", user)
+            logger.info("removed the password of %s, which the Secret no longer has", user)
+    return True
+
+
+class Follower:
+    def __init__(self, mount: str) -> None:
+        self._mount = mount
+        self._applied: Binding | None = None
+        self._next = 0.0
+
+    def follow(self, is_primary: bool, now: float) -> None:
+        """A standby has nothing to correct, so it only looks when the Secret changes."""
+        binding = read(self._mount)
+        if binding == self._applied and (now < self._next or not is_primary):
+            return
+        if bring_in_line(binding, is_primary):
+            self._applied, self._next = binding, now + EVERY_SECONDS
+            report_applied(binding)

@@ -1,0 +1,9 @@
+"""Moves a database between two servers by logical replication, while it serves: docs/moving.md has the design."""
+
+
+class Problem(Exception):
+    """Its text is for the status: it names the remedy, and contains no password."""
+
+
+def some(names: list[str]) -> str:
+    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")

@@ -1,0 +1,1 @@
+"""Major upgrades of PostgreSQL: operator/plan/database/upgrade.h has the steps."""

@@ -1,0 +1,49 @@
+"""python3 -m upgrade.check SETTINGS: upgrades a temporary copy of the running database, and then takes a backup. A real upgrade finds
+what `pg_upgrade --check` does not, such as a view that calls a removed function."""
+import logging
+import os
+import time
+from typing import Any
+
+import psycopg2
+
+from backup import request
+from upgrade import convert, job, old_programs
+
+USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has to stay free
+
+
+def size_of(folder: str) -> int:
+    return sum(os.lstat(os.path.join(parent, name)).st_size for parent, _, names in os.walk(folder) for name in names)
+
+
+def rehearse(settings: dict[str, Any], data: str) -> None:
+    about = old_programs.activate()
+    job.run(os.path.join(about["programs"], "pg_basebackup"), "--pgdata=" + data, "--checkpoint=fast", "--no-sync", "--no-password",
+            "--host=" + settings["primary"], "--username=replicator",
+            env={**os.environ, "PGPASSWORD": os.environ["REPLICATION_PASSWORD"], "PGOPTIONS": "-c wal_sender_timeout=5min"})
+    needed = 2 * size_of(data) / USABLE_SHARE
+    if needed > settings["volumeGiB"] << 30:
+        raise job.Refusal(f"the volume has to hold the old and the new data: raise `database.storage.sizeGiB` to {(int(needed) >> 30) + 1}")
+    os.chmod(data, 0o700)
+    started = time.monotonic()
+    try:
+        convert.convert(data, data + ".new", about, "--link")
+    except psycopg2.Error as error:
+        raise job.Refusal(str(error.diag.message_primary or error)) from None
+    logging.info("the copy was upgraded in %.0f s, without the time to copy its files", time.monotonic() - started)
+
+
+def check(settings: dict[str, Any], member: dict[str, Any]) -> None:
+    job.require_image(settings["to"], "`database.image`")
+    if int(settings["to"]) < int(settings["from"]):
+        return  # the way back has to work when nothing else does
+    rehearse(settings, member["postgresql"]["data_dir"])
+    try:
+        logging.info("took the backup %s", request.back_up(settings["backup"], full=False)["name"])
+    except OSError as error:
+        raise job.Refusal(f"the backup failed: {error}") from None
+
+
+if __name__ == "__main__":
+    job.main(check)

@@ -1,0 +1,131 @@
+"""Makes a data directory of this image's version from an older one, with pg_upgrade."""
+import contextlib
+import glob
+import logging
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from typing import Any
+
+import data_directory
+import paths
+import sql
+from backup import recovery, restore
+from upgrade import job, old_programs
+
+# The new server needs them to load the schema.
+CARRIED_SETTINGS = ("shared_preload_libraries", "max_locks_per_transaction", "max_prepared_transactions", "wal_level",
+                    "max_replication_slots")
+BY_CODE_POINT = ["C", "POSIX", "C.UTF-8", "C.utf8"]
+LONGEST_DETAIL = 450
+
+logger = logging.getLogger("upgrade")
+
+
+@contextlib.contextmanager
+def running(data: str, program: str, settings: dict[str, str]) -> Iterator[None]:
+    server = recovery.Server(data, settings, program)
+    try:
+        if not server.await_end():
+            raise job.Refusal("PostgreSQL does not start: " + server.fatal)
+        yield
+    finally:
+        server.stop()
+
+
+@contextlib.contextmanager
+def connected(database: str = "postgres") -> Iterator[Any]:
+    with contextlib.closing(recovery.connect(database=database, options=sql.OPTIONS)) as connection:
+        connection.autocommit = True
+        yield connection.cursor()
+
+
+def describe(data: str, programs: str) -> tuple[dict[str, str], dict[str, Any]]:
+    """The settings and template0. The start also recovers data that was not shut down cleanly, which pg_upgrade refuses."""
+    with running(data, os.path.join(programs, "postgres"), {}), connected() as cursor:
+        return (dict(sql.rows(cursor, "SELECT name, setting FROM pg_settings")),
+                sql.rows(cursor, "SELECT to_jsonb(d) || jsonb_build_object('encoding', pg_encoding_to_char(encoding)) "
+                                 "FROM pg_database d WHERE datname = 'template0'")[0][0])
+
+
+def initdb(data: str, settings: dict[str, str], template: dict[str, Any]) -> None:
+    known = job.run("initdb", "--help")
+    options = ["--username=postgres", "--auth-local=peer", "--auth-host=scram-sha-256", "--no-sync", "--encoding=" + template["encoding"],
+               "--locale=" + template["datctype"], "--lc-collate=" + template["datcollate"],
+               f"--wal-segsize={int(settings['wal_segment_size']) >> 20}"]
+    if template.get("datlocprovider") == "i":
+        options += ["--locale-provider=icu", "--icu-locale=" + (template.get("datlocale") or template["daticulocale"])]
+    checksums = "--data-checksums" if settings["data_checksums"] == "on" else "--no-data-checksums"
+    options += [option for option in (checksums, "--set=huge_pages=off") if option.split("=")[0] in known]
+    job.run("initdb", *options, data)
+
+
+def why_it_failed(output: str, data: str) -> str:
+    """pg_upgrade explains a failed check in its output, and lists the objects in a file. Other failures are only in its logs."""
+    def content(pattern: str) -> str:
+        names = glob.glob(os.path.join(data, "pg_upgrade_output.d", "**", pattern), recursive=True)
+        return "\n".join(pathlib.Path(name).read_text(encoding="utf-8", errors="replace") for name in sorted(names))
+
+    logs, objects = content("*.log"), content("*.txt")
+    print(logs[-20000:], objects, sep="\n", flush=True)
+    explanation = re.split(r"\b(?:fatal|failed)\n|\*failure\*", output)[-1]
+    detail = objects or " ".join(re.findall(r"(?:ERROR|FATAL): +(?!the database system).*", logs)[-1:])
+    return " ".join(f"{explanation.strip().split('.  ')[0][:LONGEST_DETAIL // 2]}: {detail}".split())[:LONGEST_DETAIL]
+
+
+def pg_upgrade(old: str, new: str, programs: str, carried: dict[str, str], mode: str) -> None:
+    private = {"ssl": "off", "archive_mode": "off", "synchronous_standby_names": "", "logging_collector": "off", "huge_pages": "off",
+               "hba_file": os.path.join(recovery.SOCKETS, "hba.conf"), "ident_file": os.devnull}
+    if not all(re.fullmatch(r"[-\w,./]*", value) for value in carried.values()):  # pg_upgrade hands them to a shell
+        raise job.Refusal("`shared_preload_libraries` has a name with special characters")
+
+    def options(settings: dict[str, str]) -> str:
+        return " ".join(f"-c {name}={value}" for name, value in settings.items())
+
+    done = subprocess.run(["pg_upgrade", mode, "--username=postgres", "--jobs=2", "--old-bindir=" + programs, "--old-datadir=" + old,
+                           "--new-bindir=" + os.path.dirname(os.path.realpath(shutil.which("postgres") or "/")), "--new-datadir=" + new,
+                           "--old-options=" + options(private), "--new-options=" + options({**private, **carried}),
+                           "--socketdir=" + recovery.SOCKETS],
+                          cwd=paths.WORK, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
+    print(done.stdout, flush=True)
+    if done.returncode != 0:
+        raise job.Refusal("pg_upgrade: " + why_it_failed(done.stdout, new))
+
+
+def rebuild_sorted_indexes(cursor: Any) -> None:
+    """Another release of the C library or of ICU may sort differently, which silently breaks an index."""
+    for schema, name in sql.rows(cursor, """
+            SELECT nspname, relname FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relkind = 'i' AND c.oid >= 16384 AND EXISTS (
+                SELECT FROM pg_collation l, pg_database d WHERE l.oid = ANY(indcollation) AND datname = current_database() AND
+                CASE CASE collprovider WHEN 'd' THEN datlocprovider ELSE collprovider END
+                    WHEN 'i' THEN true WHEN 'c' THEN coalesce(nullif(collcollate, ''), datcollate) <> ALL(%s) END)""", BY_CODE_POINT):
+        logger.info("rebuilding the index %s.%s", schema, name)
+        sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
+    for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datname = current_database() "
+                                  "AND datcollversion <> pg_database_collation_actual_version(oid)"):
+        sql.run(cursor, "ALTER DATABASE {} REFRESH COLLATION VERSION", name)
+    for schema, name in sql.rows(cursor, "SELECT nspname, collname FROM pg_collation l JOIN pg_namespace n ON n.oid = collnamespace "
+                                         "WHERE l.oid >= 16384 AND collversion <> pg_collation_actual_version(l.oid)"):
+        sql.run(cursor, "ALTER COLLATION {}.{} REFRESH VERSION", schema, name)
+
+
+def convert(old: str, new: str, about: dict[str, str], mode: str) -> None:
+    """about: old_programs.activate(). mode: --copy leaves `old` usable, --link does not."""
+    if shutil.which("pg_upgrade") is None:
+        raise job.Refusal("`database.image` has no pg_upgrade")
+    settings, template = describe(old, about["programs"])
+    carried = {name: settings[name].replace(" ", "") for name in CARRIED_SETTINGS}
+    initdb(new, settings, template)
+    pg_upgrade(old, new, about["programs"], carried, mode)
+    if not about["system"] or about["system"] != old_programs.system():
+        with running(new, "postgres", carried), connected() as cursor:
+            for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
+                with connected(database) as inside:
+                    rebuild_sorted_indexes(inside)
+    if os.path.exists(os.path.join(old, restore.RECORD)):
+        data_directory.sync(shutil.copy(os.path.join(old, restore.RECORD), new))
+    data_directory.create_marker(os.path.join(new, data_directory.COMPLETE))

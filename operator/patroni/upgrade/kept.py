@@ -1,0 +1,66 @@
+"""A member's part in an upgrade: the data of the other major version, and the statistics that pg_upgrade does not carry over."""
+import contextlib
+import glob
+import logging
+import os
+import shutil
+from collections.abc import Callable
+from typing import Any
+
+import data_directory
+import sql
+
+# On Patroni's NAME-config: the system identifiers of the clusters that an upgrade or a way back has replaced.
+REPLACED = "scalableapp.dev/replaced-systems"
+ANALYZE = ".analyze"  # suffix of the data directory's path: a file that exists until the statistics do
+
+logger = logging.getLogger(__name__)
+
+
+def path_of(data: str, major: str) -> str:
+    return f"{data}.pg{major}"
+
+
+def major_of(data: str) -> str | None:
+    with contextlib.suppress(FileNotFoundError), open(os.path.join(data, "PG_VERSION"), encoding="ascii") as file:
+        return file.read().strip()
+    return None
+
+
+def tags(data: str) -> dict[str, Any]:
+    others = [path.removeprefix(path_of(data, "")) for path in glob.glob(path_of(glob.escape(data), "[0-9][0-9]"))]
+    majors = {"major": major_of(data), "keptMajor": min(others, default=None)}
+    return {name: int(major) for name, major in majors.items() if major}
+
+
+def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -> None:
+    """A standby clones the new primary. Without the API server Patroni could not start either, and refuses foreign data."""
+    with contextlib.suppress(OSError):
+        identifier = data_directory.system_identifier(data)
+        if identifier and identifier in read_notes().get(REPLACED, "").split():
+            data_directory.set_aside(data, data_directory.DISCARDED, "was replaced by a major upgrade")
+
+
+def discard_if_confirmed(data: str, confirmed: int | None) -> None:
+    """The rename comes first, so that half a directory never counts as a way back."""
+    known, trash = tags(data), data + ".confirmed"
+    if confirmed == known.get("major") and confirmed and "keptMajor" in known:
+        logger.info("deleting the data of PostgreSQL %s, because `upgradeTo` was removed", known["keptMajor"])
+        shutil.rmtree(trash, ignore_errors=True)
+        os.rename(path_of(data, str(known["keptMajor"])), trash)
+    if os.path.exists(trash):
+        shutil.rmtree(trash)
+
+
+def analyze_if_due(data: str) -> None:
+    """Rough statistics first, because queries are slow until there are any."""
+    if not os.path.exists(data + ANALYZE):
+        return
+    with sql.superuser() as cursor:
+        databases = sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate")
+    for target in ("1", "DEFAULT"):
+        for database, in databases:
+            with sql.superuser(database) as cursor:
+                cursor.execute("SET default_statistics_target TO " + target)
+                cursor.execute("ANALYZE (SKIP_LOCKED)")
+    data_directory.remove_marker(data + ANALYZE)
