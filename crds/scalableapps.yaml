@@ -2200,12 +2200,24 @@ spec:
                 type: object
                 minProperties: 0
                 x-kubernetes-validations:
+                - rule: "has(self.external) || has(oldSelf.external) || self.storage.sizeGiB >= oldSelf.storage.sizeGiB"
+                  message: "in `storage`, `sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
+                - rule: "has(self.external) || has(oldSelf.external) || self.storage.storageClassName == oldSelf.storage.storageClassName"
+                  message: "in `storage`, `storageClassName` may not change: volumes stay where they are; set the class that it had"
                 - rule: "self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"
                   message: "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait forever without a standby"
                 - rule: "!has(self.roles) || !has(self.databases) || self.roles.all(role, self.databases.all(one, one.name != role.name))"
                   message: "`roles` and `databases` must not share a name: each database has an owner of its name"
                 - rule: "!has(self.restore) || has(oldSelf.restore)"
                   message: "`restore` may not be added to an existing database: restore into a new ScalableApp, whose manifest `kubectl scalableapp restore` prints"
+                - rule: "!has(self.__import__) || !has(self.restore)"
+                  message: "`import` and `restore` both create the database: remove one of them"
+                - rule: "!has(self.__import__) || has(oldSelf.__import__) || has(oldSelf.external)"
+                  message: "`import` may not be added to a database that the operator already runs: import into a new ScalableApp, or into one that has `external`"
+                - rule: "!has(self.upgradeTo) || has(self.backup)"
+                  message: "`upgradeTo` needs `backup`, because an upgrade takes one first: `backup: {}` is enough"
+                - rule: "!has(self.external) || !(has(self.pooler) || has(self.backup) || has(self.restore) || has(self.__import__) || has(self.tls) || has(self.extensions) || has(self.databases) || has(self.roles))"
+                  message: "with `external`, remove `pooler`, `backup`, `restore`, `import`, `tls`, `extensions`, `databases` and `roles`: they need a database that the operator runs"
                 - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
                   message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
@@ -2216,7 +2228,7 @@ spec:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "Container image with the binaries of PostgreSQL 14 or later. An image with a different major version or operating system cannot read the existing data. Default: `postgres:17.11`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. Another major version needs `upgradeTo`. Another operating system can sort text differently. Default: `postgres:17.11`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -2242,18 +2254,12 @@ spec:
                         minimum: 1
                         maximum: 65536
                         default: 10
-                        x-kubernetes-validations:
-                        - rule: "self >= oldSelf"
-                          message: "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
                       storageClassName:
                         description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
                         minLength: 0
                         maxLength: 253
                         default: ""
-                        x-kubernetes-validations:
-                        - rule: self == oldSelf
-                          message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
                       maxSizeGiB:
                         description: Size up to which the PVCs grow automatically, in GiB. If unset, they do not.
                         type: integer
@@ -2434,8 +2440,8 @@ spec:
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
                             message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
-                          - rule: "!self.matches('^(app|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
-                            message: "`name` is reserved: choose none of app, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
                         extensions:
                           description: Extensions to create in this database.
                           type: array
@@ -2467,8 +2473,8 @@ spec:
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
                             message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
-                          - rule: "!self.matches('^(app|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
-                            message: "`name` is reserved: choose none of app, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
                         access:
                           description: "What the role may do with the rows of the application's tables. Default: `ReadOnly`."
                           type: string
@@ -3091,6 +3097,56 @@ spec:
                         x-kubernetes-validations:
                         - rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
                           message: "`targetTime` must be a time with a zone, such as 2027-01-31T09:30:00Z"
+                  import:
+                    description: "Copies a PostgreSQL that runs elsewhere by logical replication. The application uses that one until `kubectl scalableapp import cutover`."
+                    type: object
+                    required:
+                    - secretName
+                    properties:
+                      secretName:
+                        description: "Secret with the application's login at the source, in the key `uri`."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`secretName` must be the name of a Secret in this namespace"
+                      replicationSecretName:
+                        description: "Secret with the `uri` of a login that owns the source database and its tables and may replicate. If unset, `secretName`."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`replicationSecretName` must be the name of a Secret in this namespace"
+                  upgradeTo:
+                    description: "Major version of `image`, as consent to a major upgrade, which stops the database for a while. Removing it afterwards deletes the previous version's data, which is the way back."
+                    type: integer
+                    format: int32
+                    minimum: 14
+                    maximum: 99
+                  external:
+                    description: "Binds a PostgreSQL that runs elsewhere, such as Amazon RDS or Cloud SQL. The operator runs no database pods, and the other fields of `database` do not apply."
+                    type: object
+                    required:
+                    - secretName
+                    properties:
+                      secretName:
+                        description: "Secret whose key `uri` becomes DATABASE_URL. All its keys appear under /bindings/database."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`secretName` must be the name of a Secret in this namespace"
+                      readOnlySecretName:
+                        description: "Secret whose key `uri` becomes DATABASE_RO_URL. If unset, `secretName`."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`readOnlySecretName` must be the name of a Secret in this namespace"
                   overrides:
                     description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set."
                     type: object
@@ -5862,6 +5918,69 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+                  import:
+                    description: "The progress of `database.import`."
+                    type: object
+                    properties:
+                      step:
+                        description: "`Checking`, `Copying`, `Following`, `CuttingOver`, and then `Done` or `Cancelled`."
+                        type: string
+                        maxLength: 64
+                      tables:
+                        description: Number of tables to copy.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      copiedTables:
+                        description: Number of tables that are copied and follow the source.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      lagMiB:
+                        description: WAL of the source that is not applied yet, rounded down to a power of two.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      copies:
+                        description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      slot:
+                        description: The replication slot and the publication on the source, while they may exist.
+                        type: string
+                        maxLength: 64
+                      request:
+                        description: The last cutover or cancellation that was answered.
+                        type: string
+                        maxLength: 64
+                  majorVersion:
+                    description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  keptMajorVersion:
+                    description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  failedUpgrade:
+                    description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
+                    type: object
+                    properties:
+                      to:
+                        description: "Its `upgradeTo`."
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      image:
+                        description: "Its `image`."
+                        type: string
+                        maxLength: 512
+                      message:
+                        description: Why it failed.
+                        type: string
+                        maxLength: 1024
                   members:
                     description: Members known to Patroni.
                     type: array
@@ -5929,6 +6048,14 @@ spec:
                               type: integer
                               format: int64
                               minimum: 0
+              externalDatabase:
+                description: "The database of `database.external`."
+                type: object
+                properties:
+                  secretName:
+                    description: "The Secret that the application's pods are bound to."
+                    type: string
+                    maxLength: 253
               pooler:
                 description: The PgBouncer pods.
                 type: object
@@ -6170,7 +6297,7 @@ spec:
                       type: string
                       maxLength: 63
                     kind:
-                      description: "Kind of the operation: `Switchover`."
+                      description: "Kind of the operation: `Switchover`, `Cutover`, `CancelImport` or `MajorUpgrade`."
                       type: string
                       maxLength: 63
                     step:
@@ -6190,12 +6317,12 @@ spec:
                       type: string
                       format: date-time
                     parameters:
-                      description: "Inputs of the operation. A switchover has `from` and `to`."
+                      description: "Inputs of the operation. A switchover and an upgrade have `from` and `to`."
                       type: object
                       maxProperties: 16
                       additionalProperties:
                         type: string
-                        maxLength: 253
+                        maxLength: 512
               workers:
                 description: The pods of all workers.
                 type: object
@@ -6330,6 +6457,8 @@ spec:
         required:
         - spec
         x-kubernetes-validations:
+        - rule: "(has(self.spec.database) && has(self.spec.database.__import__)) || !has(oldSelf.status) || !has(oldSelf.status.database) || !has(oldSelf.status.database.__import__) || !has(oldSelf.status.database.__import__.slot)"
+          message: "`database.import` may not be removed while it replicates, because the source would keep its WAL forever: run `kubectl scalableapp import cutover` or `import cancel` first"
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
           message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are derived from it"
         - rule: "!has(self.spec.jobs) || self.spec.jobs.all(job, size(self.metadata.name) + size(job.name) <= 47)"

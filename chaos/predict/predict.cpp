@@ -223,10 +223,10 @@ std::optional<Refusal> permission(const run::Run& run, const run::Seen& seen) {
 
 std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen) {
     if (run.spec.load.writesPerSecond && !seen.app->hasDatabase) {
-        return Refusal{"NoDatabase",
-                       "spec.load.writesPerSecond: ScalableApp " + quoted(run.spec.app) +
-                           " has no database to write into: give it spec.database, or leave it "
-                           "out"};
+        return Refusal{
+            "NoDatabase",
+            "spec.load.writesPerSecond: ScalableApp " + quoted(run.spec.app) +
+                " uses no database that the operator runs: give it one, or leave this field out"};
     }
     if (run.spec.load.messagesPerSecond && !seen.app->hasQueue) {
         return Refusal{"NoQueue", "spec.load.messagesPerSecond: ScalableApp " +

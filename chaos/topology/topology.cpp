@@ -85,7 +85,11 @@ void readTiers(const base::Json& app, App& out) {
     out.edges = number("/spec/cdn/replicasPerZone", api::Cdn().replicasPerZone) *
                 std::max<int64_t>(1, std::ssize(out.zones));
     out.poolers = number("/spec/database/pooler/replicas", api::Pooler().replicas);
-    out.hasDatabase = base::at(app, "/spec/database") != nullptr;
+    // A run never writes into a database that runs elsewhere, nor into an unfinished copy of one.
+    out.hasDatabase = base::at(app, "/spec/database") != nullptr &&
+                      base::at(app, "/spec/database/external") == nullptr &&
+                      (base::at(app, "/spec/database/import") == nullptr ||
+                       base::textAt(app, "/status/database/import/step") == "Done");
     out.hasQueue = base::at(app, "/spec/queue") != nullptr;
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
         out.sets.push_back({.tier = base::textAt(set, "/tier"),

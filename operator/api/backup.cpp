@@ -8,12 +8,6 @@ namespace {
 
 constexpr int64_t kWeekSeconds = 604800;
 
-void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about) {
-    from.text(name, out, {1, 253}, about);
-    requirePattern(from, name, out, "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
-                   "must be the name of a Secret in this namespace");
-}
-
 // The values end in a configuration file, one to a line.
 void readBucket(Fields& from, Bucket& out, std::string_view aboutPath) {
     from.text("endpoint", out.endpoint, {1, 253},

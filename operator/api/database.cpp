@@ -4,6 +4,7 @@
 
 #include "api/database_parameters.h"
 #include "api/pattern.h"
+#include "api/storage.h"
 
 namespace api {
 namespace {
@@ -60,6 +61,23 @@ void readGrowth(Fields& storage, Database& out) {
                  {"!has(self.maxSizeGiB) || self.maxSizeGiB >= self.sizeGiB"});
 }
 
+// With `external` the API server fills in defaults that describe no volume.
+void readMemberStorage(Fields& database, Database& out) {
+    database.object(
+        "storage", "The PVC of each member.",
+        [&](Fields& from) {
+            readStorageFields(from, out.storage);
+            readGrowth(from, out);
+        },
+        Absent::AllDefaults);
+    database.serverRule(std::string("in `storage`, ") + kSizeOnlyGrows,
+                        {"has(self.external) || has(oldSelf.external) || "
+                         "self.storage.sizeGiB >= oldSelf.storage.sizeGiB"});
+    database.serverRule(std::string("in `storage`, ") + kClassIsFixed,
+                        {"has(self.external) || has(oldSelf.external) || "
+                         "self.storage.storageClassName == oldSelf.storage.storageClassName"});
+}
+
 void readTls(Fields& database, std::optional<DatabaseTls>& out) {
     database.object(
         "tls",
@@ -74,9 +92,21 @@ void readTls(Fields& database, std::optional<DatabaseTls>& out) {
         });
 }
 
+void readUpgrade(Fields& database, Database& out) {
+    database.integer("upgradeTo", out.upgradeTo, 14, 99,
+                     "Major version of `image`, as consent to a major upgrade, which stops the "
+                     "database for a while. Removing it afterwards deletes the previous version's "
+                     "data, which is the way back.");
+    database.rule(!out.upgradeTo || out.backup,
+                  "`upgradeTo` needs `backup`, because an upgrade takes one first: `backup: {}` is "
+                  "enough",
+                  {"!has(self.upgradeTo) || has(self.backup)"});
+}
+
 }  // namespace
 
-void readDatabase(Fields& spec, std::optional<Database>& out) {
+void readDatabase(Fields& spec, std::optional<Database>& out,
+                  std::optional<ExternalDatabase>& external) {
     spec.object(
         "database",
         "PostgreSQL with replication and automatic failover. The application's pods receive its "
@@ -88,14 +118,13 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
             from.oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
             from.text(
                 "image", database.image, {1, 512},
-                "Container image with the binaries of PostgreSQL 14 or later. An image with a "
-                "different major version or operating system cannot read the existing data.");
+                "Container image with the binaries of PostgreSQL 14 or later. Another major "
+                "version needs `upgradeTo`. Another operating system can sort text differently.");
             from.integer(
                 "replicas", database.replicas, 0, 4,
                 "Number of standbys in addition to the primary. One takes over when the primary "
                 "fails. With 0, the database is unavailable until its only pod is back.");
-            readStorage(from, database.storage, "The PVC of each member.",
-                        [&](Fields& storage) { readGrowth(storage, database); });
+            readMemberStorage(from, database);
             readResources(
                 from, database.resources,
                 "Resource requests and limits of each member, for all of its containers.");
@@ -126,6 +155,9 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
             readPooler(from, database.pooler);
             readBackup(from, database.backup);
             readRestore(from, database.restore);
+            readImport(from, database.import);
+            readUpgrade(from, database);
+            readExternal(from, external);
             readOverrides(from, database.overrides,
                           "Additional settings for the members' pods. A change replaces the "
                           "members one at a time. `serviceAccountName` cannot be set.");
@@ -136,6 +168,9 @@ void readDatabase(Fields& spec, std::optional<Database>& out) {
                 {"!has(self.overrides) || !has(self.overrides.serviceAccountName) || "
                  "self.overrides.serviceAccountName == ''"});
         });
+    if (external) {
+        out.reset();
+    }
 }
 
 }  // namespace api

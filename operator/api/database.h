@@ -1,7 +1,7 @@
 // What a spec says about the application's database.
 //
 //   std::optional<api::Database> database;
-//   api::readDatabase(spec, database);     // spec.database, with every default filled in
+//   api::readDatabase(spec, database, external);   // spec.database, with every default filled in
 //
 // Thread safety: plain values, pure functions.
 #pragma once
@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "api/backup.h"
+#include "api/database_moves.h"
 #include "api/database_objects.h"
 #include "api/default_images.h"
 #include "api/fields.h"
@@ -52,9 +53,13 @@ struct Database {
     std::optional<Pooler> pooler;
     std::optional<Backup> backup;
     std::optional<Restore> restore;
+    std::optional<Import> import;
+    std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
     bool operator==(const Database&) const = default;
 };
 
-void readDatabase(Fields& spec, std::optional<Database>& out);
+// Sets at most one of the two: an external database has none of the operator's tiers.
+void readDatabase(Fields& spec, std::optional<Database>& out,
+                  std::optional<ExternalDatabase>& external);
 
 }  // namespace api

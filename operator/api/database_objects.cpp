@@ -12,7 +12,7 @@ namespace {
 bool isReserved(const std::string& name) {
     static const std::set<std::string> kNames{"app",       "postgres",  "replicator", "rewind",
                                               "template0", "template1", "public",     "none",
-                                              "ro",        "direct"};
+                                              "ro",        "direct",    "app_b",      "app_pooler"};
     return kNames.contains(name) || name.starts_with("pg_");
 }
 
@@ -22,9 +22,11 @@ void readName(Fields& item, std::string& out, std::string_view about) {
                    "must consist of lower-case letters, digits or '_', begin with a letter and not "
                    "end with '_'");
     item.rule(!isReserved(out),
-              "`name` is reserved: choose none of app, postgres, replicator, rewind, template0, "
+              "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, "
+              "rewind, template0, "
               "template1, public, none, ro, direct and pg_*",
-              {"!self.matches('^(app|postgres|replicator|rewind|template[01]|public|none|ro|direct|"
+              {"!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|"
+               "public|none|ro|direct|"
                "pg_.*)$')",
                "name"});
 }

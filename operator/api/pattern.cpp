@@ -26,4 +26,10 @@ void requirePattern(Fields& from, const char* name, const std::string& value, co
               std::string("`") + name + "` " + remedy, {rule.c_str(), name});
 }
 
+void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about) {
+    from.text(name, out, {1, 253}, about);
+    requirePattern(from, name, out, "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
+                   "must be the name of a Secret in this namespace");
+}
+
 }  // namespace api

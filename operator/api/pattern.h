@@ -7,6 +7,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "api/fields.h"
 
@@ -16,5 +17,8 @@ namespace api {
 // quote or backslash.
 void requirePattern(Fields& from, const char* name, const std::string& value, const char* pattern,
                     const char* remedy);
+
+// A text field that names a Secret in the application's namespace.
+void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about);
 
 }  // namespace api

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "api/container_bounds.h"
+#include "api/storage.h"
 #include "base/quantity.h"
 
 namespace api {
@@ -182,21 +183,9 @@ void readStorage(Fields& tier, Storage& out, std::string_view about,
     tier.object(
         "storage", about,
         [&](Fields& from) {
-            from.integer("sizeGiB", out.sizeGiB, 1, 65536,
-                         "Size of the PVC, in GiB. Can be increased if the StorageClass allows "
-                         "expansion, but never decreased.");
-            from.serverRule(
-                "`sizeGiB` may not become smaller: volumes only grow; set at least the size that "
-                "it had",
-                {"self >= oldSelf", "sizeGiB"});
-            from.text("storageClassName", out.storageClassName,
-                      {.most = 253, .emptyByDefault = true},
-                      "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be "
-                      "changed.");
-            from.serverRule(
-                "`storageClassName` may not change: volumes stay where they are; set the class "
-                "that it had",
-                {"self == oldSelf", "storageClassName"});
+            readStorageFields(from, out);
+            from.serverRule(kSizeOnlyGrows, {"self >= oldSelf", "sizeGiB"});
+            from.serverRule(kClassIsFixed, {"self == oldSelf", "storageClassName"});
             if (more) {
                 more(from);
             }

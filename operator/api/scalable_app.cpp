@@ -187,7 +187,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readResilience(spec, out.loadBalancer, out.resilience);
     readCdn(spec, out.cdn);
     readGeo(spec, out.geo);
-    readDatabase(spec, out.database);
+    readDatabase(spec, out.database, out.externalDatabase);
     readCache(spec, out.cache);
     readQueue(spec, out.queue);
     readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
@@ -233,6 +233,7 @@ void readRoot(Fields& root, ScalableApp& out) {
     root.require("spec", "describe the application, at least `web.image`");
     root.object("spec", "Desired state of the application.",
                 [&](Fields& spec) { readSpec(spec, out); });
+    protectUnfinishedImport(root);
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
     root.serverRule(kLongJobNames, {"!has(self.spec.jobs) || self.spec.jobs.all(job, "
                                     "size(self.metadata.name) + size(job.name) <= 47)"});

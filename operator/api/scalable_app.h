@@ -102,6 +102,7 @@ struct ScalableApp {
     std::optional<Cdn> cdn;
     std::optional<Geo> geo;
     std::optional<Database> database;
+    std::optional<ExternalDatabase> externalDatabase;  // `database.external`, in place of it
     std::optional<Cache> cache;
     std::optional<Queue> queue;
     std::vector<Worker> workers;

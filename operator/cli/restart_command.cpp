@@ -41,38 +41,45 @@ Json restartPatch(const std::string& tier) {
 
 }  // namespace
 
+base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
+                                                        const kube::ObjectKey& app,
+                                                        const std::string& tier) {
+    kube::ListOptions options;
+    options.namespace_ = app.namespace_;
+    options.labelSelector = selectorOf(app.name, tier);
+    const auto& type = keepsItsTemplate(tier) && tier != "pooler" ? kStatefulSets : kDeployments;
+    auto found = client.list(type, options, {});
+    if (!found) {
+        return base::fail(found.error().str());
+    }
+    if (found->items.empty()) {
+        return base::fail(app.name + " has no " + (tier.empty() ? "" : tier + " ") +
+                          "pods yet: see `kubectl scalableapp status " + app.name + "`");
+    }
+    const Json patch = restartPatch(tier);
+    std::vector<std::string> names;
+    for (const auto& workload : found->items) {
+        const auto& key = workload->meta().key;
+        auto done = client.patch(type, key, kube::PatchType::MergePatch, patch, {});
+        if (!done) {
+            return base::fail(type.kind + " \"" + key.name + "\": " + done.error().str());
+        }
+        names.push_back(key.name);
+    }
+    return names;
+}
+
 int restartCommand(const Globals& globals, const RestartFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        kube::ListOptions options;
-        options.namespace_ = app.key.namespace_;
-        options.labelSelector = selectorOf(app.key.name, flags.tier);
-        const auto& type =
-            keepsItsTemplate(flags.tier) && flags.tier != "pooler" ? kStatefulSets : kDeployments;
-        auto found = app.client.list(type, options, {});
-        if (!found) {
-            return complain(found.error().str(), kFailed);
-        }
-        if (found->items.empty()) {
-            return complain(app.key.name + " has no " +
-                                (flags.tier.empty() ? "" : flags.tier + " ") +
-                                "pods yet: see `kubectl scalableapp status " + app.key.name + "`",
-                            kFailed);
-        }
-        const Json patch = restartPatch(flags.tier);
-        auto names = Json::array();
-        for (const auto& workload : found->items) {
-            const auto& key = workload->meta().key;
-            auto done = app.client.patch(type, key, kube::PatchType::MergePatch, patch, {});
-            if (!done) {
-                return complain(type.kind + " \"" + key.name + "\": " + done.error().str(),
-                                kFailed);
-            }
-            names.push_back(key.name);
+        auto names = restartWorkloads(app.client, app.key, flags.tier);
+        if (!names) {
+            return complain(names.error().message, kFailed);
         }
         std::cout << (globals.output == "text"
                           ? app.key.name + " gets new pods; to follow it: kubectl scalableapp " +
                                 "status " + app.key.name + " -w\n"
-                          : render({{"name", app.key.name}, {"restarted", names}}, globals.output));
+                          : render({{"name", app.key.name}, {"restarted", *names}},
+                                   globals.output));
         return kOk;
     });
 }

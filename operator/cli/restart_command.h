@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/command.h"
 
@@ -13,6 +14,11 @@ struct RestartFlags {
     std::string name;
     std::string tier;  // empty: web and workers
 };
+
+// Returns the names of the Deployments or StatefulSets.
+base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
+                                                        const kube::ObjectKey& app,
+                                                        const std::string& tier);
 
 // Answers the exit code. It does not wait until the pods are there.
 int restartCommand(const Globals& globals, const RestartFlags& flags);

@@ -120,6 +120,8 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (given.contains("zones")) {
         spec["zones"] = given.at("zones");
     }
+    spec["database"].erase("import");
+    spec["database"].erase("upgradeTo");
     spec["database"]["restore"] = {{"from", sourceOf(object, app, *app.database->backup)}};
     if (!flags.time.empty()) {
         spec["database"]["restore"]["targetTime"] = flags.time;

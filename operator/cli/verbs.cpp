@@ -13,6 +13,7 @@
 #include "cli/completion.h"
 #include "cli/declare.h"
 #include "cli/export_command.h"
+#include "cli/import_command.h"
 #include "cli/output_option.h"
 #include "cli/pause_command.h"
 #include "cli/plan_command.h"
@@ -153,6 +154,23 @@ void declareRestore(CLI::App& app, CommandLine& line) {
     addOutput(*command, line.globals);
 }
 
+void declareImport(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("import", "ends the import of a database");
+    group->require_subcommand(1);
+    auto declare = [&](const char* name, const char* about,
+                       int (*run)(const Globals&, const ImportFlags&)) {
+        auto [command, flags] = declareVerb<ImportFlags>(*group, line, name, about, run);
+        addName(*command, flags->name);
+        command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for it")
+            ->check(CLI::Range(1, 3600))
+            ->type_name("SECONDS")
+            ->capture_default_str();
+        addOutput(*command, line.globals);
+    };
+    declare("cutover", "closes the source, and moves the application to the copy", cutoverCommand);
+    declare("cancel", "deletes the copy, and cleans up the source", cancelImportCommand);
+}
+
 void declareExport(CLI::App& app, CommandLine& line) {
     auto* group = app.add_subcommand("export", "configuration for others to apply; sends nothing");
     group->require_subcommand(1);
@@ -242,6 +260,7 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declareSwitchover(app, line);
     remote::declareRemoteVerbs(app, line);
     declareRestore(app, line);
+    declareImport(app, line);
     declareExport(app, line);
     declareCheck(app, line);
     declareChaos(app, line);

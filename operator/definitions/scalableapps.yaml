@@ -195,6 +195,26 @@ spec:
                         lastTransactionAt: {description: "Commit time of the last replayed transaction, if there was one.", type: string, maxLength: 64}
                         finishedAt: {description: "When the restore finished.", type: string, maxLength: 64}
                         seconds: {<<: *count, description: "Duration of the restore."}
+                    import:
+                      description: "The progress of `database.import`."
+                      type: object
+                      properties:
+                        step: {description: "`Checking`, `Copying`, `Following`, `CuttingOver`, and then `Done` or `Cancelled`.", type: string, maxLength: 64}
+                        tables: {<<: *count, description: "Number of tables to copy."}
+                        copiedTables: {<<: *count, description: "Number of tables that are copied and follow the source."}
+                        lagMiB: {<<: *count, description: "WAL of the source that is not applied yet, rounded down to a power of two."}
+                        copies: {<<: *count, description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."}
+                        slot: {description: "The replication slot and the publication on the source, while they may exist.", type: string, maxLength: 64}
+                        request: {description: "The last cutover or cancellation that was answered.", type: string, maxLength: 64}
+                    majorVersion: {<<: *count, description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."}
+                    keptMajorVersion: {<<: *count, description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."}
+                    failedUpgrade:
+                      description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
+                      type: object
+                      properties:
+                        to: {<<: *count, description: "Its `upgradeTo`."}
+                        image: {description: "Its `image`.", type: string, maxLength: 512}
+                        message: {description: "Why it failed.", type: string, maxLength: 1024}
                     members:
                       description: "Members known to Patroni."
                       type: array
@@ -220,6 +240,11 @@ spec:
                               bytes: {<<: *count, description: "Size of the WAL past the fork."}
                               keptBytes: {<<: *count, description: "Size of the saved part."}
                               commits: {<<: *count, description: "Commit records in the saved part; absent if the image has no pg_waldump."}
+                externalDatabase:
+                  description: "The database of `database.external`."
+                  type: object
+                  properties:
+                    secretName: {description: "The Secret that the application's pods are bound to.", type: string, maxLength: 253}
                 pooler:
                   description: "The PgBouncer pods."
                   type: object
@@ -317,16 +342,16 @@ spec:
                     required: [set]
                     properties:
                       set: {description: "Name of the set in `sets`.", type: string, maxLength: 63}
-                      kind: {description: "Kind of the operation: `Switchover`.", type: string, maxLength: 63}
+                      kind: {description: "Kind of the operation: `Switchover`, `Cutover`, `CancelImport` or `MajorUpgrade`.", type: string, maxLength: 63}
                       step: {description: "Current step. The last one is `Succeeded` or `Failed`.", type: string, maxLength: 63}
                       message: {description: "What the step waits for, or the result.", type: string, maxLength: 1024}
                       startedAt: {<<: *time, description: "When the operation began."}
                       deadline: {<<: *time, description: "When the operation fails if it has not ended."}
                       parameters:
-                        description: "Inputs of the operation. A switchover has `from` and `to`."
+                        description: "Inputs of the operation. A switchover and an upgrade have `from` and `to`."
                         type: object
                         maxProperties: 16
-                        additionalProperties: {type: string, maxLength: 253}
+                        additionalProperties: {type: string, maxLength: 512}
                 workers:
                   description: The pods of all workers.
                   type: object

@@ -34,7 +34,7 @@ std::string stageOf(const ScalableApp& app) {
     if (app.web.mostReplicas() > 1 || app.hasLoadBalancerTier()) {
         return "LoadBalancer";
     }
-    return app.database ? "DatabaseApart" : "SingleServer";
+    return app.database || app.externalDatabase ? "DatabaseApart" : "SingleServer";
 }
 
 }  // namespace plan

@@ -2,6 +2,7 @@
 #include "plan/cache/cache.h"
 #include "plan/cdn/cdn.h"
 #include "plan/database/database.h"
+#include "plan/database/external.h"
 #include "plan/exposure/exposure.h"
 #include "plan/jobs/jobs.h"
 #include "plan/loadbalancer/load_balancer.h"
@@ -18,9 +19,10 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(),     poolerTier(), cacheTier(),    queueTier(),
-        migrationTier(),    webTier(),    workersTier(),  jobsTier(),
-        loadBalancerTier(), cdnTier(),    exposureTier(), backupTier(),
+        databaseTier(), externalDatabaseTier(), poolerTier(), cacheTier(),
+        queueTier(),    migrationTier(),        webTier(),    workersTier(),
+        jobsTier(),     loadBalancerTier(),     cdnTier(),    exposureTier(),
+        backupTier(),
     };
     return kTiers;
 }

@@ -23,8 +23,11 @@ constexpr std::string_view kOkReply = "+OK\r\n";
 
 // QUIT makes the server close the connection after the last reply, so replies need no parser.
 std::string requestOf(const Question& question) {
-    return "*2\r\n$4\r\nAUTH\r\n$" + std::to_string(question.password.size()) + "\r\n" +
-           question.password + "\r\n" + question.body + "QUIT\r\n";
+    auto bulk = [](const std::string& text) {
+        return "$" + std::to_string(text.size()) + "\r\n" + text + "\r\n";
+    };
+    return "*3\r\n" + bulk("AUTH") + bulk(question.user.empty() ? "default" : question.user) +
+           bulk(question.password) + question.body + "QUIT\r\n";
 }
 
 std::optional<Answer> answerOf(const std::string& replies) {

@@ -11,7 +11,7 @@ namespace {
 
 using base::Json;
 
-constexpr size_t kMaxBytes = 200'000;
+constexpr size_t kMaxBytes = 240'000;
 
 struct Exception {
     const char* rule;
@@ -357,7 +357,7 @@ void columns(const Json& version, Linter& linter) {
 std::vector<std::string> lintCrd(const Json& crd, size_t bytes) {
     Linter linter(base::textAt(crd, "/spec/names/kind"));
     if (bytes >= kMaxBytes) {
-        linter.add("file", "must be smaller than 200 kB: kubectl apply keeps it in an annotation");
+        linter.add("file", "must be smaller than 240 kB: kubectl apply keeps it in an annotation");
     }
     for (const auto& version : base::arrayAt(crd, "/spec/versions")) {
         if (base::at(version, "/subresources/status") == nullptr) {

@@ -206,7 +206,7 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(CrdLint, TooLargeAFileIsFound) {
     auto crd = crdIn(fs::path(CRDS) / "scalableapps.yaml");
-    EXPECT_THAT(lint::lintCrd(crd, 200'000), Contains(HasSubstr("200 kB")));
+    EXPECT_THAT(lint::lintCrd(crd, 240'000), Contains(HasSubstr("240 kB")));
 }
 
 }  // namespace

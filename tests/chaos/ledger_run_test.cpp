@@ -185,8 +185,8 @@ TEST(DatabaseRun, WhatCannotBeAnsweredIsRefusedWithItsField) {
               "writes itself: set spec.load.writesPerSecond");
     EXPECT_EQ(
         refusal([](World& w) { w.app->hasDatabase = false; }),
-        "NoDatabase\nspec.load.writesPerSecond: ScalableApp \"shop\" has no database to write "
-        "into: give it spec.database, or leave it out");
+        "NoDatabase\nspec.load.writesPerSecond: ScalableApp \"shop\" uses no database that the "
+        "operator runs: give it one, or leave this field out");
     EXPECT_EQ(
         refusal([](World& w) { w.run.spec.target = {.tier = "Web", .role = "", .zone = ""}; }),
         "Contradiction\nspec.expectations.failover: tier \"Web\" has no primary; set "

@@ -19,6 +19,18 @@ Json parse(const char* text) {
     return json ? *json : Json();
 }
 
+TEST(Topology, ADatabaseElsewhereIsNoneToWriteInto) {
+    auto hasDatabase = [](const std::string& database, const std::string& step) {
+        return topology::parseApp(*base::parseJson(R"({"spec":{"database":)" + database +
+                                                   R"(},"status":{"database":{"import":{"step":")" +
+                                                   step + "\"}}}}"))
+            .hasDatabase;
+    };
+    EXPECT_FALSE(hasDatabase(R"({"external":{}})", ""));
+    EXPECT_FALSE(hasDatabase(R"({"import":{}})", "Following"));
+    EXPECT_TRUE(hasDatabase(R"({"import":{}})", "Done"));
+}
+
 TEST(Topology, APodAsARunSeesIt) {
     auto pod = topology::parsePod(parse(R"({
         "metadata": {"name": "p", "uid": "u", "labels": {"scalableapp.dev/role": "Primary"},

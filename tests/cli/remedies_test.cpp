@@ -137,7 +137,13 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "PodTemplateOutdated",
                              "Archiving",
                              "NotArchivingYet",
-                             "Restored"}) {
+                             "Restored",
+                             "CheckingSource",
+                             "Copying",
+                             "Following",
+                             "CuttingOver",
+                             "Imported",
+                             "Cancelled"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

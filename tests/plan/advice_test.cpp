@@ -67,8 +67,8 @@ TEST(Advice, AFieldThatDoesNotExistIsFound) {
 
 TEST(Advice, ForEveryFailureOfPodsNamesFieldsOfTheTier) {
     for (const auto& tier : plan::tiers()) {
-        // The exposure tier has neither pods nor a field of its name.
-        if (std::string(tier.name) == "exposure") {
+        // These have no pods.
+        if (const std::string name = tier.name; name == "exposure" || name == "externalDatabase") {
             continue;
         }
         for (const auto& failure : plan::failures()) {

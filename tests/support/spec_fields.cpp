@@ -127,6 +127,7 @@ const std::map<std::string, Json>& companions() {
     static const std::map<std::string, Json> kCompanions{
         {"cache.storage", {{"purpose", "Session"}}},
         {"database.backup.s3", {{"encryptionSecretName", "a"}}},
+        {"database.upgradeTo", {{"backup", Json::object()}}},
         {"database.restore.from.s3", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.encryptionSecretName", {{"s3", {{"bucket", "a"}, {"path", "a"}}}}},
         {"deletionPolicy", {{"database", Json::object()}}},
@@ -331,7 +332,7 @@ bool isOfDataTier(const SpecField& field) {
 bool countsWithAnswersOnly(const SpecField& field) {
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            field.path == kRestart || field.path == "workers[].queue" ||
-           field.path == "database.storage.maxSizeGiB" ||
+           field.path == "database.upgradeTo" || field.path == "database.storage.maxSizeGiB" ||
            field.path == "database.storage.growAtPercent" ||
            field.path.starts_with("workers[].redis") ||
            (field.path.starts_with("workers[].scaling.") &&

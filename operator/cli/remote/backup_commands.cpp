@@ -1,13 +1,11 @@
 #include "cli/remote/backup_commands.h"
 
 #include <array>
-#include <chrono>
 #include <cstdio>
 #include <iostream>
 
 #include "base/json.h"
 #include "base/text.h"
-#include "cli/remote/interrupt.h"
 #include "cli/remote/target.h"
 #include "cli/table.h"
 #include "plan/backup/repository.h"
@@ -43,23 +41,18 @@ base::Result<Json> ask(const Target& target, const char* verb) {
         return base::fail(app.name + " has no backup pod yet: see `kubectl scalableapp status " +
                           app.name + "`");
     }
-    const auto child =
-        target.kubectl.start({"exec", pod, "-c", plan::kBackupContainer, "--", plan::kBundlePython,
-                              "-I", "-m", "backup.request", "127.0.0.1", verb},
-                             Streams::Captured);
-    std::string output;
-    while (!child->exitCode()) {
-        output += child->output();
-        if (!sleepUnlessInterrupted(std::chrono::milliseconds(20))) {
-            return base::fail("interrupted");
-        }
+    auto captured = target.kubectl.capture(
+        pod, plan::kBackupContainer,
+        {plan::kBundlePython, "-I", "-m", "backup.request", "127.0.0.1", verb});
+    if (!captured) {
+        return base::fail(captured.error().message);
     }
-    output += child->output();
+    const auto& output = *captured;
     // kubectl's own warnings and errors are on the lines around it.
     const size_t begin = output.find("{\"");
     auto answer = base::parseJson(
         begin == std::string::npos ? "" : output.substr(begin, output.find('\n', begin) - begin));
-    if (child->exitCode() != 0 || !answer) {
+    if (!answer) {
         return base::fail(pod + ": " + base::oneLine(output.substr(0, output.find('\n'))));
     }
     return answer;

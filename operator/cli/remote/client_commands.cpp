@@ -12,8 +12,12 @@ constexpr const char* kPsqlSettings =
     R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
     R"(PSQL_HISTORY=/dev/null; )";
 constexpr const char* kAsSuperuser = "export PGUSER=postgres; ";
+// The files follow a rotation. Pods of the first release have only the variables.
 constexpr const char* kAsApplication =
-    R"(export PGUSER="$APPLICATION_USERNAME" PGPASSWORD="$APPLICATION_PASSWORD"; )";
+    R"sh(export PGUSER="$(cat /bindings/database/username 2>/dev/null || echo "$APPLICATION_USERNAME")" )sh"
+    R"sh(PGPASSWORD="$(cat /bindings/database/password 2>/dev/null || echo "$APPLICATION_PASSWORD")"; )sh";
+constexpr const char* kAsRedisApplication =
+    R"sh(export REDISCLI_AUTH="$(cat /bindings/cache/password 2>/dev/null || echo "$REDISCLI_AUTH")"; )sh";
 
 // Sets that were created without an administrator allow the application every command.
 constexpr const char* kAsRedisAdmin =
@@ -55,7 +59,7 @@ int psqlCommand(const Globals& globals, const ClientFlags& flags) {
 
 int redisCliCommand(const Globals& globals, const ClientFlags& flags) {
     auto script = [&](const Endpoint& endpoint) {
-        return std::string(flags.admin ? kAsRedisAdmin : "") +
+        return std::string(kAsRedisApplication) + (flags.admin ? kAsRedisAdmin : "") +
                "export REDISCLI_HISTFILE=/dev/null; exec redis-cli -p " +
                std::to_string(endpoint.port) + R"( "$@")";
     };

@@ -15,13 +15,18 @@ namespace {
 // A shell command that keeps the password out of every argument list.
 std::string loginCommand(const Target& target, const Server& server, int localPort) {
     const std::string port = std::to_string(localPort);
-    const std::string password = "$(" + target.kubectl.commandLine() + " get secret " +
-                                 server.secret + " -o jsonpath='{.data.password}' | base64 -d)";
+    auto value = [&](const std::string& key) {
+        return "$(" + target.kubectl.commandLine() + " get secret " + server.secret +
+               " -o jsonpath='{.data." + key + "}' | base64 -d)";
+    };
+    const std::string password = value("password");
     if (server.kind == plan::kDatabaseTier) {
-        return "PGPASSWORD=" + password + " psql -h 127.0.0.1 -p " + port + " -U app app";
+        return "PGPASSWORD=" + password + " PGUSER=" + value("username") +
+               " psql -h 127.0.0.1 -p " + port + " app";
     }
     if (server.kind == plan::kQueueTier) {
-        return "export QUEUE_URL=\"amqp://app:" + password + "@127.0.0.1:" + port + "\"";
+        return "export QUEUE_URL=\"amqp://" + value("username") + ":" + password +
+               "@127.0.0.1:" + port + "\"";
     }
     return "REDISCLI_AUTH=" + password + " redis-cli -h 127.0.0.1 -p " + port;
 }

@@ -13,6 +13,7 @@
 #include <sstream>
 #include <thread>
 
+#include "base/text.h"
 #include "cli/remote/interrupt.h"
 #include "kube/environment.h"
 
@@ -172,6 +173,25 @@ int Kubectl::exec(const std::string& pod, const std::string& container,
     Words arguments{"exec", hasTerminal() ? "-it" : "-i", pod, "-c", container, "--"};
     arguments.insert(arguments.end(), command.begin(), command.end());
     return start(std::move(arguments), Streams::Inherited)->wait();
+}
+
+base::Result<std::string> Kubectl::capture(const std::string& pod, const std::string& container,
+                                           const Words& command) const {
+    Words arguments{"exec", pod, "-c", container, "--"};
+    arguments.insert(arguments.end(), command.begin(), command.end());
+    const auto child = start(std::move(arguments), Streams::Captured);
+    std::string output;
+    while (!child->exitCode()) {
+        output += child->output();
+        if (!sleepUnlessInterrupted(kChildPoll)) {
+            return base::fail("interrupted");
+        }
+    }
+    output += child->output();
+    if (child->exitCode() != 0) {
+        return base::fail(pod + ": " + base::oneLine(output.substr(0, output.find('\n'))));
+    }
+    return output;
 }
 
 std::string Kubectl::commandLine() const {

@@ -59,6 +59,10 @@ class Kubectl {
     std::unique_ptr<Child> start(Words arguments, Streams streams) const;
     // With standard input, and a terminal if there is one. Returns the command's exit code.
     int exec(const std::string& pod, const std::string& container, const Words& command) const;
+    // Without input. Returns the command's output, mixed with kubectl's own messages. Error: the
+    // first line of that, if the command fails.
+    base::Result<std::string> capture(const std::string& pod, const std::string& container,
+                                      const Words& command) const;
     // "kubectl --namespace=shop ...", quoted for a shell.
     std::string commandLine() const;
 

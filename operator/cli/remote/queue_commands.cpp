@@ -26,8 +26,7 @@ struct Broker {
 
 base::Result<std::string> secretValue(const Target& target, const std::string& name,
                                       const std::string& key) {
-    static const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
-    auto secret = target.client.get(kSecrets, {target.app.namespace_, name}, {});
+    auto secret = target.client.get(secretType(), {target.app.namespace_, name}, {});
     if (!secret) {
         return base::fail("Secret " + name + ": " + secret.error().str());
     }

@@ -10,6 +10,7 @@
 #include "cli/remote/forward_command.h"
 #include "cli/remote/logs_command.h"
 #include "cli/remote/queue_commands.h"
+#include "cli/remote/rotate_command.h"
 #include "cli/remote/run_command.h"
 
 namespace cli::remote {
@@ -153,6 +154,19 @@ void declareBackup(CLI::App& app, CommandLine& line) {
     addOutput(*list, line.globals);
 }
 
+void declareRotate(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<RotateFlags>(
+        app, line, "rotate", "new passwords for its database, cache and queue", rotateCommand);
+    addName(*command, flags->name);
+    addChoice(*command, "--tier", flags->tier, {"database", "cache", "queue"},
+              "only this one; default: all");
+    command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for servers and pods")
+        ->check(CLI::Range(1, 86400).description(""))
+        ->type_name("SECONDS")
+        ->capture_default_str();
+    addOutput(*command, line.globals);
+}
+
 }  // namespace
 
 void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
@@ -162,6 +176,7 @@ void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
     declareForward(app, line);
     declareQueue(app, line);
     declareBackup(app, line);
+    declareRotate(app, line);
 }
 
 }  // namespace cli::remote

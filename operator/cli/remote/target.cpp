@@ -91,6 +91,11 @@ const kube::ResourceType& podType() {
     return *reconcile::childType("v1", "Pod");
 }
 
+const kube::ResourceType& secretType() {
+    static const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
+    return kSecrets;
+}
+
 kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube::ObjectKey& app,
                                                 const std::string& selector) {
     kube::ListOptions options;
@@ -113,6 +118,10 @@ base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& ki
         return Server{.kind = kind,
                       .selector = tierSelector(kind) + "," + api::kRoleLabel + "=primary",
                       .secret = plan::databaseBindingName(app)};
+    }
+    if (kind == plan::kDatabaseTier && app.externalDatabase) {
+        return base::fail("the database of " + app.name + " is external: connect with the `uri` " +
+                          "of the Secret " + app.externalDatabase->secretName);
     }
     if (kind == plan::kQueueTier && app.queue) {
         return Server{.kind = kind, .selector = tierSelector(kind), .secret = app.name + "-queue"};

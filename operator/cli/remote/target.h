@@ -38,6 +38,7 @@ int withTarget(const Globals& globals, const std::string& name,
 int failWith(const base::Error& error);
 
 const kube::ResourceType& podType();
+const kube::ResourceType& secretType();
 
 // `selector`: further label requirements, or empty.
 kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube::ObjectKey& app,

@@ -1,13 +1,10 @@
 #include "plan/backup/pods.h"
 
-#include <algorithm>
-
 #include "api/labels.h"
 #include "plan/backup/repository.h"
 #include "plan/common/names.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/stateful_set.h"
-#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {
@@ -82,20 +79,6 @@ base::Result<Json> schedulePod(const ScalableApp& app, const std::string& image)
                            .overrides = overridesOf(app)});
 }
 
-// As large as the members' PVCs, which may have grown by themselves.
-Json rehearsalVolume(const ScalableApp& app, const Observed& observed) {
-    const auto& storage = app.database->storage;
-    const int64_t sizeGiB =
-        std::max(storage.sizeGiB, largestGiB(volumesOf(observed, kDatabaseTier)));
-    Json claim{{"accessModes", {"ReadWriteOnce"}},
-               {"resources", {{"requests", {{"storage", std::to_string(sizeGiB) + "Gi"}}}}}};
-    if (!storage.storageClassName.empty()) {
-        claim["storageClassName"] = storage.storageClassName;
-    }
-    return {{"name", "data"},
-            {"ephemeral", {{"volumeClaimTemplate", {{"spec", std::move(claim)}}}}}};
-}
-
 base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image,
                                 const Observed& observed) {
     const auto& backup = *app.database->backup;
@@ -109,12 +92,12 @@ base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image
                       .settings = {{"repository", repositorySettings(app)},
                                    {"dataDirectory", kDataDirectory},
                                    {"query", backup.rehearsal.query}},
-                      .needsPostgres = true,
+                      .postgresImage = memberImage(app, observed),
                       .resources = proxyResources(backup.resources),
                       .secrets = std::move(secrets),
                       .containerFields = {{"volumeMounts", dataMount()}},
                       .podFields = {{"restartPolicy", "Never"},
-                                    {"volumes", Json::array({rehearsalVolume(app, observed)})}},
+                                    {"volumes", Json::array({temporaryDataVolume(app, observed)})}},
                       .overrides = overridesOf(app)});
 }
 

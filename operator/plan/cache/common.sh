@@ -42,6 +42,25 @@ write_rank() {
         mv "$folder/redis/changed.new" "$folder/redis/changed"
 }
 
+# Sets password, step and others from the mounted Secret, which unlike a variable follows a change. During a rotation the key
+# `rotation` has the step in its first line, and then the old and the new login as "USER PASSWORD".
+binding=${BINDING:-/bindings/cache}
+read_binding() {
+    password=$REDISCLI_AUTH step='' others=''
+    if [ -s "$binding/password" ]; then IFS= read -r password <"$binding/password"; fi
+    if [ -s "$binding/rotation" ]; then
+        { read -r step && while read -r _ other; do others="$others $other"; done; } <"$binding/rotation"
+    fi
+}
+# As hashes, which need no quoting.
+password_rules() {
+    set -f
+    for one in "$password" $others; do
+        printf '#%s ' "$(printf %s "$one" | sha256sum | cut -c 1-64)"
+    done
+    set +f
+}
+
 # Who leads, as one sentinel has it.
 named_by() { ask -h "$1" -p "$sentinel_port" sentinel get-master-addr-by-name "$SET" | first_line; }
 

@@ -18,7 +18,7 @@ std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& o
     const auto set = cacheSets(app).back();
     poll.port = kRedisPort;
     poll.method = "REDIS";
-    poll.login = Login{.user = "default", .purpose = set.type};
+    poll.login = operatorLogin(set, observed);
     for (const auto& key : keys) {
         // With its length in front, no key can end the command and begin another.
         poll.body.append("*2\r\n$4\r\nLLEN\r\n$").append(std::to_string(key.size()));

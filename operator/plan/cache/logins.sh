@@ -25,12 +25,14 @@ sentinel sentinel-pass $REDISCLI_AUTH
 sentinel auth-pass $SET $REDISCLI_AUTH"
 }
 
-# The application may not use CONFIG GET, which shows masterauth.
+# The application may not use CONFIG GET, which shows masterauth. The proxies' health checks log in as `replication`, because the
+# application's password changes in a rotation.
 separate_redis() {
-    echo "user default on >$REDISCLI_AUTH ~* &* +@all -@admin -publish +client|list +client|unblock +role +lastsave +monitor \
+    read_binding
+    echo "user default on $(password_rules)~* &* +@all -@admin -publish +client|list +client|unblock +role +lastsave +monitor \
 +slowlog|get +slowlog|len +latency|latest +latency|history (+publish$(other_channels))
 user admin on >$ADMIN_PASSWORD ~* &* +@all
-user replication on >$REPLICATION_PASSWORD +psync +replconf +ping
+user replication on >$REPLICATION_PASSWORD +psync +replconf +ping +info
 user sentinel on >$SENTINEL_PASSWORD &__sentinel__:hello +multi +exec +slaveof +replicaof +failover +ping +info +role +subscribe \
 +publish +client +config|rewrite +script|kill
 masteruser replication
@@ -39,9 +41,11 @@ masterauth $REPLICATION_PASSWORD"
 
 # The application may ask who the members are, and subscribe to failovers.
 separate_sentinel() {
-    echo "user default on >$REDISCLI_AUTH &* +@all -@admin -publish -sentinel +role +sentinel|get-master-addr-by-name \
+    read_binding
+    echo "user default on $(password_rules)&* +@all -@admin -publish -sentinel +role +sentinel|get-master-addr-by-name \
 +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels
 user admin on >$ADMIN_PASSWORD &* +@all
+user replication on >$REPLICATION_PASSWORD +sentinel|get-master-addr-by-name
 user sentinel on >$SENTINEL_PASSWORD &* +@all
 sentinel sentinel-user sentinel
 sentinel sentinel-pass $SENTINEL_PASSWORD

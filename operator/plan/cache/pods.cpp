@@ -28,11 +28,9 @@ struct File {
 };
 
 std::vector<File> filesOf(const CacheSet& set) {
-    std::vector<File> out{{"common.sh", kCacheCommonSh},
-                          {"redis.sh", kCacheRedisSh},
-                          {"logins.sh", kCacheLoginsSh},
-                          {"repair.sh", kCacheRepairSh},
-                          {"redis.conf", kCacheRedisConf}};
+    std::vector<File> out{{"common.sh", kCacheCommonSh}, {"redis.sh", kCacheRedisSh},
+                          {"logins.sh", kCacheLoginsSh}, {"follow.sh", kCacheFollowSh},
+                          {"repair.sh", kCacheRepairSh}, {"redis.conf", kCacheRedisConf}};
     if (set.members > 1) {
         out.insert(out.end(), {{"join.sh", kCacheJoinSh},
                                {"stop.sh", kCacheStopSh},
@@ -88,12 +86,12 @@ Json environment(const ScalableApp& app, const CacheSet& set,
     out.push_back(
         {{"name", "POD"},
          {"valueFrom", {{"fieldRef", {{"apiVersion", "v1"}, {"fieldPath", "metadata.name"}}}}}});
-    out.push_back(secretVariable("REDISCLI_AUTH", set.secret, "password"));
     return out;
 }
 
-// For Redis and Sentinel. The proxy's health checks need only the application's login.
+// For Redis and Sentinel.
 Json serverEnvironment(const ScalableApp& app, const CacheSet& set, Json env, bool separateLogins) {
+    env.push_back(secretVariable("REDISCLI_AUTH", set.secret, "password"));
     env.push_back(variable("FAILOVER_SECONDS", std::to_string(app.cache->failoverAfterSeconds)));
     if (separateLogins) {
         env.push_back(secretVariable("ADMIN_PASSWORD", loginsSecret(set), "admin"));
@@ -139,12 +137,19 @@ Json container(const char* name, const std::string& image, Json env) {
             {"securityContext", lockedContainer()}};
 }
 
+Json serverContainer(const char* name, const ScalableApp& app, const Json& env) {
+    Json out = container(name, app.cache->image, env);
+    out["volumeMounts"].push_back(
+        {{"name", "binding"}, {"mountPath", "/bindings/cache"}, {"readOnly", true}});
+    return out;
+}
+
 Json runs(const char* script) {
     return {"/bin/sh", std::string(kScripts) + "/" + script};
 }
 
 Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
-    Json out = container("redis", app.cache->image, env);
+    Json out = serverContainer("redis", app, env);
     out["env"].push_back(variable("MEMORY_MIB", std::to_string(set.memoryMiB)));
     out["env"].push_back(variable("EVICTION", evictionOf(set)));
     out["env"].push_back(variable("APPEND_ONLY", set.persistent ? "yes" : "no"));
@@ -159,7 +164,11 @@ Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
         ready["httpGet"] = {{"path", "/ready"}, {"port", kMembersPort}, {"scheme", "HTTP"}};
         out["lifecycle"] = {{"preStop", {{"exec", {{"command", runs("stop.sh")}}}}}};
     } else {
-        ready["exec"] = {{"command", {"/bin/sh", "-c", "redis-cli ping | grep -q PONG"}}};
+        // Not with the application's password, which a rotation changes under the container.
+        const char* ping =
+            "REDISCLI_AUTH=${ADMIN_PASSWORD:-$REDISCLI_AUTH} redis-cli "
+            "${ADMIN_PASSWORD:+--user admin} ping | grep -q PONG";
+        ready["exec"] = {{"command", {"/bin/sh", "-c", ping}}};
         ready["timeoutSeconds"] = 5;
     }
     out["readinessProbe"] = std::move(ready);
@@ -168,7 +177,7 @@ Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
 
 // It votes and elects. Starved for 2 s it would trust its clock no more and do nothing for 30.
 Json sentinel(const ScalableApp& app, const Json& env) {
-    Json out = container("sentinel", app.cache->image, env);
+    Json out = serverContainer("sentinel", app, env);
     out["command"] = runs("sentinel.sh");
     out["ports"] = Json::array({port("sentinel", kSentinelPort)});
     out["resources"] = resources("100m", "1", 16, 64);
@@ -179,8 +188,12 @@ Json sentinel(const ScalableApp& app, const Json& env) {
     return out;
 }
 
-Json proxy(const ScalableApp& app, const Json& env) {
+Json proxy(const ScalableApp& app, const CacheSet& set, const Json& env, bool separateLogins) {
     Json out = container("proxy", proxyImage(app), env);
+    out["env"].push_back(variable("CHECK_USER", separateLogins ? "replication" : "default"));
+    out["env"].push_back(separateLogins
+                             ? secretVariable("CHECK_PASSWORD", loginsSecret(set), "replication")
+                             : secretVariable("CHECK_PASSWORD", set.secret, "password"));
     out["env"].push_back(variable(
         "CHECK_TIMEOUT", std::to_string(app.cache->failoverAfterSeconds * 1000 / 3) + "ms"));
     out["command"] = {"haproxy", "-db", "-f", std::string(kScripts) + "/haproxy.cfg"};
@@ -202,17 +215,18 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
     Json selector = selectorFor(app, kCacheTier);
     labels[kSetLabel] = set.type;
     selector[kSetLabel] = set.type;
+    Json binding{{"name", "binding"}, {"secret", {{"secretName", set.secret}}}};
     Json out = proxyPod({.labels = labels,
                          .selector = selector,
                          .user = kUser,
                          .graceSeconds = kGraceSeconds,
                          .container = redis(app, set, serverEnv),
-                         .volumes = Json::array({scriptsVolume(files)})});
+                         .volumes = Json::array({scriptsVolume(files), std::move(binding)})});
     out["spec"]["securityContext"].update(
         {{"fsGroup", kUser}, {"fsGroupChangePolicy", "OnRootMismatch"}});
     if (set.members > 1) {
         out["spec"]["containers"].push_back(sentinel(app, serverEnv));
-        out["spec"]["containers"].push_back(proxy(app, env));
+        out["spec"]["containers"].push_back(proxy(app, set, env, separateLogins));
     }
     if (!set.persistent) {
         out["spec"]["volumes"].push_back({{"name", "data"}, {"emptyDir", Json::object()}});

@@ -18,7 +18,7 @@ elif [ -e in-step ]; then
     write_rank "$written" || exit 1
     rm -f damaged
 fi
-rm -f in-step
+rm -f in-step logins-applied
 
 # Data, the buffers of clients and those of replicas must fit into the container together. limits.cpp has the same shares.
 clients=$((MEMORY_MIB * 15 / 100))mb
@@ -80,6 +80,7 @@ if [ "$count" -gt 1 ]; then
 else
     : >in-step
 fi
+[ -z "${ADMIN_PASSWORD:-}" ] || sh "$here/follow.sh" &
 wait "$server"
 code=$?
 while kill -0 "$server" 2>/dev/null; do # a signal ended the wait, not yet Redis

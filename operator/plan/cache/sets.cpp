@@ -125,6 +125,11 @@ bool isOfFirstRelease(const Json& pod) {
     return variableOf(pod, "MEMORY_MIB") && !variableOf(pod, "FAILOVER_SECONDS");
 }
 
+Login operatorLogin(const CacheSet& set, const Observed& observed) {
+    return hasSeparateLogins(set, observed) ? Login{.user = "admin", .purpose = set.type + "-admin"}
+                                            : Login{.user = "default", .purpose = set.type};
+}
+
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed) {
     auto separate = [](const Json* pod) { return variableOf(*pod, "ADMIN_PASSWORD").has_value(); };
     if (const auto* there = statefulSetOf(set, observed)) {

@@ -81,6 +81,9 @@ bool isOfFirstRelease(const base::Json& pod);
 // created with, because old and new members have to log in to each other during a rolling restart.
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed);
 
+// For the operator's polls. It cannot derive the application's password after a rotation.
+Login operatorLogin(const CacheSet& set, const Observed& observed);
+
 // The Secret with those logins. The application's pods do not get it.
 inline std::string loginsSecret(const CacheSet& set) {
     return set.secret + "-admin";

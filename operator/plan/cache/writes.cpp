@@ -59,7 +59,7 @@ std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& 
                            .path = "",
                            .method = "REDIS",
                            .body = kWriteCheck,
-                           .login = Login{.user = "default", .purpose = set.type},
+                           .login = operatorLogin(set, observed),
                            .digest = writeRefusalIn});
 }
 

@@ -1,11 +1,14 @@
 #include "plan/database/bundle.h"
 
+#include <algorithm>
+
 #include "plan/common/children.h"
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/secrets.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {
@@ -35,11 +38,11 @@ Json containerOf(const ScalableApp& app, const BundlePod& pod) {
         command.push_back(argument);
     }
     Json out{{"name", pod.container},
-             {"image", pod.needsPostgres ? app.database->image : pod.image},
+             {"image", pod.postgresImage.empty() ? pod.image : pod.postgresImage},
              {"command", std::move(command)},
              {"resources", pod.resources},
              {"securityContext", lockedContainer()}};
-    if (!pod.needsPostgres) {
+    if (pod.postgresImage.empty()) {
         out["env"] = Json::array({agentPassword(app)});
     }
     out.update(pod.containerFields);
@@ -85,6 +88,28 @@ std::string bundleImage(const ScalableApp& app, const Observed& observed) {
     return newestBundleImage(observed);
 }
 
+std::string memberImage(const ScalableApp& app, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+    return app.database->upgradeTo && members != nullptr
+               ? serverImage(members->at("spec").at("template"))
+               : app.database->image;
+}
+
+int64_t memberVolumeGiB(const ScalableApp& app, const Observed& observed) {
+    return std::max(app.database->storage.sizeGiB, largestGiB(volumesOf(observed, kDatabaseTier)));
+}
+
+Json temporaryDataVolume(const ScalableApp& app, const Observed& observed) {
+    const auto size = std::to_string(memberVolumeGiB(app, observed)) + "Gi";
+    Json claim{{"accessModes", {"ReadWriteOnce"}},
+               {"resources", {{"requests", {{"storage", size}}}}}};
+    if (const auto& name = app.database->storage.storageClassName; !name.empty()) {
+        claim["storageClassName"] = name;
+    }
+    return {{"name", "data"},
+            {"ephemeral", {{"volumeClaimTemplate", {{"spec", std::move(claim)}}}}}};
+}
+
 base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
     Json out{{"metadata", {{"labels", pod.labels}}},
              {"spec",
@@ -107,7 +132,7 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
         addVolume({{"name", "settings"}, {"downwardAPI", {{"items", std::move(items)}}}},
                   "/etc/patroni", true, out);
     }
-    if (pod.needsPostgres) {
+    if (!pod.postgresImage.empty()) {
         out["spec"]["initContainers"] = Json::array({installContainer(pod.image, pod.resources)});
         addVolume({{"name", "patroni"}, {"emptyDir", Json::object()}}, "/patroni", true, out);
     }

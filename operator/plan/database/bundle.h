@@ -42,6 +42,15 @@ std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::stri
 // The image that the members have, because both ends of pgBackRest must have the same version.
 std::string bundleImage(const api::ScalableApp& app, const Observed& observed);
 
+// The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
+std::string memberImage(const api::ScalableApp& app, const Observed& observed);
+
+// The size of the members' PVCs, which may have grown by themselves.
+int64_t memberVolumeGiB(const api::ScalableApp& app, const Observed& observed);
+
+// The volume `data` of a Job that works on a copy of the database.
+base::Json temporaryDataVolume(const api::ScalableApp& app, const Observed& observed);
+
 struct BundlePod {
     base::Json labels;
     std::string image;         // of the bundle
@@ -49,7 +58,7 @@ struct BundlePod {
     std::string module;        // of Python
     base::Json settings = {};  // its argument, as a file; null: `arguments` instead
     std::vector<std::string> arguments = {};
-    bool needsPostgres = false;  // it runs in the database's image
+    std::string postgresImage = {};  // that it runs in; empty: it runs in the bundle's own
     base::Json resources;
     std::vector<SecretMount> secrets = {};
     base::Json containerFields = base::Json::object();

@@ -104,8 +104,8 @@ std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseClus
                                 " does not exist; to create an empty one: " + psql +
                                 "-d postgres -c 'create database app owner app'`"},
         {"LoginFailed", "PostgreSQL refuses the login in " + secret +
-                            "; restore the Secret, or set its password: " + psql +
-                            "-c '\\password app'`"},
+                            "; restore its `username`, or allow the login again: " + psql +
+                            "-c 'alter role app login; grant connect on database app to app'`"},
         {"ReadOnly",
          "the application's transactions are read-only; find the setting "
          "`default_transaction_read_only` and reset it: " +

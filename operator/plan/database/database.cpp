@@ -6,7 +6,9 @@
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
+#include "plan/database/external.h"
 #include "plan/database/growth.h"
+#include "plan/database/import.h"
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
@@ -14,6 +16,7 @@
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
 #include "plan/database/state.h"
+#include "plan/database/upgrade.h"
 #include "plan/database/validation.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/secrets.h"
@@ -26,14 +29,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Until then Patroni's image or the first settings may be what needs correcting.
-bool hasRun(const ScalableApp& app, const Json& statefulSet) {
-    return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
-           base::intAt(statefulSet, "/status/readyReplicas") > 0;
-}
-
 base::Result<Json> members(const ScalableApp& app, const MemberSet& set, const SetView& view,
-                           const Observed& observed) {
+                           const Observed& observed, int64_t replicas) {
     const auto* present = view.statefulSet;
     bool ran = present != nullptr && hasRun(app, *present);
     auto pod = databasePod(app, observed, present, ran);
@@ -42,12 +39,23 @@ base::Result<Json> members(const ScalableApp& app, const MemberSet& set, const S
     }
     Json out =
         statefulSet(app, set, view,
-                    {.replicas = membersNow(set, view, databaseCluster(app, observed)),
+                    {.replicas = replicas,
                      .pod = std::move(pod).value(),
                      .keepsTemplate = ran && (hasDuties(*present) || !needsDuties(*app.database)),
                      .inputs = memberInputs(app)});
     recordZones(app, present, out);
     return out;
+}
+
+base::Result<Json> membersDuring(const Upgrade& upgrade, const ScalableApp& app,
+                                 const SetView& view, const DatabaseCluster& cluster,
+                                 const Observed& observed) {
+    auto set = databaseSet(app);
+    set.size = upgrade.mostMembers.value_or(set.size);
+    const int64_t replicas = set.size == 0 ? 0 : membersNow(set, view, cluster);
+    return upgrade.image == app.database->image
+               ? members(app, set, view, observed, replicas)
+               : members(withMemberImage(app, upgrade.image), set, view, observed, replicas);
 }
 
 // The primary as a rule. Any member can store settings, which matters when they are what keeps
@@ -64,11 +72,11 @@ std::string keeperOfSettings(const DatabaseCluster& cluster, const Observed& obs
     return "";
 }
 
-void changeSettings(const ScalableApp& app, const Observed& observed, const DatabaseStep& step,
+// `alone`: the standbys are leaving on purpose.
+void changeSettings(const ScalableApp& app, const Observed& observed,
+                    const DatabaseCluster& cluster, const DatabaseStep& step, bool alone,
                     TierIntents& out) {
-    const auto cluster = databaseCluster(app, observed);
     const auto keeper = keeperOfSettings(cluster, observed);
-    out.commands = passwordCommands(app, observed, cluster);
     auto present = presentSettings(observed, keeper);
     // The first primary stores the first settings itself.
     if (!present || present->empty()) {
@@ -77,7 +85,7 @@ void changeSettings(const ScalableApp& app, const Observed& observed, const Data
     constexpr const char* kStrict = "synchronous_mode_strict";
     Json wanted = wantedSettings(app, observed, cluster, *present);
     // The first standby has to copy everything before any write could wait for it.
-    if (cluster.synchronous() == nullptr && !present->value(kStrict, false)) {
+    if (alone || (cluster.synchronous() == nullptr && !present->value(kStrict, false))) {
         wanted[kStrict] = false;
     }
     if (step.allSynchronous) {
@@ -104,7 +112,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     }
     const auto set = databaseSet(app);
     const auto view = observeSet(set, observed);
-    auto object = members(app, set, view, observed);
+    const auto cluster = databaseCluster(app, observed);
+    const auto upgrade = upgradeOf(app, view, cluster, observed);
+    auto object = membersDuring(upgrade, app, view, cluster, observed);
     const bool getsCa = object && hasDuties(*object) && view.statefulSet != nullptr &&
                         !hasDuties(*view.statefulSet);
     if (getsCa || secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(app))) {
@@ -121,10 +131,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(memberBudget(app, set, set.name));
     out.objects.push_back(databasePolicy(app, observed));
     out.objects.push_back(std::move(object).value());
-    growVolumes(withRoomToGrow(app, set, view, databaseCluster(app, observed)), view, observed,
-                out);
+    growVolumes(withRoomToGrow(app, set, view, cluster), view, observed, out);
     auto step = nextStep(app, view, observed);
-    changeSettings(app, observed, step, out);
+    out.commands = passwordCommands(app, observed, cluster);
+    changeSettings(app, observed, cluster, step, upgrade.mostMembers.has_value(), out);
     out.replaced = strandedMembers(view);
     if (out.replaced.empty() && step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
@@ -133,6 +143,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.commands.push_back(std::move(*step.command));
     }
     out.annotations = std::move(step.answered);
+    removeAnsweredRequest(app, view, out);
+    addUpgradeJobs(app, upgrade, view, observed, out);
     return out;
 }
 
@@ -152,6 +164,13 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
 }
 
 std::vector<Binding> bindings(const ScalableApp& app) {
+    auto out = declaredBindings(app);
+    if (usesImportSource(app)) {
+        const auto source = externalBindings(
+            {.secretName = app.database->import->secretName, .readOnlySecretName = ""});
+        out.insert(out.begin(), source.begin(), source.end());
+        return out;
+    }
     Binding own{.type = "database",
                 .secret = applicationBindingName(app),
                 .environment = {{"DATABASE_URL", "uri"}, {"DATABASE_RO_URL", "ro-uri"}}};
@@ -162,7 +181,6 @@ std::vector<Binding> bindings(const ScalableApp& app) {
     if (const auto& tls = app.database->tls) {
         own.caSecret = tls->secretName.empty() ? databaseCaName(app) : tls->secretName;
     }
-    auto out = declaredBindings(app);
     out.insert(out.begin(), std::move(own));
     return out;
 }
@@ -173,7 +191,7 @@ Tier databaseTier() {
     return {
         .name = kDatabaseTier,
         .condition = kDatabaseCondition,
-        .alsoSets = {"ReplicationHealthy"},
+        .alsoSets = {"ReplicationHealthy", kImportCondition},
         .wanted = wanted,
         .intents = intents,
         .state = databaseState,
@@ -189,7 +207,7 @@ Tier databaseTier() {
             {"StandbyCannotFollow", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
             {"DataMissing", "restore a PVC, or run the command in the message to start empty"},
             {"DatabaseMissing", "run the command in the message to create an empty database"},
-            {"LoginFailed", "restore the Secret, or run the command in the message"},
+            {"LoginFailed", "correct the Secret, or run the command in the message"},
             {"ReadOnly", "reset `default_transaction_read_only` for the role or the database"},
             {kTooManyConnections, "raise `max_connections` in `database.parameters`"},
             {"NoSafeStandby",
@@ -199,6 +217,11 @@ Tier databaseTier() {
             {"CannotCreate", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},
             {"RestoreFailed", "correct `database.restore`; the members try again by themselves"},
             {"RestoreNotApplied", "restore under another name, or remove `database.restore`"},
+            {"ImportBlocked", "correct what the message names; the import then goes on by itself"},
+            {"UpgradeRefused", "correct `database.upgradeTo` and `database.image`"},
+            {"UpgradeFailed",
+             "correct what the message names, revert `database.image` and `database.upgradeTo`, "
+             "and apply them again"},
             {"InitdbFailed", "see why: kubectl -n $NS logs -l $PODS -c postgres --previous"},
             {"LocaleFixed", "set `database.locale` back to the one in the message"},
             {"InvalidCertificate", "correct the Secret of `database.tls.secretName`"},

@@ -80,7 +80,8 @@ Json initdbOptions(const std::string& locale) {
 
 Json dutiesOf(const Json& member) {
     Json out = Json::object();
-    for (const char* name : {"tls", "archive", "objects", "restored", "usedMiB"}) {
+    for (const char* name :
+         {"tls", "archive", "objects", "restored", "usedMiB", "import", "major", "keptMajor"}) {
         if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
             out[name] = *tag;
         }

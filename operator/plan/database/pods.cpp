@@ -122,14 +122,9 @@ Json settingsVolume() {
                                      annotationFile("passwd", kPasswdAnnotation)})}}}};
 }
 
-// Unlike a variable it follows the Secret, so the login check uses what a new web pod would get.
+// Unlike a variable it follows the Secret, and the agent keeps the login in line with it.
 Json bindingVolume(const ScalableApp& app) {
-    auto items = Json::array();
-    for (const char* key : {"username", "password", "database"}) {
-        items.push_back({{"key", key}, {"path", key}});
-    }
-    return {{"name", "binding"},
-            {"secret", {{"secretName", databaseBindingName(app)}, {"items", std::move(items)}}}};
+    return {{"name", "binding"}, {"secret", {{"secretName", databaseBindingName(app)}}}};
 }
 
 Json volumes(const ScalableApp& app) {
@@ -146,6 +141,11 @@ std::vector<SecretMount> secretMounts(const ScalableApp& app) {
     auto out = certificateMounts(app);
     for (auto& mount : memberBackupMounts(app)) {
         out.push_back(std::move(mount));
+    }
+    if (const auto& import = app.database->import) {
+        const auto& own = import->replicationSecretName;
+        out.push_back(
+            {.name = "import", .secret = own.empty() ? import->secretName : own, .optional = true});
     }
     return out;
 }
@@ -259,6 +259,21 @@ bool hasDuties(const Json& statefulSet) {
     return named(statefulSet, "/spec/template/spec/volumes", "secret-ca") != nullptr;
 }
 
+bool hasRun(const ScalableApp& app, const Json& statefulSet) {
+    return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
+           base::intAt(statefulSet, "/status/readyReplicas") > 0;
+}
+
+std::string serverImage(const Json& pod) {
+    const auto* server = named(pod, "/spec/containers", kPostgresContainer);
+    return server == nullptr ? "" : base::textAt(*server, "/image");
+}
+
+ScalableApp withMemberImage(ScalableApp app, const std::string& image) {
+    app.database->image = image;
+    return app;
+}
+
 Json memberInputs(const ScalableApp& app) {
     const auto& database = *app.database;
     Json out = templateInputs(database.image, database.resources, database.overrides);
@@ -318,7 +333,7 @@ void recordZones(const ScalableApp& app, const Json* present, Json& statefulSet)
 }
 
 base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
-                               const Json* present, bool hasRun) {
+                               const Json* present, bool ran) {
     Json labels = labelsFor(app, kDatabaseTier);
     labels[kPatroniLabel] = databaseWriteName(app);
     int64_t user = userOf(app.database->image);
@@ -343,7 +358,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
     if (auto zones = zonesOf(app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
     }
-    Json annotations{{kSettingsAnnotation, settingsFile(app, hasRun ? present : nullptr)}};
+    Json annotations{{kSettingsAnnotation, settingsFile(app, ran ? present : nullptr)}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
     mountSecrets(secretMounts(app), pod);

@@ -1,6 +1,6 @@
 // The database's pods: an unmodified PostgreSQL image, into which an init container brings Patroni.
 //
-//   auto pod = plan::databasePod(app, observed, statefulSet, hasRun);
+//   auto pod = plan::databasePod(app, observed, statefulSet, ran);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -14,7 +14,7 @@ namespace plan {
 
 // `present`: the StatefulSet in the cluster, or null. Error: `database.overrides` cannot be applied.
 base::Result<base::Json> databasePod(const api::ScalableApp& app, const Observed& observed,
-                                     const base::Json* present, bool hasRun);
+                                     const base::Json* present, bool ran);
 
 // Notes on `statefulSet` the zones that the database was created in, for later calls of databasePod.
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
@@ -22,6 +22,14 @@ void recordZones(const api::ScalableApp& app, const base::Json* present, base::J
 // Whether the StatefulSet's members have TLS and run operator/patroni/duties.py. Those of an earlier
 // operator do not until they are restarted.
 bool hasDuties(const base::Json& statefulSet);
+
+// Until then Patroni's image or the first settings may be what needs correcting.
+bool hasRun(const api::ScalableApp& app, const base::Json& statefulSet);
+
+// The image of PostgreSQL in a member or in its template.
+std::string serverImage(const base::Json& pod);
+
+api::ScalableApp withMemberImage(api::ScalableApp app, const std::string& image);
 
 // What shapes the template apart from the operator's code (stateful/kept_template.h).
 base::Json memberInputs(const api::ScalableApp& app);

@@ -6,7 +6,9 @@
 #include "base/quantity.h"
 #include "plan/backup/repository.h"
 #include "plan/database/declared.h"
+#include "plan/database/import.h"
 #include "plan/database/pods.h"
+#include "plan/database/upgrade.h"
 #include "plan/pooler/binding.h"
 #include "plan/stateful/volumes.h"
 
@@ -88,8 +90,8 @@ void archive(bool modeIsOn, bool hasRepository, Json& parameters) {
     }
 }
 
-// `repository`: where WAL is archived, or null.
-Json settingsOf(const ScalableApp& app, const Json& present, const Json& repository, bool onlyTls) {
+// `duties`: those that depend on what is observed.
+Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool onlyTls) {
     const auto& database = *app.database;
     Json out = patroniSettings(database);
     if (onlyTls) {
@@ -102,14 +104,14 @@ Json settingsOf(const ScalableApp& app, const Json& present, const Json& reposit
         followMemoryLimit(database, parameters);
     }
     archive(hasNewDefaults || database.backup || parameterIn(present, "archive_mode") == "on",
-            !repository.is_null(), parameters);
+            duties.contains("archive"), parameters);
     preload(database, present, parameters);
-    Json duties = Json::object();
+    // The source may send nothing for a while as it decodes a large transaction.
+    if (usesImportSource(app)) {
+        parameters["wal_receiver_timeout"] = "60s";
+    }
     if (database.backup) {
         duties["backupServer"] = true;
-    }
-    if (!repository.is_null()) {
-        duties["archive"] = repository;
     }
     if (!database.objects.empty()) {
         duties["objects"] = objectSettings(app);
@@ -148,7 +150,7 @@ Json firstSettings(const ScalableApp& app) {
     const Json created{{"locale", app.database->restore ? "" : app.database->locale}};
     Json origin{{kCreated, created}};
     origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
-    Json out = settingsOf(app, origin, nullptr, asksForOnlyTls(*app.database));
+    Json out = settingsOf(app, origin, Json::object(), asksForOnlyTls(*app.database));
     out[kCreated] = created;
     return out;
 }
@@ -160,7 +162,17 @@ Json wantedSettings(const ScalableApp& app, const Observed& observed,
                             std::ranges::all_of(cluster.members, [](const DatabaseMember& member) {
                                 return member.duties.contains("tls");
                             });
-    return settingsOf(app, present, repositoryInForce(app, observed, present),
+    Json duties = Json::object();
+    if (Json repository = repositoryInForce(app, observed, present); !repository.is_null()) {
+        duties["archive"] = std::move(repository);
+    }
+    if (Json import = importSettings(app, observed); !import.is_null()) {
+        duties["import"] = std::move(import);
+    }
+    if (const int64_t major = confirmedMajor(app, cluster, observed); major > 0) {
+        duties["confirmedMajor"] = major;
+    }
+    return settingsOf(app, present, std::move(duties),
                       asksForOnlyTls(*app.database) && (allHaveTls || requiresTls(present)));
 }
 
@@ -176,7 +188,7 @@ std::string localeIn(const Json& settings) {
 
 bool needsDuties(const api::Database& database) {
     return database.backup || database.pooler || database.tls || database.maxSizeGiB ||
-           !database.objects.empty();
+           database.import || !database.objects.empty();
 }
 
 }  // namespace plan

@@ -9,12 +9,14 @@
 #include "plan/database/causes.h"
 #include "plan/database/declared.h"
 #include "plan/database/growth.h"
+#include "plan/database/import.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/origin.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
 #include "plan/database/switchover.h"
+#include "plan/database/upgrade.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/volumes.h"
 
@@ -322,6 +324,15 @@ void reportTls(const ScalableApp& app, const Database& database, TierState& out)
     }
 }
 
+Progress operationOf(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+                     const Upgrade& upgrade, const Observed& observed) {
+    if (upgrade.progress) {
+        return *upgrade.progress;
+    }
+    auto import = importOperation(app, view, cluster, observed.now);
+    return import ? *import : switchoverOf(app, view, cluster, observed).progress;
+}
+
 const char* nameOf(Durability durability) {
     return durability == Durability::Synchronous         ? "Synchronous"
            : durability == Durability::PreferSynchronous ? "PreferSynchronous"
@@ -352,6 +363,9 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     reportDeclared(app, database.cluster, out);
     reportOrigin(app, view, database.cluster, database.settings, out);
     reportTls(app, database, out);
+    reportImport(app, database.cluster, out);
+    const auto upgrade = upgradeOf(app, view, database.cluster, observed);
+    reportUpgrade(app, upgrade, out);
     out.settled = out.doing.empty();
     if (auto problem = brokenLogin(app, database.cluster)) {
         const bool fatal = problem->reason != kTooManyConnections;
@@ -381,11 +395,12 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     }
     out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(app, databaseWriteName(app)) + ":" +
                                          std::to_string(kPostgresPort) + "/app"}};
-    if (!out.settled) {
+    out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
+    const auto progress = operationOf(app, view, database.cluster, upgrade, observed);
+    report(progress, observed.now, out);
+    if (!out.settled || progress.running()) {
         out.pollEvery = kPollSoon;
     }
-    out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
-    report(switchoverOf(app, view, database.cluster, observed).progress, observed.now, out);
     return out;
 }
 

@@ -115,6 +115,9 @@ void act(const api::ScalableApp& app, const Operation& operation, const Database
 Switchover switchoverOf(const api::ScalableApp& app, const SetView& view,
                         const DatabaseCluster& cluster, const Observed& observed) {
     const auto recorded = recordedOperation(app, databaseName(app));
+    if (recorded && recorded->running() && recorded->kind != kSwitchover) {
+        return {.progress = {.operation = recorded}};
+    }
     Switchover out{.progress = advance(recorded, nextOf(app, recorded, view, cluster, observed.now),
                                        observed.now)};
     const auto& operation = out.progress.operation;

@@ -31,6 +31,15 @@ void addEnvironment(const std::vector<api::EnvVar>& env, const std::vector<api::
     }
 }
 
+// What every process gets. The provider of an external database may change its password.
+void addShared(const api::ScalableApp& app, std::set<std::string>& out) {
+    addEnvironment(app.env, app.envFrom, out);
+    if (const auto& external = app.externalDatabase) {
+        add("Secret", external->secretName, out);
+        add("Secret", external->readOnlySecretName, out);
+    }
+}
+
 std::string textOf(const Versions& versions) {
     std::string out;
     for (const auto& [object, version] : versions) {
@@ -102,7 +111,7 @@ std::set<std::string> configOf(const api::ScalableApp& app) {
         return {};
     }
     auto out = configOf(app.web.env, app.web.parts);
-    addEnvironment(app.env, app.envFrom, out);
+    addShared(app, out);
     for (const auto& worker : app.workers) {
         out.merge(configOf(worker.env, worker.parts));
     }
@@ -115,7 +124,7 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
         return;
     }
     auto all = uses;
-    addEnvironment(app.env, app.envFrom, all);
+    addShared(app, all);
     Versions now;
     for (const auto& object : all) {
         auto known = observed.environment.configVersions.find(object);

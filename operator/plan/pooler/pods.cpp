@@ -44,7 +44,6 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     const Json selector = selectorFor(app, kPoolerTier);
     const Json settings = settingsOf(app, pooler);
     auto secrets = certificateMounts(app);
-    secrets.push_back({.name = "database", .secret = databaseBindingName(app)});
     secrets.push_back({.name = "pooler", .secret = poolerName(app)});
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
                                .image = bundleImage(app, observed),

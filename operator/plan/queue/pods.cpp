@@ -40,6 +40,7 @@ std::vector<File> filesOf(const ScalableApp& app) {
             {"start.sh", kStartAnnotation, std::string(kQueueStartSh)},
             {"stop.sh", kStopAnnotation, std::string(kQueueStopSh)},
             {"ask.sh", kAskAnnotation, std::string(kQueueAskSh)},
+            {"follow.sh", "scalableapp.dev/follow.sh", std::string(kQueueFollowSh)},
             {"ready.sh", "scalableapp.dev/ready.sh", std::string(kQueueReadySh)}};
 }
 
@@ -90,6 +91,7 @@ Json containerOf(const ScalableApp& app) {
         {"volumeMounts",
          Json::array({{{"name", "data"}, {"mountPath", "/var/lib/rabbitmq"}},
                       {{"name", "settings"}, {"mountPath", "/etc/rabbitmq"}, {"readOnly", true}},
+                      {{"name", "binding"}, {"mountPath", "/bindings/queue"}, {"readOnly", true}},
                       {{"name", "tmp"}, {"mountPath", "/tmp"}}})},
         {"securityContext", lockedContainer()}};
 }
@@ -117,21 +119,24 @@ Json settingsVolume(const ScalableApp& app) {
 }  // namespace
 
 base::Result<Json> brokerPod(const ScalableApp& app) {
-    Json out{{"metadata", {{"labels", labelsFor(app, kQueueTier)}}},
-             {"spec",
-              {{"automountServiceAccountToken", false},
-               {"enableServiceLinks", false},
-               {"terminationGracePeriodSeconds", kGraceSeconds},
-               {"securityContext",
-                {{"runAsNonRoot", true},
-                 {"runAsUser", kUser},
-                 {"runAsGroup", kUser},
-                 {"fsGroup", kUser},
-                 {"fsGroupChangePolicy", "OnRootMismatch"},
-                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
-               {"containers", Json::array({containerOf(app)})},
-               {"volumes", Json::array({settingsVolume(app),
-                                        {{"name", "tmp"}, {"emptyDir", Json::object()}}})}}}};
+    Json out{
+        {"metadata", {{"labels", labelsFor(app, kQueueTier)}}},
+        {"spec",
+         {{"automountServiceAccountToken", false},
+          {"enableServiceLinks", false},
+          {"terminationGracePeriodSeconds", kGraceSeconds},
+          {"securityContext",
+           {{"runAsNonRoot", true},
+            {"runAsUser", kUser},
+            {"runAsGroup", kUser},
+            {"fsGroup", kUser},
+            {"fsGroupChangePolicy", "OnRootMismatch"},
+            {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
+          {"containers", Json::array({containerOf(app)})},
+          {"volumes",
+           Json::array({settingsVolume(app),
+                        {{"name", "binding"}, {"secret", {{"secretName", queueServiceName(app)}}}},
+                        {{"name", "tmp"}, {"emptyDir", Json::object()}}})}}}};
     placeBroker(app, out["spec"]);
     for (const auto& file : filesOf(app)) {
         out["metadata"]["annotations"][file.annotation] = file.text;

@@ -134,5 +134,6 @@ fi
 # Also on a disk with data: the founder's first start may have ended before it had created the user.
 if [ ! -e "$joining" ]; then cat "$settings/user.conf" >>"$RABBITMQ_CONFIG_FILE"; fi
 if [ -e "$copying" ]; then finish_joining & fi
+bash "$settings/follow.sh" &
 export RUNNING_UNDER_SYSTEMD=true # Erlang becomes process 1, which the signal to end reaches
 exec rabbitmq-server

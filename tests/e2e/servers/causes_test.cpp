@@ -184,14 +184,23 @@ TEST_F(DatabaseChecks, ALostDatabaseAndLostDataAreNamedWithACommandThatWorks) {
     ASSERT_TRUE(becomesReady("shop", 240s));
 }
 
-TEST_F(DatabaseChecks, AnEditedSecretAndAReadOnlyRoleAreNamed) {
+TEST_F(DatabaseChecks, APasswordFollowsItsSecretAndAReadOnlyRoleIsNamed) {
     apply(withDatabase("replicas: 0"));
     ASSERT_TRUE(becomesReady("shop", 240s));
     ASSERT_TRUE(kubectl({"patch", "secret", "shop-database", "-p",
                          R"({"stringData":{"password":"another"}})"})
                     .ok());
+    auto loginWorks = [&] {
+        return kubectl({"exec", "shop-pg-0", "-c", "postgres", "--", "psql",
+                        "postgresql://app:another@127.0.0.1/app", "-c", "select"})
+            .ok();
+    };
+    ASSERT_TRUE(eventually(120s, "the Secret's password works", loginWorks));
+    ask(primary(), "alter role app password 'by hand'");
+    ASSERT_TRUE(eventually(30s, "it works again", loginWorks));
+    ask(primary(), "alter role app nologin");
     ASSERT_TRUE(readySays("database: LoginFailed"));
-    ASSERT_NO_FATAL_FAILURE(followAdvice("another\nanother\n"));
+    ASSERT_NO_FATAL_FAILURE(followAdvice());
     ASSERT_TRUE(becomesReady("shop"));
 
     ask(primary(), "alter role app set default_transaction_read_only = on");

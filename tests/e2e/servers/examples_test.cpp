@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <sstream>
+#include <string_view>
 
 #include "e2e/support/cluster.h"
 
@@ -15,6 +16,7 @@ using namespace e2e;
 
 constexpr const char* kApp = "words";
 constexpr const char* kText = "one two three";
+constexpr std::string_view kDirect = "database: {";
 constexpr int64_t kWords = 3;
 constexpr int kBatch = 10;
 
@@ -41,12 +43,14 @@ class ExampleApplication : public ClusterTest {
         submitBatch();
     }
 
+    void usePooler() { database_ = "database: {pooler: {}, "; }
+
     // A job whose commit is cut off is retried, so those of this phase may run twice.
     void switchOver() {
         const auto before = primary();
         auto verb = std::async(std::launch::async, [&] { return plugin({"switchover", kApp}); });
         EXPECT_TRUE(eventually(90s, "the switchover ends", [&] {
-            submit(atLeastOnce_);
+            EXPECT_TRUE(submit(atLeastOnce_) || database_ == kDirect) << lastError_;
             return verb.wait_for(0s) == std::future_status::ready;
         }));
         auto result = verb.get();
@@ -106,7 +110,8 @@ class ExampleApplication : public ClusterTest {
     std::string manifest() const {
         std::ostringstream text;
         text << std::ifstream(E2E_EXAMPLES "/" + name_ + "/app.yaml").rdbuf();
-        return text.str();
+        auto out = text.str();
+        return out.replace(out.find(kDirect), kDirect.size(), database_);
     }
 
     std::string primary() const { return field("scalableapp", kApp, "/status/database/primary"); }
@@ -156,6 +161,7 @@ class ExampleApplication : public ClusterTest {
     }
 
     std::string name_;
+    std::string database_{kDirect};
     std::string netns_;
     std::string address_;
     std::string lastError_;
@@ -189,6 +195,15 @@ TEST_F(DjangoExample, RunsItsJobsThroughASwitchoverAndARollout) {
     EXPECT_EQ(runningBeats(), 1);
 }
 
+TEST_F(DjangoExample, FailsNoRequestInASwitchoverThroughThePooler) {
+    ASSERT_TRUE(
+        kubectl({"create", "secret", "generic", "words-keys", "--from-literal=SECRET_KEY=test"})
+            .ok());
+    usePooler();
+    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(switchOver());
+}
+
 class NodeExample : public ExampleApplication {
   protected:
     NodeExample() : ExampleApplication("node") {}
@@ -200,6 +215,12 @@ TEST_F(NodeExample, RunsItsJobsThroughASwitchoverAndARollout) {
     EXPECT_TRUE(podsOf("queue").empty());
     ASSERT_NO_FATAL_FAILURE(switchOver());
     ASSERT_NO_FATAL_FAILURE(rollOut("documents", [] {}));
+}
+
+TEST_F(NodeExample, FailsNoRequestInASwitchoverThroughThePooler) {
+    usePooler();
+    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(switchOver());
 }
 
 }  // namespace

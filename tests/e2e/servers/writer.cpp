@@ -19,7 +19,7 @@ std::string DatabaseTest::withDatabase(const std::string& more) {
                 "}\n");
 }
 
-void DatabaseTest::startWriter() const {
+void DatabaseTest::startWriter(const std::string& secret) const {
     apply(R"yaml(apiVersion: v1
 kind: Pod
 metadata: {name: writer, labels: {scalableapp.dev/app: shop}}
@@ -32,7 +32,8 @@ spec:
     image: postgres:17
     imagePullPolicy: IfNotPresent
     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-    env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-database, key: uri}}}]
+    env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: )yaml" +
+          secret + R"yaml(, key: uri}}}]
     command:
     - sh
     - -c

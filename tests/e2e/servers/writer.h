@@ -28,7 +28,7 @@ class DatabaseTest : public ClusterTest {
 
     // Writes a number every tenth of a second, each by a connection of its own, and logs those that
     // the database has acknowledged with the time.
-    void startWriter() const;
+    void startWriter(const std::string& secret = "shop-database") const;
     // Of the numbers above `after`.
     Acknowledged acknowledged(int after = 0) const;
     std::set<int> stored() const;

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -131,13 +132,13 @@ RunResult ClusterTest::kubectl(std::vector<std::string> args, const std::string&
     return cluster(joined({"-n", namespace_}, std::move(args)), input, timeout);
 }
 
-RunResult ClusterTest::plugin(std::vector<std::string> args) const {
+RunResult ClusterTest::plugin(std::vector<std::string> args, std::chrono::seconds timeout) const {
     std::vector<std::string> command{
         "/usr/bin/env", "PATH=" KUBECTL_PLUGIN_FOLDER ":" + environment("PATH", "/usr/bin:/bin")};
     command = joined(command, words(environment("KUBECTL", "kubectl")));
     command.push_back("scalableapp");
-    args.insert(args.end(), {"-n", namespace_});
-    return run(joined(command, args), "", 60s);
+    args.insert(std::find(args.begin(), args.end(), "--"), {"-n", namespace_});
+    return run(joined(command, args), "", timeout);
 }
 
 RunResult ClusterTest::cluster(std::vector<std::string> args, const std::string& input,

@@ -71,6 +71,7 @@ std::vector<std::string> Members::command(size_t place, const std::string& scrip
         kLogin,
         "BIND=" + address(place),
         "FOLDER=" + folder(place),
+        "BINDING=" + root_ + "/binding",
         "MEMORY_MIB=64",
         "EVICTION=noeviction",
         std::string("APPEND_ONLY=") + (settings_.appendOnly ? "yes" : "no"),
@@ -123,6 +124,9 @@ void Members::startProxy(size_t place) {
     for (size_t i = 0; i < redis_.size(); ++i) {
         argv.push_back("MEMBER" + std::to_string(i) + "=" + address(i));
     }
+    argv.emplace_back(settings_.separateLogins ? "CHECK_USER=replication" : "CHECK_USER=default");
+    argv.push_back(std::string("CHECK_PASSWORD=") +
+                   (settings_.separateLogins ? "secret0of0replication" : kPassword));
     argv.insert(argv.end(), {"/usr/sbin/haproxy", "-db", "-f", root_ + "/haproxy.cfg"});
     proxy_ = std::make_unique<e2e::Background>(argv, folder(place) + "/proxy.log");
 }

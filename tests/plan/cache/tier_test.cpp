@@ -178,7 +178,10 @@ TEST(CacheTier, OverridesAndPatienceReachThePods) {
     EXPECT_EQ(base::textAt(pod, "/spec/imagePullSecrets/0/name"), "pull");
     EXPECT_EQ(base::textAt(pod, "/spec/containers/2/resources/limits/cpu"), "3");
     EXPECT_EQ(pod["spec"]["containers"][2]["env"].back()["value"], "5000ms");
-    EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][2]), Not(HasSubstr("shop-cache-admin")));
+    for (const char* key : {R"("key":"admin")", R"("key":"sentinel")"}) {
+        EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][1]), HasSubstr(key));
+        EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][2]), Not(HasSubstr(key)));
+    }
     EXPECT_THAT(base::dumpJson(*cluster.find("Deployment", "shop-web")),
                 Not(HasSubstr("shop-cache-admin")));
 

@@ -1,0 +1,56 @@
+#include "plan/database/external.h"
+
+#include "plan/database/names.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+
+bool wanted(const ScalableApp& app) {
+    return app.externalDatabase.has_value();
+}
+
+TierIntents intents(const ScalableApp&, const Observed&) {
+    return {};
+}
+
+// The operator can neither read the Secret nor run SQL. The pods report a Secret that is missing.
+TierState state(const ScalableApp& app, const Observed&) {
+    const auto& secret = app.externalDatabase->secretName;
+    TierState out;
+    out.serving = true;
+    out.settled = true;
+    out.progress = "bound to the Secret " + secret + ", whose login is not checked";
+    out.summary = {{"secretName", secret}};
+    return out;
+}
+
+std::vector<Binding> bindings(const ScalableApp& app) {
+    return externalBindings(*app.externalDatabase);
+}
+
+}  // namespace
+
+std::vector<Binding> externalBindings(const api::ExternalDatabase& external) {
+    const auto& readOnly = external.readOnlySecretName;
+    return {{.type = kDatabaseTier,
+             .secret = external.secretName,
+             .environment = {{"DATABASE_URL", "uri"}}},
+            {.type = kDatabaseTier,
+             .secret = readOnly.empty() ? external.secretName : readOnly,
+             .environment = {{"DATABASE_RO_URL", "uri"}},
+             .mounted = false}};
+}
+
+Tier externalDatabaseTier() {
+    return {.name = "externalDatabase",
+            .condition = "DatabaseBound",
+            .field = "database.external",
+            .wanted = wanted,
+            .intents = intents,
+            .state = state,
+            .bindings = bindings};
+}
+
+}  // namespace plan

@@ -1,0 +1,190 @@
+#include "plan/database/import.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "base/text.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/database/names.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kDone = "Done";
+constexpr const char* kChecking = "Checking";
+constexpr size_t kLongestWord = 64;
+constexpr size_t kLongestMessage = 400;
+// The agent gives up much earlier, and reopens the source. This is for an agent that never answers.
+constexpr std::chrono::minutes kTimeout{30};
+
+// Null while there is no primary, or its agent has not read its state yet.
+const Json* tagOf(const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    return primary == nullptr ? nullptr : base::at(primary->duties, "/import");
+}
+
+std::string lineAt(const Json& tag, const char* field, size_t longest) {
+    return base::oneLine(base::textAt(tag, field)).substr(0, longest);
+}
+
+bool isOfImport(const Operation& operation) {
+    return operation.kind == kCutover || operation.kind == kCancelImport;
+}
+
+std::string requestOn(const SetView& view) {
+    return view.statefulSet == nullptr
+               ? ""
+               : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestWord);
+}
+
+Operation resume(const ScalableApp& app, const Operation& operation, const Json* tag) {
+    if (!app.database->import) {
+        return operation.at(kFailed, "`database.import` was removed");
+    }
+    if (tag == nullptr || base::textAt(*tag, "/request") != operation.parameter("request")) {
+        return operation;
+    }
+    if (auto refusal = lineAt(*tag, "/refusal", kLongestMessage); !refusal.empty()) {
+        return operation.at(kFailed, refusal);
+    }
+    return operation.at(kSucceeded, operation.kind == kCutover
+                                        ? "this database has every write, and the source is closed"
+                                        : "the copy and the source's replication slot are removed");
+}
+
+Json statusOf(const Json& tag) {
+    Json out = Json::object();
+    for (const std::string field : {"step", "slot", "request"}) {
+        if (auto value = lineAt(tag, ("/" + field).c_str(), kLongestWord); !value.empty()) {
+            out[field] = value;
+        }
+    }
+    for (const std::string field : {"tables", "copiedTables", "lagMiB", "copies"}) {
+        if (auto value = base::intAt(tag, "/" + field)) {
+            out[field] = std::max<int64_t>(*value, 0);
+        }
+    }
+    return out;
+}
+
+std::string progressOf(const ScalableApp& app, const Json& status) {
+    auto number = [&](const char* field) {
+        return std::to_string(base::intAt(status, field).value_or(0));
+    };
+    const auto step = base::textAt(status, "/step");
+    if (step == "Copying") {
+        return number("/copiedTables") + " of " + number("/tables") + " tables are copied";
+    }
+    if (step == "Following") {
+        const auto lag = number("/lagMiB");
+        return (lag == "0" ? "less than 1" : "at least " + lag) +
+               " MiB behind the source; to switch: kubectl scalableapp import cutover " + app.name +
+               " -n " + app.namespace_;
+    }
+    if (step == "Cancelled") {
+        return "the application still uses the source: replace `database.import` with `external`";
+    }
+    if (step == kDone) {
+        return "the application uses this database, and `database.import` can be removed";
+    }
+    return step == kChecking ? "checking the source" : "the source accepts no connections";
+}
+
+}  // namespace
+
+bool usesImportSource(const ScalableApp& app) {
+    return app.database->import && base::textAt(app.lastStatus, "/database/import/step") != kDone;
+}
+
+// A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.
+Json importSettings(const ScalableApp& app, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+    if (!app.database->import || members == nullptr) {
+        return nullptr;
+    }
+    const auto recorded = recordedOperation(app, databaseName(app));
+    const bool asked = recorded && recorded->running() && isOfImport(*recorded);
+    return {{"id", base::textAt(*members, "/metadata/uid")},
+            {"request", asked ? recorded->parameter("request") : ""}};
+}
+
+std::optional<Progress> importOperation(const ScalableApp& app, const SetView& view,
+                                        const DatabaseCluster& cluster, base::WallTime now) {
+    const auto recorded = recordedOperation(app, databaseName(app));
+    if (recorded && recorded->running()) {
+        if (!isOfImport(*recorded)) {
+            return std::nullopt;
+        }
+        return advance(recorded, resume(app, *recorded, tagOf(cluster)), now);
+    }
+    const auto request = requestOn(view);
+    const auto kind = request.substr(0, request.find(' '));
+    if (!app.database->import || app.management == api::Management::Observe ||
+        (kind != kCutover && kind != kCancelImport) ||
+        (recorded && recorded->parameter("request") == request)) {
+        return std::nullopt;
+    }
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    return advance(recorded,
+                   Operation{.kind = kind,
+                             .set = databaseName(app),
+                             .step = "Requested",
+                             .message = "waiting for the primary's answer",
+                             .startedAt = second,
+                             .deadline = second + kTimeout,
+                             .parameters = {{"request", request}}},
+                   now);
+}
+
+void removeAnsweredRequest(const ScalableApp& app, const SetView& view, TierIntents& out) {
+    const auto request = requestOn(view);
+    if (request.empty()) {
+        return;
+    }
+    const auto recorded = recordedOperation(app, databaseName(app));
+    if (recorded && !recorded->running() && recorded->parameter("request") == request) {
+        out.annotations.push_back(annotationPatch(*view.statefulSet, kImportRequest, ""));
+    }
+}
+
+void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
+    if (!app.database->import) {
+        return;
+    }
+    const auto* tag = tagOf(cluster);
+    const auto* before = base::at(app.lastStatus, "/database/import");
+    const Json status = tag != nullptr      ? statusOf(*tag)
+                        : before != nullptr ? *before
+                                            : Json{{"step", kChecking}};
+    out.summary["import"] = status;
+    const auto step = base::textAt(status, "/step");
+    const bool done = step == kDone;
+    const bool checks = step == kChecking;
+    ExtraCondition condition{.type = kImportCondition,
+                             .value = done,
+                             .reason = done                  ? "Imported"
+                                       : step == "Copying"   ? "Copying"
+                                       : step == "Following" ? "Following"
+                                       : step == "Cancelled" ? "Cancelled"
+                                       : checks              ? "CheckingSource"
+                                                             : "CuttingOver",
+                             .message = progressOf(app, status)};
+    if (auto why = tag == nullptr ? "" : lineAt(*tag, "/problem", kLongestMessage); !why.empty()) {
+        condition.reason = "ImportBlocked";
+        condition.message = why;
+        if (!out.cause) {
+            out.cause = Cause{.reason = "ImportBlocked", .subject = "", .detail = why, .since = ""};
+        }
+    }
+    out.conditions.push_back(std::move(condition));
+    // The pods get the new binding in the next reconcile, and Ready has to wait for that.
+    if (done && usesImportSource(app) && out.doing.empty()) {
+        out.doing = "CuttingOver";
+    }
+}
+
+}  // namespace plan

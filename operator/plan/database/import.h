@@ -1,0 +1,40 @@
+// The import of a database that runs elsewhere. The primary's agent copies and follows it
+// (operator/patroni/mover), and the cutover is an Operation.
+//
+//   if (plan::usesImportSource(app)) { ... the application's pods get the source's Secret ... }
+//   auto progress = plan::importOperation(app, view, cluster, now);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "plan/database/patroni.h"
+#include "plan/stateful/member_set.h"
+#include "plan/stateful/operation.h"
+
+namespace plan {
+
+inline constexpr const char* kImportCondition = "DatabaseImported";
+
+// On the StatefulSet, set by the plugin: one of the two kinds, a space and the current time.
+inline constexpr const char* kImportRequest = "scalableapp.dev/import-request";
+inline constexpr const char* kCutover = "Cutover";
+inline constexpr const char* kCancelImport = "CancelImport";
+
+bool usesImportSource(const api::ScalableApp& app);
+
+// For the agent. Null: there is no import.
+base::Json importSettings(const api::ScalableApp& app, const Observed& observed);
+
+// Empty unless a cutover or a cancellation begins, runs or ends now.
+std::optional<Progress> importOperation(const api::ScalableApp& app, const SetView& view,
+                                        const DatabaseCluster& cluster, base::WallTime now);
+
+// Removes a request whose operation is over, so that it cannot act again.
+void removeAnsweredRequest(const api::ScalableApp& app, const SetView& view, TierIntents& out);
+
+void reportImport(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out);
+
+}  // namespace plan

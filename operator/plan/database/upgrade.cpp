@@ -1,0 +1,333 @@
+#include "plan/database/upgrade.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+
+#include "plan/backup/repository.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/release.h"
+#include "plan/database/import.h"
+#include "plan/database/pods.h"
+#include "plan/database/sets.h"
+#include "plan/database/upgrade_job.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kMajorUpgrade = "MajorUpgrade";
+constexpr const char* kChecking = "Checking";
+constexpr const char* kShrinking = "Shrinking";
+constexpr const char* kStopping = "Stopping";
+constexpr const char* kUpgrading = "Upgrading";
+constexpr std::chrono::hours kTimeout{72};  // the check copies and backs up all data
+constexpr size_t kLongestCause = 600;
+
+int64_t numberOf(const Operation& operation, const char* parameter) {
+    return std::strtoll(operation.parameter(parameter).c_str(), nullptr, 10);
+}
+
+std::string firstMember(const ScalableApp& app) {
+    return databaseName(app) + "-0";
+}
+
+// The StatefulSet already has the new image if that was applied before `upgradeTo`.
+std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
+    for (const auto* pod : outdatedMembers(view)) {
+        if (cluster.primary() != nullptr &&
+            base::textAt(*pod, "/metadata/name") == cluster.primary()->name) {
+            return serverImage(*pod);
+        }
+    }
+    return serverImage(view.statefulSet->at("spec").at("template"));
+}
+
+// The status remembers both while no member answers, as when the new version does not start.
+void readVersions(const ScalableApp& app, const DatabaseCluster& cluster, Upgrade& out) {
+    out.major = base::intAt(app.lastStatus, "/database/majorVersion").value_or(0);
+    out.keptMajor = base::intAt(app.lastStatus, "/database/keptMajorVersion").value_or(0);
+    if (const auto* primary = cluster.primary()) {
+        out.major = base::intAt(primary->duties, "/major").value_or(out.major);
+    }
+    if (const auto* first = cluster.find(firstMember(app));
+        first != nullptr && first->duties.contains("major")) {
+        out.keptMajor = base::intAt(first->duties, "/keptMajor").value_or(0);
+    }
+}
+
+bool isWithdrawn(const ScalableApp& app, const Operation& operation) {
+    return app.database->upgradeTo != numberOf(operation, "to") ||
+           app.database->image != operation.parameter("toImage");
+}
+
+Operation withdrawn(const Operation& operation) {
+    return operation.at(kFailed, "`database.upgradeTo` or `database.image` was changed");
+}
+
+Operation stopping(const Operation& operation) {
+    return operation.at(kStopping, "waiting for the members to stop");
+}
+
+Operation waitFor(const Operation& operation, const Json& job, const Observed& observed) {
+    const auto name = base::textAt(job, "/metadata/name");
+    const auto cause = whyNotStarted(job, observed);
+    return operation.at(
+        operation.step,
+        "waiting for the Job " +
+            (cause && !cause->starting ? cause->text(name).substr(0, kLongestCause) : name));
+}
+
+Operation afterCheck(const ScalableApp& app, const Operation& operation, const Observed& observed) {
+    const auto* job = findChild(observed, "Job", upgradeJobName(app, operation, UpgradeJob::Check));
+    if (job == nullptr) {
+        return operation;
+    }
+    if (endedAs(*job, "Failed") != nullptr) {
+        return operation.at(kFailed, whyUpgradeFailed(*job, observed));
+    }
+    if (endedAs(*job, "Complete") == nullptr) {
+        return waitFor(operation, *job, observed);
+    }
+    return numberOf(operation, "to") < numberOf(operation, "from")
+               ? stopping(operation)
+               : operation.at(kShrinking, "waiting until " + firstMember(app) +
+                                              " is the primary and the only member");
+}
+
+Operation afterSwitch(const ScalableApp& app, const Operation& operation,
+                      const Observed& observed) {
+    const auto* job =
+        findChild(observed, "Job", upgradeJobName(app, operation, UpgradeJob::Switch));
+    if (job == nullptr) {
+        return operation;
+    }
+    if (endedAs(*job, "Complete") != nullptr) {
+        return operation.at(kSucceeded, "the data is of PostgreSQL " + operation.parameter("to") +
+                                            "; that of " + operation.parameter("from") +
+                                            " is kept until `database.upgradeTo` is removed");
+    }
+    if (endedAs(*job, "Failed") != nullptr) {
+        return operation.at(kFailed, whyUpgradeFailed(*job, observed));
+    }
+    // The way out for a Job that cannot start. One that has run may have to finish.
+    const bool untouched =
+        !isUnderWay(*job, observed) && base::intAt(*job, "/status/failed").value_or(0) == 0;
+    return untouched && isWithdrawn(app, operation) ? withdrawn(operation)
+                                                    : waitFor(operation, *job, observed);
+}
+
+Operation resume(const ScalableApp& app, const Operation& operation, const SetView& view,
+                 const DatabaseCluster& cluster, const Observed& observed) {
+    if (operation.step == kUpgrading) {
+        return afterSwitch(app, operation, observed);
+    }
+    if (isWithdrawn(app, operation)) {
+        return withdrawn(operation);
+    }
+    if (operation.step == kChecking) {
+        return afterCheck(app, operation, observed);
+    }
+    const auto size =
+        view.statefulSet == nullptr ? 0 : base::intAt(*view.statefulSet, "/spec/replicas");
+    if (operation.step == kShrinking) {
+        const auto* primary = cluster.primary();
+        const bool alone = size == 1 && view.pods.size() == 1 && primary != nullptr &&
+                           primary->name == firstMember(app);
+        return alone ? stopping(operation) : operation;
+    }
+    return size == 0 && view.pods.empty() ? operation.at(kUpgrading, "creating the Job")
+                                          : operation;
+}
+
+std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade& upgrade) {
+    const auto major = std::to_string(upgrade.major);
+    std::string detail;
+    if (to < upgrade.major && to != upgrade.keptMajor) {
+        detail = "`database.upgradeTo` is " + std::to_string(to) +
+                 ", but the data is of PostgreSQL " + major +
+                 " and cannot be downgraded: remove it, and use an image of " + major;
+    } else if (to > upgrade.major && upgrade.keptMajor > 0) {
+        detail = "the data of PostgreSQL " + std::to_string(upgrade.keptMajor) +
+                 " from the last upgrade is still kept: to delete it, first apply an image of " +
+                 major + " without `database.upgradeTo`";
+    } else if (usesImportSource(app)) {
+        detail = "`database.import` has not ended: cut over first";
+    } else {
+        return std::nullopt;
+    }
+    return Cause{.reason = "UpgradeRefused",
+                 .subject = "",
+                 .detail = detail,
+                 .since = "",
+                 .needsHelp = true};
+}
+
+Operation begin(const ScalableApp& app, int64_t to, const Upgrade& upgrade, base::WallTime now) {
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    return {.kind = kMajorUpgrade,
+            .set = databaseName(app),
+            .step = kChecking,
+            .message = "creating the Job",
+            .startedAt = second,
+            .deadline = second + kTimeout,
+            .parameters = {{"from", std::to_string(upgrade.major)},
+                           {"to", std::to_string(to)},
+                           {"fromImage", upgrade.image},
+                           {"toImage", app.database->image}}};
+}
+
+void follow(const ScalableApp& app, Progress progress, Upgrade& out) {
+    const auto& operation = *progress.operation;
+    const bool succeeded = operation.step == kSucceeded;
+    out.image = operation.parameter(succeeded ? "toImage" : "fromImage");
+    if (succeeded) {
+        out.major = numberOf(operation, "to");
+        out.keptMajor = numberOf(operation, "from");
+    } else if (operation.step == kFailed && !isWithdrawn(app, operation)) {
+        out.failure = {{"to", numberOf(operation, "to")},
+                       {"image", operation.parameter("toImage")},
+                       {"message", operation.message}};
+    }
+    out.progress = std::move(progress);
+}
+
+// A deleted Job's pod may still have the volume.
+bool jobHasVolume(const ScalableApp& app, const Observed& observed) {
+    const auto claim = "data-" + firstMember(app);
+    return std::ranges::any_of(childrenOf(observed, kBackupTier), [&](const Json* child) {
+        const auto& volumes = base::arrayAt(*child, "/spec/volumes");
+        return isActivePod(*child) &&
+               std::any_of(volumes.begin(), volumes.end(), [&](const Json& volume) {
+                   return base::viewAt(volume, "/persistentVolumeClaim/claimName") == claim;
+               });
+    });
+}
+
+void consider(const ScalableApp& app, int64_t to, const SetView& view,
+              const DatabaseCluster& cluster, const Observed& observed, Upgrade& out) {
+    out.image = runningImage(view, cluster);
+    if (out.major == 0) {
+        return;
+    }
+    out.refusal = refusalOf(app, to, out);
+    const auto* failure = base::at(app.lastStatus, "/database/failedUpgrade");
+    if (failure != nullptr && base::intAt(*failure, "/to") == to &&
+        base::textAt(*failure, "/image") == app.database->image) {
+        out.failure = *failure;
+    }
+    const auto recorded = recordedOperation(app, databaseName(app));
+    const bool prepared = cluster.primary() != nullptr && outdatedMembers(view).empty() &&
+                          base::at(app.lastStatus, "/backup/last") != nullptr;
+    if (!out.refusal && out.failure.is_null() && !(recorded && recorded->running()) &&
+        app.management == api::Management::Manage && (prepared || to < out.major)) {
+        out.progress = advance(recorded, begin(app, to, out, observed.now), observed.now);
+    }
+}
+
+}  // namespace
+
+Upgrade upgradeOf(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+                  const Observed& observed) {
+    Upgrade out{.image = app.database->image};
+    readVersions(app, cluster, out);
+    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto& to = app.database->upgradeTo;
+    if (recorded && recorded->kind == kMajorUpgrade && recorded->running()) {
+        follow(app,
+               advance(recorded, resume(app, *recorded, view, cluster, observed), observed.now),
+               out);
+        if (recorded->step != kChecking) {
+            out.mostMembers = recorded->step == kShrinking ? 1 : 0;
+        }
+    } else if (to && *to != out.major && view.statefulSet != nullptr &&
+               hasRun(app, *view.statefulSet)) {
+        consider(app, *to, view, cluster, observed, out);
+    }
+    if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(app, observed)) {
+        out.mostMembers = 0;
+    }
+    return out;
+}
+
+void addUpgradeJobs(const ScalableApp& app, const Upgrade& upgrade, const SetView& view,
+                    const Observed& observed, TierIntents& out) {
+    const auto recorded = recordedOperation(app, databaseName(app));
+    if (!recorded || recorded->kind != kMajorUpgrade) {
+        return;
+    }
+    for (const auto kind : {UpgradeJob::Check, UpgradeJob::Switch}) {
+        const bool isDue =
+            upgrade.progress && upgrade.progress->mayAct &&
+            (kind == UpgradeJob::Check ? recorded->step == kChecking
+                                       : recorded->step == kUpgrading && view.pods.empty());
+        if (const auto* job = findChild(observed, "Job", upgradeJobName(app, *recorded, kind))) {
+            // A finished check keeps a PVC with a copy of the data, so only a failed one stays.
+            const bool hasLog =
+                kind == UpgradeJob::Switch ? isFinished(*job) : endedAs(*job, "Failed") != nullptr;
+            if (recorded->running() || hasLog) {
+                out.staying.push_back(job);
+            }
+        } else if (isDue) {
+            if (auto wanted = upgradeJob(app, observed, *recorded, kind)) {
+                out.objects.push_back(std::move(wanted).value());
+            }
+        }
+    }
+}
+
+// Reverting the whole change removes `upgradeTo` too, and must not delete the way back.
+int64_t confirmedMajor(const ScalableApp& app, const DatabaseCluster& cluster,
+                       const Observed& observed) {
+    const auto* first = cluster.find(firstMember(app));
+    const auto* primary = cluster.primary();
+    if (app.database->upgradeTo || first == nullptr || primary == nullptr ||
+        !first->duties.contains("keptMajor")) {
+        return 0;
+    }
+    const auto view = observeSet(databaseSet(app), observed);
+    const auto recorded = recordedOperation(app, databaseName(app));
+    const bool settled =
+        !(recorded && recorded->running()) && view.statefulSet != nullptr &&
+        serverImage(view.statefulSet->at("spec").at("template")) == app.database->image &&
+        base::intAt(*view.statefulSet, "/status/observedGeneration") ==
+            base::intAt(*view.statefulSet, "/metadata/generation") &&
+        outdatedMembers(view).empty();
+    return settled ? base::intAt(primary->duties, "/major").value_or(0) : 0;
+}
+
+void reportUpgrade(const ScalableApp& app, const Upgrade& upgrade, TierState& out) {
+    const auto& to = app.database->upgradeTo;
+    if (upgrade.major > 0 && (to || upgrade.keptMajor > 0)) {
+        out.summary["majorVersion"] = upgrade.major;
+    }
+    if (upgrade.keptMajor > 0) {
+        out.summary["keptMajorVersion"] = upgrade.keptMajor;
+    }
+    if (!upgrade.progress && (!to || *to == upgrade.major)) {
+        return;
+    }
+    out.doing = "Upgrading";
+    out.preparing = true;
+    if (!upgrade.failure.is_null()) {
+        out.summary["failedUpgrade"] = upgrade.failure;
+        out.cause = Cause{.reason = "UpgradeFailed",
+                          .subject = "",
+                          .detail = base::textAt(upgrade.failure, "/message") +
+                                    "; the data is unchanged, and to try again, revert "
+                                    "`database.image` and `database.upgradeTo` first",
+                          .since = "",
+                          .needsHelp = true};
+    } else if (upgrade.refusal) {
+        out.cause = upgrade.refusal;
+    } else {
+        out.progress +=
+            "; upgrade: " + (upgrade.progress ? upgrade.progress->operation->message
+                                              : "waiting for a backup and for the members");
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,45 @@
+// A major upgrade of PostgreSQL, and the way back, as an Operation:
+//
+//   Checking    a Job upgrades a temporary copy and takes a backup, while the database serves
+//   Shrinking   the members leave one at a time, until the first is the primary and alone
+//   Stopping    it stops too; if all stopped at once, they would hand the primary around
+//   Upgrading   a Job runs pg_upgrade on its volume, and keeps the old data beside the new
+//
+// The members then start with the new image, and the others clone the first. The way back skips
+// Shrinking, because it discards the current data. Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "plan/database/patroni.h"
+#include "plan/stateful/member_set.h"
+#include "plan/stateful/operation.h"
+
+namespace plan {
+
+struct Upgrade {
+    std::optional<Progress> progress = {};  // empty unless one begins, runs or ends now
+    std::string image;                      // that the members get now
+    std::optional<int64_t> mostMembers = {};
+    int64_t major = 0;      // of the data; 0: not known
+    int64_t keptMajor = 0;  // of the data beside it; 0: there is none
+    base::Json failure = nullptr;
+    std::optional<Cause> refusal = {};
+};
+
+Upgrade upgradeOf(const api::ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+                  const Observed& observed);
+
+void addUpgradeJobs(const api::ScalableApp& app, const Upgrade& upgrade, const SetView& view,
+                    const Observed& observed, TierIntents& out);
+
+// The major version that the user has confirmed by removing `upgradeTo`, so that the agent may
+// delete the data of any other. 0: none.
+int64_t confirmedMajor(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                       const Observed& observed);
+
+void reportUpgrade(const api::ScalableApp& app, const Upgrade& upgrade, TierState& out);
+
+}  // namespace plan

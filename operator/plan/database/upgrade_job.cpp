@@ -1,0 +1,120 @@
+#include "plan/database/upgrade_job.h"
+
+#include "api/labels.h"
+#include "base/text.h"
+#include "plan/backup/repository.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/database/bundle.h"
+#include "plan/database/pods.h"
+#include "plan/diff.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// The program's exit code for a failure that has left the database as it was.
+constexpr int64_t kUnchanged = 3;
+// Any other end of the second Job may have come in the middle of the switch, which has to finish.
+constexpr int64_t kUntilDone = 1'000'000;
+constexpr int64_t kKeepSeconds = 3600;
+constexpr size_t kLongestMessage = 600;
+constexpr size_t kHashDigits = 6;
+
+Json commandOf(const std::string& module, const Json& argument) {
+    return Json::array({kBundlePython, "-I", "-m", "upgrade." + module, base::dumpJson(argument)});
+}
+
+Json programOf(Json container, Json command) {
+    for (const char* field :
+         {"startupProbe", "readinessProbe", "livenessProbe", "lifecycle", "ports"}) {
+        container.erase(field);
+    }
+    container["command"] = std::move(command);
+    container["volumeMounts"].push_back({{"name", "old"}, {"mountPath", "/old"}});
+    return container;
+}
+
+Json serverOf(const Json& pod) {
+    for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
+        if (base::viewAt(container, "/name") == kPostgresContainer) {
+            return container;
+        }
+    }
+    return nullptr;
+}
+
+// With the labels of the backup tier, whose NetworkPolicy it needs, and which no Service of the
+// database selects.
+Json podOf(const ScalableApp& app, const Observed& observed, const Operation& operation,
+           UpgradeJob job, Json pod) {
+    const Json settings{{"from", operation.parameter("from")},
+                        {"to", operation.parameter("to")},
+                        {"member", databaseName(app) + "-0"},
+                        {"primary", hostOf(app, databaseWriteName(app))},
+                        {"backup", hostOf(app, backupName(app.name))},
+                        {"volumeGiB", memberVolumeGiB(app, observed)}};
+    auto& labels = pod["metadata"]["labels"];
+    labels.erase(kPatroniLabel);
+    labels.update(labelsFor(app, kBackupTier));
+    labels[api::kRoleLabel] = "upgrade";
+    const Json server = serverOf(pod);
+    Json old = programOf(server, commandOf("old_programs", settings));
+    old["name"] = "old-programs";
+    old["image"] = operation.parameter("fromImage");
+    const bool checks = job == UpgradeJob::Check;
+    auto& spec = pod["spec"];
+    spec["initContainers"].push_back(std::move(old));
+    spec["containers"] =
+        Json::array({programOf(server, commandOf(checks ? "check" : "switch", settings))});
+    spec["restartPolicy"] = "Never";
+    spec.erase("topologySpreadConstraints");
+    spec["volumes"].push_back({{"name", "old"}, {"emptyDir", Json::object()}});
+    const Json claim{{"claimName", "data-" + databaseName(app) + "-0"}};
+    spec["volumes"].push_back(checks ? temporaryDataVolume(app, observed)
+                                     : Json{{"name", "data"}, {"persistentVolumeClaim", claim}});
+    return pod;
+}
+
+}  // namespace
+
+std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
+    const auto hash =
+        intentHash(Json::array({base::formatTime(operation.startedAt), operation.parameters}));
+    return app.name + (job == UpgradeJob::Check ? "-upgrade-check-" : "-upgrade-") +
+           hash.substr(0, kHashDigits);
+}
+
+base::Result<Json> upgradeJob(const ScalableApp& app, const Observed& observed,
+                              const Operation& operation, UpgradeJob job) {
+    auto pod = databasePod(withMemberImage(app, operation.parameter("toImage")), observed,
+                           findChild(observed, "StatefulSet", databaseName(app)), true);
+    if (!pod) {
+        return pod;
+    }
+    const Json gaveUp{{"action", "FailJob"},
+                      {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
+    Json out = childOf(app, "batch/v1", "Job", upgradeJobName(app, operation, job), kBackupTier);
+    out["spec"] = {{"backoffLimit", job == UpgradeJob::Check ? 2 : kUntilDone},
+                   {"ttlSecondsAfterFinished", kKeepSeconds},
+                   {"podFailurePolicy", {{"rules", Json::array({gaveUp})}}},
+                   {"template", podOf(app, observed, operation, job, std::move(pod).value())}};
+    return out;
+}
+
+std::string whyUpgradeFailed(const Json& job, const Observed& observed) {
+    const auto pods = podsOfJob(job, observed);
+    const auto* failed = failedContainer(pods, true);
+    if (failed != nullptr && base::intAt(*failed, "/state/terminated/exitCode") == kUnchanged) {
+        return base::oneLine(base::textAt(*failed, "/state/terminated/message"))
+            .substr(0, kLongestMessage);
+    }
+    const auto exit = exitOf(pods);
+    return "the Job " + base::textAt(job, "/metadata/name") + " failed" +
+           (exit.empty() ? "" : " with " + exit);
+}
+
+}  // namespace plan

@@ -1,0 +1,130 @@
+// A major upgrade touches the members only after its check, and its way back stays until confirmed.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/database/members.h"
+
+namespace {
+
+using namespace database_test;
+using base::Json;
+using base::textAt;
+using testing::HasSubstr;
+using testing::Not;
+
+std::string specOf(int image, int upgradeTo) {
+    return R"({"backup":{},"image":"postgres:)" + std::to_string(image) + "\"" +
+           (upgradeTo == 0 ? "" : R"(,"upgradeTo":)" + std::to_string(upgradeTo)) + "}";
+}
+
+// The operator has no state of its own between two reconciles.
+class Upgrade : public testing::Test {
+  protected:
+    void reconcile() {
+        auto members = members_;
+        for (auto& member : members) {
+            member.condition.tags = tags_;
+        }
+        auto seen = running(app(specOf(runs_, 0)), members);
+        seen.children.insert(seen.children.end(), jobs_.begin(), jobs_.end());
+        auto spec = app(spec_);
+        spec.lastStatus = last_.status.is_null() ? Json::object() : last_.status;
+        spec.lastStatus["backup"]["last"]["name"] = "first";
+        last_ = plan::planApp(spec, seen);
+        for (const auto& intent : last_.intents) {
+            if (textAt(intent.object, "/kind") == "Job") {
+                jobs_.push_back(intent.object);
+            }
+        }
+    }
+
+    void settle() {
+        for (int i = 0; i < 4; ++i) {
+            reconcile();
+        }
+    }
+
+    void endJob(const char* how) {
+        jobs_.back()["status"]["conditions"] = Json::array({{{"type", how}, {"status", "True"}}});
+        settle();
+    }
+
+    // The step, the members' image and their number.
+    std::string state() const {
+        const auto& members = *find(last_, "StatefulSet", "shop-pg");
+        return textAt(last_.status, "/operations/0/step") + " " +
+               textAt(members, "/spec/template/spec/containers/0/image") + " " +
+               members["spec"]["replicas"].dump();
+    }
+
+    std::string duties() const { return textAt(settingsSent(last_), "/scalableapp"); }
+
+    int runs_ = 15;
+    std::string tags_ = R"({"major":15})";
+    std::string spec_ = specOf(17, 17);
+    std::vector<Member> members_{{"leader"}, {"sync_standby"}, {"replica"}};
+    std::vector<Json> jobs_;
+    plan::Plan last_;
+};
+
+TEST_F(Upgrade, StopsTheMembersOneByOneAfterTheCheck) {
+    settle();
+    EXPECT_EQ(state(), "Checking postgres:15 3");
+    ASSERT_EQ(jobs_.size(), 1U);
+    EXPECT_THAT(jobs_[0].dump(), Not(HasSubstr("data-shop-pg-0")));
+    endJob("Complete");
+    EXPECT_EQ(state(), "Shrinking postgres:15 2");
+    EXPECT_EQ(settingsSent(last_)["synchronous_mode_strict"], false);
+    members_.resize(1);
+    settle();
+    EXPECT_EQ(state(), "Stopping postgres:15 0");
+    EXPECT_EQ(jobs_.size(), 1U) << "while a member has the volume";
+    members_.clear();
+    settle();
+    EXPECT_EQ(state(), "Upgrading postgres:15 0");
+    ASSERT_EQ(jobs_.size(), 2U);
+    endJob("Complete");
+    EXPECT_EQ(state(), "Succeeded postgres:17 3");
+    EXPECT_EQ(last_.status["database"]["keptMajorVersion"], 15);
+
+    runs_ = 17;
+    spec_ = specOf(15, 15);
+    settle();
+    EXPECT_THAT(state(), HasSubstr("Checking")) << "the way back, although no member has started";
+    endJob("Complete");
+    EXPECT_EQ(state(), "Upgrading postgres:17 0");
+}
+
+TEST_F(Upgrade, AFailureLeavesTheOldVersionAndIsNotRepeated) {
+    settle();
+    endJob("Failed");
+    EXPECT_EQ(state(), "Failed postgres:15 3");
+    last_.status.erase("operations");  // as after a switchover
+    settle();
+    EXPECT_EQ(jobs_.size(), 1U);
+    EXPECT_EQ(conditionOf(last_, "Ready"), "UpgradeFailed");
+}
+
+TEST_F(Upgrade, ALowerVersionIsRefusedBeforeAnythingIsTouched) {
+    spec_ = specOf(14, 14);
+    settle();
+    EXPECT_EQ(state(), " postgres:15 3");
+    EXPECT_TRUE(jobs_.empty());
+    EXPECT_THAT(conditionOf(last_, "Ready", "message"), HasSubstr("cannot be downgraded"));
+}
+
+TEST_F(Upgrade, OnlyRemovingTheFieldAloneDeletesTheWayBack) {
+    runs_ = 17;
+    tags_ = R"({"major":17,"keptMajor":15})";
+    for (const auto& spec : {specOf(17, 17), specOf(15, 0), specOf(18, 18)}) {
+        spec_ = spec;
+        settle();
+        EXPECT_THAT(duties(), Not(HasSubstr("confirmedMajor"))) << spec;
+    }
+    EXPECT_EQ(conditionOf(last_, "Ready"), "UpgradeRefused");
+    spec_ = specOf(17, 0);
+    settle();
+    EXPECT_THAT(duties(), HasSubstr(R"("confirmedMajor":17)"));
+}
+
+}  // namespace
