@@ -1,4 +1,4 @@
-"""The steps of a move into a database of this pod's server. Whoever calls them records the step first, and may repeat each."""
+"""The steps of a move into a database on the local server. The caller records each step before it runs, and may repeat it."""
 import contextlib
 import dataclasses
 import shutil
