@@ -1,9 +1,11 @@
 """Creates the extensions, databases and roles of the spec on the primary. It drops nothing."""
+import re
 from typing import Any
 
 import psycopg2
 
 import sql
+from shards import records
 
 APPLICATION = "app"  # its database and its role
 TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}
@@ -16,6 +18,19 @@ def problem(reason: str, subject: str, message: str) -> dict[str, Any]:
 
 def extensions_of(wanted: dict[str, Any]) -> dict[str, list[str]]:
     return {APPLICATION: wanted["extensions"], **{database["name"]: database["extensions"] for database in wanted["databases"]}}
+
+
+def local_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, list[str]]:
+    """By database, for those that serve on this cluster. Shards have the extensions of `app`."""
+    serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0")]
+    of_shards = {name: wanted["extensions"] for name in serving if wanted["extensions"] and re.fullmatch(r"shard_\d+", name)}
+    return {**{name: extensions for name, extensions in extensions_of(wanted).items() if name in serving or name == APPLICATION},
+            **of_shards}
+
+
+def is_in_shard_map(cursor: Any, name: str) -> bool:
+    """Such a database may be on another cluster, and must not be created a second time."""
+    return bool(sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT FROM public.scalableapp_shards WHERE name = %s", name))
 
 
 def logins_of(wanted: dict[str, Any]) -> list[str]:
@@ -64,8 +79,8 @@ def create_roles_and_databases(cursor: Any, wanted: dict[str, Any]) -> None:
     for name in logins_of(wanted):
         if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", name):
             sql.run(cursor, "CREATE ROLE {}", name)
-    for name in (database["name"] for database in wanted["databases"]):
-        if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", name):
+    for name in (database["name"] for database in wanted["databases"] if not wanted.get("cluster")):
+        if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", name) and not is_in_shard_map(cursor, name):
             sql.run(cursor, "CREATE DATABASE {0} OWNER {0} TEMPLATE template0", name)
 
 
@@ -90,8 +105,8 @@ def ensure(wanted: dict[str, Any]) -> dict[str, Any]:
             if found := check_extensions(cursor, wanted):
                 return found
             create_roles_and_databases(cursor, wanted)
-            lacking = lacking_password(cursor, wanted)
-        for subject, extensions in extensions_of(wanted).items():
+            lacking, local = lacking_password(cursor, wanted), local_extensions(cursor, wanted)
+        for subject, extensions in local.items():
             with sql.superuser(subject) as cursor:
                 for role in wanted["roles"] if subject == APPLICATION else ():
                     if not has_access(cursor, role["name"], role["access"]):

@@ -1,6 +1,6 @@
-"""What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports. The
-operator stores these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down. Results
-are tags."""
+"""What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
+shards. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down.
+Results are tags."""
 import json
 import logging
 import math
@@ -19,6 +19,9 @@ import login_check
 import logins
 from backup import archiver, restore
 from mover import importer
+from pooler import member as poolers
+from shards import coordinator, load
+from shards import member as shard_member
 from upgrade import kept
 
 SETTINGS_KEY = "scalableapp"
@@ -39,19 +42,28 @@ def is_primary(ha: Any) -> bool:
     return bool(server.state == "running" and server.role == "primary" and not server.bootstrapping)
 
 
+def sharding_of(ha: Any) -> dict[str, Any] | None:
+    """Only cluster 0 has these settings, and only its primary acts on them."""
+    return settings_of(ha).get("sharding") if is_primary(ha) else None
+
+
 def used_mib(volume: str) -> int:
     used = max(shutil.disk_usage(volume).used >> 20, 1)
     return int(USAGE_STEP ** math.floor(math.log(used, USAGE_STEP)))
 
 
 class Duties:
-    def __init__(self, data: str, own: certificates.Certificates | None, serves_tls: bool) -> None:
+    def __init__(self, data: str, own: certificates.Certificates | None, serves_tls: bool, namespace: str) -> None:
         self._data = data
+        self._namespace = namespace
         self._certificates = own
         self._serves_tls = serves_tls
         self._archiver = archiver.Archiver(data)
         self._logins = logins.Follower(login_check.BINDING)
         self._importer = importer.Importer()
+        self._shard_member = shard_member.Member(data)
+        self._shard_load = load.Load()
+        self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
         self._tags: dict[str, Any] = {"tls": self._tls()}
@@ -63,7 +75,8 @@ class Duties:
 
     def tags(self) -> dict[str, Any]:
         # Read here, so that a primary is never seen without it: the operator would take its data for other than restored.
-        tags = {**self._tags, "restored": restore.record_in(self._data), "import": self._importer.tag(), **kept.tags(self._data)}
+        tags = {**self._tags, "restored": restore.record_in(self._data), "import": self._importer.tag(), **kept.tags(self._data),
+                "shards": self._coordinator and self._coordinator.tag, "shardLoad": self._shard_load.tag}
         return {name: value for name, value in tags.items() if value}
 
     def renew_certificates(self, ha: Any, _: dict[str, Any]) -> None:
@@ -98,6 +111,18 @@ class Duties:
 
     def follow_import(self, ha: Any, settings: dict[str, Any]) -> None:
         self._importer.follow(settings.get("import"), is_primary(ha))
+
+    def serve_mover(self, ha: Any, settings: dict[str, Any]) -> None:
+        if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
+            self._shard_member.follow("cluster" in settings, is_primary(ha))
+
+    def move_shards(self, ha: Any, _: dict[str, Any]) -> None:
+        self._coordinator = self._coordinator or coordinator.Coordinator(
+            lambda: sharding_of(ha), lambda: poolers.addresses(self._namespace, settings_of(ha)["poolers"]))
+        self._coordinator.follow()
+
+    def measure_shards(self, ha: Any, _: dict[str, Any]) -> None:
+        self._shard_load.follow(sharding_of(ha))
 
     def finish_upgrade(self, ha: Any, settings: dict[str, Any]) -> None:
         kept.discard_if_confirmed(self._data, settings.get("confirmedMajor"))
@@ -138,8 +163,8 @@ class Duties:
 
         def initialize_and_start(ha: Any, patroni: Any) -> None:
             initialize(ha, patroni)
-            for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins), (self.ensure_objects,),
-                           (self.follow_import, self.finish_upgrade)):
+            for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover),
+                           (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         ha_class.__init__ = initialize_and_start

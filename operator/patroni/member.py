@@ -122,7 +122,7 @@ def prepare(file):
     serves_tls = own is not None and image_support.has_tls()
     image_support.guard(ConfigHandler, data, serves_tls)
     poolers.install(RestApiHandler, settings["kubernetes"]["namespace"], duties.settings_of)
-    own_duties = duties.Duties(data, own, serves_tls)
+    own_duties = duties.Duties(data, own, serves_tls, settings["kubernetes"]["namespace"])
     own_duties.install(Ha, RestApiHandler)
     publish_tags(Ha, volume, tags, agent.install(Ha, RestApiHandler), own_duties)
 

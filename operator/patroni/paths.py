@@ -1,6 +1,7 @@
 """Where the bundle's programs find their inputs. The variables let tests run several of them on one machine."""
 import os
 import sys
+import threading
 
 BIN = os.path.dirname(sys.executable)
 MOUNTS = os.environ.get("SCALABLEAPP_MOUNTS", "/etc/scalableapp")  # a folder for each Secret
@@ -30,9 +31,10 @@ def write_private(name: str, text: str) -> bool:
         with open(path, "rb") as present:
             if present.read() == content:
                 return False
-    with open(os.open(path + ".new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
+    new = f"{path}.new-{threading.get_native_id()}"  # several threads may write the same file
+    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
         file.write(content)
-    os.replace(path + ".new", path)
+    os.replace(new, path)
     return True
 
 

@@ -14,7 +14,7 @@ from typing import Any
 USER = 65534
 POSTGRES = max(glob.glob("/usr/lib/postgresql/*/bin"))
 HOSTS = {"pg": "127.0.1.1", "pg-0.pg": "127.0.1.1", "backup": "127.0.1.2", "pooler": "127.0.1.3", "s3": "127.0.1.4",
-         "source": "127.0.1.5"}
+         "source": "127.0.1.5", "pg-s1": "127.0.1.6", "pg-s2": "127.0.1.7", "pooler-2": "127.0.1.8"}
 
 
 def sh(*words: str, **options: Any) -> str:
@@ -48,6 +48,7 @@ class Pod:
         os.mkdir(self.folder)
         os.chown(self.folder, USER, USER)
         self.environment = {"PATH": POSTGRES + ":/usr/bin:/bin", "LC_ALL": "C.UTF-8", "AGENT_PASSWORD": "agent-password",
+                            "REPLICATION_PASSWORD": "replication-password",
                             "SCALABLEAPP_MOUNTS": self.path("mounts"), "SCALABLEAPP_WORK": self.path("work"),
                             "SCALABLEAPP_TERMINATION_LOG": self.path("last-words"), "SCALABLEAPP_SOCKETS": self.folder,
                             "SCALABLEAPP_LISTEN": address}

@@ -55,7 +55,8 @@ def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
     options = {**(pgbackrest.bucket_options(source, PREFIX) if "s3" in source else pod_options(source)), "pg1-path": data}
     configuration.write(options)
     if "s3" in source:
-        configuration.write({**options, "repo1-path": "/" + repository_below(configuration, source["s3"]["path"])})
+        path = repository_below(configuration, source["s3"]["path"]) + source.get("folder", "")  # that of a cluster of shards
+        configuration.write({**options, "repo1-path": "/" + path})
     return configuration
 
 

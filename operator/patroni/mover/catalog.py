@@ -9,12 +9,13 @@ RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspna
              "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')")
 HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND indisvalid AND "
                 "CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END))")
-UNREPLICABLE = {
+NO_IDENTITY = {
     f"relkind = 'r' AND NOT {HAS_IDENTITY}":
-        "without a primary key, updates of {} would fail at the source: add one, or run ALTER TABLE ... REPLICA IDENTITY FULL",
+        "without a primary key, updates of {} would fail at the source: add one, or run ALTER TABLE ... REPLICA IDENTITY FULL"}
+UNREPLICABLE = {
     "relkind = 'r' AND relpersistence = 'u'": "unlogged tables are not replicated: run ALTER TABLE ... SET LOGGED for {}",
     "relkind = 'r' AND relforcerowsecurity":
-        "forced row-level security would hide rows of {}: run ALTER TABLE ... NO FORCE ROW LEVEL SECURITY until the cutover",
+        "forced row-level security would hide rows of {}: run ALTER TABLE ... NO FORCE ROW LEVEL SECURITY until it has moved",
     "relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')": "the login does not own {}: grant it the owner's role"}
 # By names and definitions, because REINDEX, TRUNCATE and VACUUM FULL change IDs and no schema.
 DEFINITIONS = f"""
@@ -46,12 +47,35 @@ def fingerprint(cursor: Any) -> str:
     return str(sql.rows(cursor, f"SELECT md5(concat(string_agg(line, ',' ORDER BY line))) FROM ({DEFINITIONS}) AS lines (line)")[0][0])
 
 
-def check_replicable(cursor: Any) -> None:
-    for condition, message in UNREPLICABLE.items():
-        if found := relations(cursor, condition):
+def tables(cursor: Any) -> list[tuple[int, str]]:
+    """The ID and the quoted name of each that has rows of its own."""
+    return sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {RELATIONS} AND relkind = 'r' ORDER BY c.oid")
+
+
+def without_identity(cursor: Any, oids: list[int]) -> list[str]:
+    found = sql.rows(cursor, f"SELECT oid::regclass::text FROM pg_class c WHERE oid = ANY(%s::oid[]) AND NOT {HAS_IDENTITY}", oids)
+    return [name for name, in found]
+
+
+def refuse(cursor: Any, messages: dict[str, str], among: str = "true") -> None:
+    for condition, message in messages.items():
+        if found := relations(cursor, f"{condition} AND {among}"):
             raise Problem(message.format(some([".".join(name) for name in found])))
+
+
+def check_tables(cursor: Any, oids: list[int]) -> None:
+    """For a caller that gives them a replica identity itself."""
+    refuse(cursor, UNREPLICABLE, "c.oid = ANY('{" + ",".join(map(str, oids)) + "}')")
+
+
+def check_large_objects(cursor: Any) -> None:
     if sql.rows(cursor, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
-        raise Problem("large objects are not replicated: store them as bytea, or use pg_dump instead of an import")
+        raise Problem("large objects are not replicated: store them as bytea")
+
+
+def check_replicable(cursor: Any) -> None:
+    refuse(cursor, {**NO_IDENTITY, **UNREPLICABLE})
+    check_large_objects(cursor)
 
 
 def check_extensions(source: Any, target: Any) -> None:

@@ -51,10 +51,6 @@ def store(state: dict[str, Any]) -> None:
                        (MOUNT, json.dumps(state)))
 
 
-def text_of(error: Problem | psycopg2.Error) -> str:
-    return str(error) if isinstance(error, Problem) else source.first_line(error)
-
-
 class Importer:
     def __init__(self) -> None:
         self._state: dict[str, Any] = {}
@@ -90,10 +86,10 @@ class Importer:
                 source_of_secret()  # the subscription needs the password file as soon as this member is promoted
             self._next = time.monotonic() + POLL_SECONDS
         except (Problem, psycopg2.Error) as error:
-            if is_primary and text_of(error) != self._problem:
-                logger.warning("import: %s", text_of(error))
+            if is_primary and source.text_of(error) != self._problem:
+                logger.warning("import: %s", source.text_of(error))
             pause = RETRY_COPY_SECONDS if self._state.get("step") == "Preparing" else RETRY_SECONDS
-            self._problem, self._next = text_of(error), time.monotonic() + pause
+            self._problem, self._next = source.text_of(error), time.monotonic() + pause
 
     def _record(self, **changes: Any) -> None:
         state = {name: value for name, value in {**self._state, **changes}.items() if value is not None}
@@ -166,7 +162,7 @@ class Importer:
             if now is None or not now.runs or now.lag_bytes > move.MOST_LAG_BYTES:
                 raise Problem("the copy is too far behind the source: try again when `status.database.import.lagMiB` is 0")
         except (Problem, psycopg2.Error) as error:
-            self._record(request=request, refusal=text_of(error))
+            self._record(request=request, refusal=source.text_of(error))
             return
         self._record(step="Fencing", pending=request)
         try:
@@ -175,7 +171,7 @@ class Importer:
             # A commit without an answer may still count, so the record decides.
             self._state = load()
             if self._state["step"] == "Fencing":
-                self._reopen(text_of(error))
+                self._reopen(source.text_of(error))
 
     def _reopen(self, why: str) -> None:
         self._move().reopen()
@@ -189,7 +185,8 @@ class Importer:
             try:
                 self._move().clean_source()
             except (Problem, psycopg2.Error) as error:
-                refusal = f"the import is cancelled, but drop the source's slot and publication {self._state['slot']}: {text_of(error)}"
+                refusal = (f"the import is cancelled, but drop the source's slot and publication {self._state['slot']}: " +
+                           source.text_of(error))
         self._record(step="Cancelled", request=self._state["pending"], pending=None, slot=None, refusal=refusal)
 
     def _release_source(self) -> None:
@@ -197,6 +194,6 @@ class Importer:
         try:
             self._move().drop_slots()
         except (Problem, psycopg2.Error) as error:
-            raise Problem(f"the source still has the replication slot {self._state['slot']}: {text_of(error)}") from None
+            raise Problem(f"the source still has the replication slot {self._state['slot']}: {source.text_of(error)}") from None
         self._record(slot=None)
         self._problem = ""

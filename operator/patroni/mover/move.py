@@ -17,14 +17,18 @@ MOST_LAG_BYTES = 64 << 20  # at which the source may be closed
 USABLE_SHARE = 0.7  # of the free space; WAL needs the rest
 
 
-def unsubscribe(name: str, database: str) -> None:
+def drop_subscription(target: Any, name: str) -> None:
     """Works without the source, and leaves its slot."""
+    for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
+        sql.run(target, command, name)
+
+
+def unsubscribe(name: str, database: str) -> None:
     with sql.superuser() as cursor:
         if not sql.rows(cursor, "SELECT FROM pg_subscription WHERE subname = %s", name):
             return
     with sql.superuser(database) as target:
-        for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
-            sql.run(target, command, name)
+        drop_subscription(target, name)
 
 
 def discard_copy(name: str, database: str, owner: str) -> None:
@@ -41,6 +45,37 @@ class Progress:
     lag_bytes: int
     errors: int  # since the subscription was created
     runs: bool
+
+
+def progress_of(cursor: Any, target: Any, name: str, fingerprint: str) -> Progress | None:
+    """None: the copy can no longer follow, and has to begin again."""
+    lag = source.lag_bytes(cursor, name)
+    found = sql.rows(target, "SELECT oid FROM pg_subscription WHERE subname = %s", name)
+    if lag is None or not found or catalog.fingerprint(cursor) != fingerprint:
+        return None
+    subscription = found[0][0]
+    tables, copied = sql.rows(target, "SELECT count(*), count(*) FILTER (WHERE srsubstate = 'r') FROM pg_subscription_rel "
+                                      "WHERE srsubid = %s", subscription)[0]
+    errors = 0 if target.connection.server_version < 150000 else sql.rows(
+        target, "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subid = %s", subscription)[0][0]
+    runs = sql.rows(target, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
+    return Progress(tables, copied, lag, errors, bool(runs))
+
+
+def prepare_for_queries(cursor: Any, target: Any) -> None:
+    filled = catalog.relations(cursor, "relkind = 'm' AND relispopulated")
+    views = [view for view in catalog.relations(target, "relkind = 'm'") if view in filled]
+    target.execute("ANALYZE")
+    target.execute("SET search_path = public")  # for the functions that a view calls
+    for view in views:
+        sql.run(target, "REFRESH MATERIALIZED VIEW {}.{}", *view)
+    target.execute("SET search_path = pg_catalog")
+
+
+def copy_sequences(cursor: Any, target: Any) -> None:
+    for name in catalog.relations(cursor, "relkind = 'S'"):
+        sql.run(cursor, "SELECT last_value, is_called FROM {}.{}", *name)
+        sql.rows(target, "SELECT setval((quote_ident(%s) || '.' || quote_ident(%s))::regclass, %s, %s)", *name, *cursor.fetchone())
 
 
 @dataclasses.dataclass
@@ -93,30 +128,14 @@ class Move:
         return fingerprint
 
     def progress(self, fingerprint: str) -> Progress | None:
-        """None: the copy can no longer follow, and has to begin again."""
         with self.source.connect() as cursor, sql.superuser(self.database) as target:
-            lag = source.lag_bytes(cursor, self.name)
-            found = sql.rows(target, "SELECT oid, subconninfo FROM pg_subscription WHERE subname = %s", self.name)
-            if lag is None or not found or catalog.fingerprint(cursor) != fingerprint:
-                return None
-            subscription, conninfo = found[0]
-            if conninfo != self.source.conninfo():
+            if sql.rows(target, "SELECT FROM pg_subscription WHERE subname = %s AND subconninfo <> %s", self.name, self.source.conninfo()):
                 target.execute(f"ALTER SUBSCRIPTION {self.name} CONNECTION %s", (self.source.conninfo(),))
-            tables, copied = sql.rows(target, "SELECT count(*), count(*) FILTER (WHERE srsubstate = 'r') FROM pg_subscription_rel "
-                                              "WHERE srsubid = %s", subscription)[0]
-            errors = 0 if target.connection.server_version < 150000 else sql.rows(
-                target, "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subid = %s", subscription)[0][0]
-            runs = sql.rows(target, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
-            return Progress(tables, copied, lag, errors, bool(runs))
+            return progress_of(cursor, target, self.name, fingerprint)
 
     def prepare_for_queries(self) -> None:
         with self.source.connect() as cursor, sql.superuser(self.database) as target:
-            filled = catalog.relations(cursor, "relkind = 'm' AND relispopulated")
-            views = [view for view in catalog.relations(target, "relkind = 'm'") if view in filled]
-            target.execute("ANALYZE")
-            target.execute("SET search_path = public")  # for the functions that a view calls
-            for view in views:
-                sql.run(target, "REFRESH MATERIALIZED VIEW {}.{}", *view)
+            prepare_for_queries(cursor, target)
 
     def cut_over(self, fingerprint: str, commit: Callable[[], None]) -> None:
         """Closes the source, and calls `commit` once the copy has everything. If it raises before that, call reopen()."""
@@ -141,9 +160,7 @@ class Move:
 
     def _copy_sequences(self, cursor: Any) -> None:
         with sql.superuser(self.database) as target:
-            for name in catalog.relations(cursor, "relkind = 'S'"):
-                sql.run(cursor, "SELECT last_value, is_called FROM {}.{}", *name)
-                sql.rows(target, "SELECT setval((quote_ident(%s) || '.' || quote_ident(%s))::regclass, %s, %s)", *name, *cursor.fetchone())
+            copy_sequences(cursor, target)
 
     def reopen(self) -> None:
         self.source.set_open(True)

@@ -23,7 +23,9 @@ def run(*words: str) -> str:
     return done.stdout
 
 
-def copy(conninfo: str, database: str, owner: str) -> None:
+def copy(conninfo: str, database: str, owner: str, target: str = "") -> None:
+    """target: its connection string; empty: the database on the local server."""
+    into = ["--dbname=" + target] if target else ["--host=" + paths.SOCKETS, "--username=postgres", "--dbname=" + database]
     dump = os.path.join(paths.WORK, database + ".schema")
     run("pg_dump", "--schema-only", "--format=custom", "--no-publications", "--no-subscriptions", "--no-security-labels",
         "--no-password", "--file=" + dump, "--dbname=" + conninfo)
@@ -37,6 +39,5 @@ def copy(conninfo: str, database: str, owner: str) -> None:
         if lines:
             paths.write_private(database + ".list", "\n".join(lines) + "\n")
             run("pg_restore", "--exit-on-error", "--no-owner", "--no-privileges", "--no-tablespaces", "--role=" + role,
-                "--use-list=" + os.path.join(paths.WORK, database + ".list"), "--host=" + paths.SOCKETS, "--username=postgres",
-                "--dbname=" + database, dump)
+                "--use-list=" + os.path.join(paths.WORK, database + ".list"), *into, dump)
     os.remove(dump)

@@ -20,6 +20,10 @@ def first_line(error: psycopg2.Error) -> str:
     return str(error.diag.message_primary or str(error).strip().split("\n")[0])
 
 
+def text_of(error: Problem | psycopg2.Error) -> str:
+    return str(error) if isinstance(error, Problem) else first_line(error)
+
+
 def parse(uri: str) -> dict[str, str]:
     """libpq's errors quote the URI, and an unescaped character moves a part of the password into another field."""
     try:
@@ -33,11 +37,11 @@ def parse(uri: str) -> dict[str, str]:
 
 
 class Source:
-    def __init__(self, name: str, address: dict[str, str]) -> None:
+    def __init__(self, name: str, address: dict[str, str], called: str = "the source") -> None:
         """The password goes into a file, so that it reaches no catalog, backup, log or argument."""
         password = address.get("password", "").replace("\\", "\\\\").replace(":", "\\:")
         paths.write_private(name + ".pgpass", f"*:*:*:*:{password}\n")
-        self.database = address["dbname"]
+        self.database, self._called = address["dbname"], called
         self._address = {"connect_timeout": "10", "keepalives_idle": "10", "keepalives_interval": "5", "keepalives_count": "3",
                          **{key: value for key, value in address.items() if key != "password"},
                          "passfile": f"{paths.WORK}/{name}.pgpass", "application_name": "scalableapp-mover"}
@@ -50,7 +54,7 @@ class Source:
         try:
             connection = psycopg2.connect(self.conninfo(dbname=database or self.database), client_encoding="UTF8")
         except psycopg2.Error as error:
-            raise Problem("cannot connect to the source: " + first_line(error)) from None
+            raise Problem(f"cannot connect to {self._called}: " + first_line(error)) from None
         with contextlib.closing(connection):
             connection.autocommit = True
             cursor = connection.cursor()
@@ -89,7 +93,7 @@ def end_sessions(cursor: Any) -> None:
             except errors.InsufficientPrivilege:
                 raise Problem(f"the login may not end the source's sessions of {user}: grant it pg_signal_backend, or stop "
                               "that client") from None
-        time.sleep(0.1)
+        time.sleep(0.1 if empty < 2 else 0)
     if sql.rows(cursor, "SELECT FROM pg_prepared_xacts WHERE database = current_database()"):
         raise Problem("the source has prepared transactions: commit them or roll them back")
 
@@ -97,6 +101,10 @@ def end_sessions(cursor: Any) -> None:
 def publish(cursor: Any, name: str, tables: list[tuple[str, str]]) -> None:
     listed = " FOR TABLE " + ", ".join(["ONLY {}.{}"] * len(tables)) if tables else ""
     sql.run(cursor, "CREATE PUBLICATION {}" + listed, name, *(part for table in tables for part in table))
+    create_slot(cursor, name)
+
+
+def create_slot(cursor: Any, name: str) -> None:
     cursor.execute("SET lock_timeout = 0")  # the slot waits for the transactions that are open
     sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
 

@@ -15,16 +15,21 @@ from pooler import pause
 logger = logging.getLogger(__name__)
 
 
-def addresses(namespace: str, selector: str) -> list[str]:
-    """From the API server, because DNS may lack a pod that has just started."""
+def is_ready(pod: dict[str, Any]) -> bool:
+    return "deletionTimestamp" not in pod["metadata"] and any(
+        (condition["type"], condition["status"]) == ("Ready", "True") for condition in pod["status"].get("conditions", ()))
+
+
+def addresses(namespace: str, selector: str) -> dict[str, bool]:
+    """Each with whether the pod is ready. From the API server, because DNS may lack a pod that has just started."""
     pods = first_member.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
-    return [pod["status"]["podIP"] for pod in pods if pod["status"].get("phase") == "Running" and "podIP" in pod["status"]]
+    return {pod["status"]["podIP"]: is_ready(pod) for pod in pods if pod["status"].get("phase") == "Running" and "podIP" in pod["status"]}
 
 
-def tell_all(hosts: list[str], path: str) -> None:
+def tell_all(hosts: list[str], path: str, cluster: int) -> None:
     def tell(host: str) -> None:
         try:
-            if http_api.call(host, path, {}, timeout=pause.DRAIN_SECONDS + 2).get("drained") is False:
+            if http_api.call(host, path, {"cluster": cluster}, timeout=pause.DRAIN_SECONDS + 2).get("drained") is False:
                 logger.warning("the pooler %s still has open transactions, which will fail", host)
         except OSError as error:
             logger.warning("POST %s to the pooler %s: %s", path, host, error)
@@ -34,18 +39,18 @@ def tell_all(hosts: list[str], path: str) -> None:
 
 
 @contextlib.contextmanager
-def paused(namespace: str, selector: str) -> Iterator[None]:
+def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
     """A pooler that cannot be paused does not hold up the change."""
     try:
-        hosts = addresses(namespace, selector)
+        hosts = list(addresses(namespace, selector))
     except OSError as error:
         logger.warning("cannot find the poolers: %s", error)
         hosts = []
-    tell_all(hosts, "/pause")
+    tell_all(hosts, "/pause", cluster)
     try:
         yield
     finally:
-        tell_all(hosts, "/resume")
+        tell_all(hosts, "/resume", cluster)
 
 
 def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[str, Any]]) -> None:
@@ -64,7 +69,7 @@ def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[st
                     request.write_response(409, "another planned change is in progress")
                     return
                 try:
-                    with paused(namespace, selector):
+                    with paused(namespace, selector, settings_of(ha).get("cluster", 0)):
                         handler(request)
                 finally:
                     changing.release()

@@ -5,6 +5,8 @@ import time
 from typing import Any
 
 from pooler import pgbouncer
+from pooler.holds import Holds
+from pooler.routes import Routes
 
 DRAIN_SECONDS = 5  # for open transactions; a longer one is cut off by the change
 LONGEST_PAUSE_SECONDS = 30
@@ -13,8 +15,11 @@ logger = logging.getLogger("pooler")
 
 
 class Pause:
-    def __init__(self, settings: dict[str, Any]) -> None:
-        self._write_host, self._read_host = settings["writeHost"], settings["readHost"]
+    """Of the databases on one cluster."""
+
+    def __init__(self, settings: dict[str, Any], cluster: int, routes: Routes, holds: Holds) -> None:
+        self._cluster, self._routes, self._holds = cluster, routes, holds
+        self._write_host, self._read_host = routes.hosts_of(cluster)["write"], routes.hosts_of(cluster)["read"]
         self._longest = settings.get("longestPauseSeconds", LONGEST_PAUSE_SECONDS)
         self._lock = threading.Lock()
         self._paused = False
@@ -27,19 +32,20 @@ class Pause:
         """Identifies the server process that accepts writes. Asked by the Service, which on this node may lag behind Patroni."""
         return self._ask(self._write_host, "SELECT pg_postmaster_start_time() WHERE NOT pg_is_in_recovery()")
 
-    def begin(self, _: dict[str, Any]) -> tuple[int, Any]:
+    def begin(self) -> tuple[int, Any]:
         with self._lock:
             self._change_is_over = False
             if self._paused:
                 return 200, {"drained": True}
             before = self._primary()
             started = time.monotonic()
-            drained = pgbouncer.admin("PAUSE", DRAIN_SECONDS)
+            names = self._routes.names_on(self._cluster) + ([pgbouncer.client_login()["dbname"]] if self._cluster == 0 else [])
+            drained = self._holds.hold(f"cluster {self._cluster}", names, DRAIN_SECONDS)
             self._paused = True
             threading.Thread(target=self._resume_in_time, args=(before, started), daemon=True).start()
         return 200, {"drained": drained}
 
-    def end(self, _: dict[str, Any]) -> tuple[int, Any]:
+    def end(self) -> tuple[int, Any]:
         with self._lock:
             self._change_is_over = True
         return 200, {}
@@ -55,7 +61,24 @@ class Pause:
                 time.sleep(0.1)
         finally:
             with self._lock:
-                if not any(pgbouncer.admin("RESUME", 2) for _ in range(3)):
-                    logger.error("PgBouncer did not confirm RESUME")
+                self._holds.release(f"cluster {self._cluster}")
                 self._paused = False
         logger.info("resumed after %.1f s", time.monotonic() - started)
+
+
+class Pauses:
+    def __init__(self, settings: dict[str, Any], routes: Routes, holds: Holds) -> None:
+        self._settings, self._routes, self._holds = settings, routes, holds
+        self._pauses: dict[int, Pause] = {}
+
+    def _of(self, body: dict[str, Any]) -> Pause | None:
+        cluster = body.get("cluster", 0)
+        if not self._routes.hosts_of(cluster):
+            return None
+        return self._pauses.setdefault(cluster, Pause(self._settings, cluster, self._routes, self._holds))
+
+    def begin(self, body: dict[str, Any]) -> tuple[int, Any]:
+        return pause.begin() if (pause := self._of(body)) else (200, {"drained": True})
+
+    def end(self, body: dict[str, Any]) -> tuple[int, Any]:
+        return pause.end() if (pause := self._of(body)) else (200, {})

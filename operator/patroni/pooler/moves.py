@@ -1,0 +1,56 @@
+"""A pooler's part in the move of a shard: it holds the shard's queries, and then sends them to where the records say."""
+import threading
+import time
+from typing import Any
+
+from pooler import pause
+from pooler.holds import Holds
+from pooler.routes import Routes
+from shards import records
+
+DRAIN_SECONDS = 0.7  # for open transactions; the mover tries again later if one is longer
+LEASE_SECONDS = 5
+
+
+class Moves:
+    def __init__(self, routes: Routes, holds: Holds) -> None:
+        self._routes, self._holds = routes, holds
+        self._lock = threading.Lock()
+        self._paused: dict[str, float] = {}  # since when, by name
+
+    def refresh(self, _: dict[str, Any]) -> tuple[int, Any]:
+        self._routes.refresh()
+        return 200, {"id": self._routes.routing.get("id"), "names": len(self._routes.located)}
+
+    def pause(self, body: dict[str, Any]) -> tuple[int, Any]:
+        name = str(body.get("name"))
+        if name not in self._routes.located:
+            return 404, {}
+        with self._lock:
+            self._paused[name] = started = time.monotonic()
+        threading.Thread(target=self._resume_in_time, args=(name, started), daemon=True).start()
+        return 200, {"drained": self._holds.hold(name, [name], DRAIN_SECONDS)}
+
+    def resume(self, body: dict[str, Any]) -> tuple[int, Any]:
+        name = str(body.get("name"))
+        self._routes.refresh(body.get("clusters"))
+        if not self._is_closed(name):
+            self._release(name, self._paused.get(name))
+        return 200, {}
+
+    def _is_closed(self, name: str) -> bool:
+        record = self._routes.located.get(name)
+        return record is not None and record.state == records.FENCED
+
+    def _release(self, name: str, started: float | None) -> None:
+        with self._lock:
+            if started is not None and self._paused.get(name) == started:
+                del self._paused[name]
+                self._holds.release(name)
+
+    def _resume_in_time(self, name: str, started: float) -> None:
+        """If the mover dies behind the fence, clients wait for its successor instead of failing."""
+        time.sleep(LEASE_SECONDS)
+        while self._paused.get(name) == started and self._is_closed(name) and time.monotonic() - started < pause.LONGEST_PAUSE_SECONDS:
+            time.sleep(0.1)
+        self._release(name, started)

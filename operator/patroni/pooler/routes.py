@@ -1,0 +1,129 @@
+"""Where each shard is. A pooler reads that from the clusters' own records (shards/records.py), so it needs neither the operator nor the
+mover, and finds a move that nobody told it of."""
+import collections
+import concurrent.futures
+import contextlib
+import logging
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+from pooler import pgbouncer
+from shards import number_of, records
+from shards.records import Record
+
+POLL_SECONDS = 1
+UNSHARDED_POLL_SECONDS = 30  # the mover also says when the shards get their names
+READ_SECONDS = 2
+
+logger = logging.getLogger("pooler")
+
+
+class Reader:
+    """Keeps its connection and the last answer of one cluster."""
+
+    def __init__(self, number: int, host: str) -> None:
+        self._number, self._host = number, host
+        self._lock = threading.Lock()
+        self._connection: Any = None
+        self.routing: dict[str, Any] | None = None  # None: it has never answered
+        self.records: list[Record] = []
+
+    def _row(self, query: str, deadline: float) -> Any:
+        cursor = self._connection.cursor()
+        cursor.execute(query)
+        if not pgbouncer.finishes(self._connection, deadline):
+            raise TimeoutError
+        return cursor.fetchone()
+
+    def read(self) -> None:
+        with self._lock:
+            deadline = time.monotonic() + READ_SECONDS
+            with contextlib.suppress(psycopg2.Error, TimeoutError):
+                if self._connection is None:
+                    self._connection = psycopg2.connect(async_=True, host=self._host, application_name="scalableapp-pooler",
+                                                        **{**pgbouncer.server_login(), "dbname": "postgres"})
+                    if not pgbouncer.finishes(self._connection, deadline):
+                        raise TimeoutError
+                routing, rows = self._row(records.READ, deadline) if self._row(records.EXISTS, deadline)[0] else ({}, [])
+                self.routing, self.records = routing, records.parse(self._number, rows)
+                if routing:
+                    return
+            if self._connection is not None:
+                self._connection.close()
+            self._connection = None
+
+
+class Routes:
+    def __init__(self, settings: dict[str, Any], on_change: Callable[[list[pgbouncer.Database]], None]) -> None:
+        self._settings, self._on_change = settings, on_change
+        self._lock = threading.Lock()
+        self._readers = {0: Reader(0, settings["writeHost"])}
+        self.routing: dict[str, Any] = {}
+        self.located: dict[str, Record] = {}
+        self.is_known = False  # a cluster has answered, and PgBouncer has what it said
+
+    def hosts_of(self, cluster: int) -> dict[str, str]:
+        first = {"write": self._settings["writeHost"], "read": self._settings["readHost"]}
+        return first if cluster == 0 else dict(self.routing.get("hosts", {}).get(str(cluster), {}))
+
+    def names_on(self, cluster: int) -> list[str]:
+        return [name for name, record in self.located.items() if record.cluster == cluster]
+
+    def _is_own(self, routing: dict[str, Any]) -> bool:
+        """A restored cluster has the hosts of the original application until the mover has replaced them."""
+        return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings["writeHost"])
+
+    def _merge(self) -> bool:
+        """True if there is a new cluster to read."""
+        with self._lock:
+            answers = (reader.routing or {} for _, reader in sorted(self._readers.items()))
+            routing = next(filter(self._is_own, answers), self.routing)
+            hosts = {int(number): one["write"] for number, one in routing.get("hosts", {}).items()}
+            new = hosts.keys() - self._readers.keys()
+            if hosts:
+                self._readers = {number: self._readers.get(number) or Reader(number, host) for number, host in hosts.items()}
+            # A name keeps its route while two clusters' answers are from either side of a move.
+            located = {**self.located, **records.locate(record for reader in self._readers.values() for record in reader.records)}
+            located = {name: record for name, record in located.items() if record.cluster in hosts}
+            if (routing, located) != (self.routing, self.located):
+                self._on_change(self._databases(routing, located))
+                self.routing, self.located = routing, located  # only now, so that nobody resumes clients on the old routes
+        return bool(new)
+
+    def refresh(self, clusters: list[int] | None = None) -> None:
+        readers = [reader for number, reader in list(self._readers.items()) if clusters is None or number in clusters]
+        with concurrent.futures.ThreadPoolExecutor(max(len(readers), 1)) as pool:
+            list(pool.map(Reader.read, readers))
+        if self._merge():
+            self.refresh()
+        self.is_known |= any(reader.routing is not None for reader in readers)
+
+    def follow(self) -> None:
+        next_read = 0.0
+        while True:
+            if not self.is_known or self.routing or time.monotonic() >= next_read:
+                next_read = time.monotonic() + UNSHARDED_POLL_SECONDS
+                try:
+                    self.refresh()
+                except OSError as error:  # PgBouncer is still starting
+                    logger.warning("cannot apply the shards' routes: %s", error)
+                except Exception:
+                    logger.exception("cannot follow the shards")
+            if not self.is_known and "secondHost" in self._settings:  # every cluster knows the others
+                self._readers.setdefault(1, Reader(1, self._settings["secondHost"]))
+            time.sleep(POLL_SECONDS)
+
+    def _databases(self, routing: dict[str, Any], located: dict[str, Record]) -> list[pgbouncer.Database]:
+        """The shards of a cluster share the connections that it has for this pod."""
+        sharing = collections.Counter(record.cluster for record in located.values())
+        found = []
+        for name, record in sorted(located.items()):
+            room = routing["connections"] - (self._settings["poolSize"] if record.cluster == 0 else 0)
+            size = max(min(room // sharing[record.cluster], self._settings["poolSize"]), 1)
+            verifier = None if number_of(name) is not None else routing["verifiers"].get(name, "")
+            found.append(pgbouncer.Database(name, routing["hosts"][str(record.cluster)], record.database, size, verifier))
+        return found

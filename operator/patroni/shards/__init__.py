@@ -1,0 +1,21 @@
+"""Logical shards: databases that move between Patroni clusters while they serve. docs/sharding.md has the design."""
+APPLICATION = "app"  # the unsharded database, and the role that owns the shards
+MOVE = "scalableapp_shard_move"  # the slot, the publication and the subscription; one move runs at a time
+
+
+def shard_name(number: int) -> str:
+    return f"shard_{number}"
+
+
+def number_of(name: str) -> int | None:
+    """None for one of `database.databases`."""
+    return int(name.removeprefix("shard_")) if name.startswith("shard_") else None
+
+
+def owner_of(name: str) -> str:
+    return name if number_of(name) is None else APPLICATION
+
+
+def pooler_user(name: str) -> str:
+    """The poolers' login for one of `database.databases`. No role of the spec can have a hyphen."""
+    return name + "-pooler"

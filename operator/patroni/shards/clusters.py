@@ -1,0 +1,132 @@
+"""The mover's connections to the primaries of all clusters."""
+import concurrent.futures
+import contextlib
+import hmac
+import os
+from collections.abc import Iterator
+from typing import Any
+
+import psycopg2
+
+import sql
+from mover import Problem, source
+from shards import records
+from shards.records import Record
+
+USER = "scalableapp-mover"
+LOCK = 0x5348415244  # "SHARD"
+# The application owns its databases, and their settings must not affect these sessions. The rest makes rows print alike everywhere.
+OPTIONS = ("-c role=none -c default_transaction_read_only=off -c idle_in_transaction_session_timeout=0 -c idle_session_timeout=0 "
+           "-c statement_timeout=0 -c lock_timeout=0 -c timezone=UTC -c datestyle=ISO -c intervalstyle=postgres "
+           "-c extra_float_digits=3 -c bytea_output=hex")
+
+
+def password() -> str:
+    """Only members have the variable, and all clusters have the same."""
+    return hmac.new(os.environ["REPLICATION_PASSWORD"].encode(), USER.encode(), "sha256").hexdigest()
+
+
+def server(host: str, database: str = "postgres") -> source.Source:
+    return source.Source("shards", {"host": host, "dbname": database, "user": USER, "password": password(), "options": OPTIONS,
+                                    "connect_timeout": "3", "tcp_user_timeout": "15000"}, host)
+
+
+class Cluster:
+    """Whatever decides about a shard goes through `cursor`, whose session holds the lock. So a mover that has been replaced, or whose
+    primary has, can change nothing more."""
+
+    def __init__(self, number: int, host: str, cursor: Any) -> None:
+        self.number, self.host, self.cursor = number, host, cursor
+
+    def connect(self, database: str) -> contextlib.AbstractContextManager[Any]:
+        return server(self.host, database).connect()
+
+    def value(self, query: str, *values: Any) -> Any:
+        return sql.rows(self.cursor, query, *values)[0][0]
+
+    def take_over(self) -> None:
+        if not self.value("SELECT pg_try_advisory_lock(%s)", LOCK):
+            raise Problem("an earlier mover is still connected")
+        if not self.value(records.EXISTS):
+            self.cursor.execute(records.CREATE)
+        # A standby that could be promoted has every record before the mover acts on it, whatever `durability` is.
+        self.cursor.execute("SET synchronous_commit = on")
+
+    def update(self, assignment: str, *values: Any) -> None:
+        """For settings that are written again after a failover. A cluster that lacks its standby must not hold up the others."""
+        self.cursor.execute(f"BEGIN; SET LOCAL synchronous_commit = local; UPDATE public.scalableapp_sharding SET {assignment}; COMMIT",
+                            values)
+
+    def read(self) -> tuple[dict[str, Any], list[Record]]:
+        routing, rows = sql.rows(self.cursor, records.READ)[0]
+        return routing, records.parse(self.number, rows)
+
+    def store(self, record: Record) -> None:
+        self.cursor.execute("INSERT INTO public.scalableapp_shards VALUES (%s, %s, %s, %s, %s) ON CONFLICT (name, epoch) DO UPDATE "
+                            "SET state = excluded.state, peer = excluded.peer, note = excluded.note",
+                            (record.name, record.epoch, record.state, record.peer, record.note))
+
+    def forget(self, record: Record) -> None:
+        self.cursor.execute("DELETE FROM public.scalableapp_shards WHERE name = %s AND epoch = %s", (record.name, record.epoch))
+
+    def flush(self) -> str:
+        """Returns a WAL position after every earlier commit, once the synchronous standby has it."""
+        self.cursor.execute("UPDATE public.scalableapp_sharding SET touched = now()")
+        return str(self.value("SELECT pg_current_wal_flush_lsn()"))
+
+    @contextlib.contextmanager
+    def transaction(self) -> Iterator[None]:
+        self.cursor.execute("BEGIN")
+        try:
+            yield
+        except Exception:
+            self.cursor.execute("ROLLBACK")
+            raise
+        self.cursor.execute("COMMIT")
+
+
+class Clusters:
+    """Keeps its connections, because a login costs more than a look at the records."""
+
+    def __init__(self, exclusive: bool) -> None:
+        self.reachable: dict[int, Cluster] = {}
+        self.unreachable: dict[int, str] = {}  # with the cause
+        self.routing: dict[int, dict[str, Any]] = {}
+        self.records: list[Record] = []
+        self._exclusive = exclusive
+        self._sessions: dict[int, contextlib.ExitStack] = {}
+
+    def __getitem__(self, number: int | None) -> Cluster:
+        if number not in self.reachable:
+            raise Problem(f"cluster {number} has no primary that answers")
+        return self.reachable[number]
+
+    def _read(self, number: int, host: str) -> list[Record]:
+        try:
+            if number not in self.reachable:
+                self._sessions[number] = contextlib.ExitStack()
+                self.reachable[number] = Cluster(number, host, self._sessions[number].enter_context(server(host).connect()))
+                if self._exclusive:
+                    self.reachable[number].take_over()
+            self.routing[number], found = self.reachable[number].read()
+            return found
+        except (Problem, psycopg2.Error) as error:
+            self.unreachable[number] = source.text_of(error)
+            self._close(number)
+            return []
+
+    def refresh(self, hosts: dict[str, dict[str, str]]) -> None:
+        for number in [number for number in self.reachable if str(number) not in hosts]:
+            self._close(number)
+        self.unreachable = {}
+        with concurrent.futures.ThreadPoolExecutor(len(hosts)) as pool:
+            found = pool.map(lambda number: self._read(int(number), hosts[number]["write"]), hosts)
+        self.records = [record for of_cluster in found for record in of_cluster]
+
+    def _close(self, number: int) -> None:
+        self.reachable.pop(number, None)
+        self._sessions.pop(number).close()
+
+    def close(self) -> None:
+        for number in list(self._sessions):
+            self._close(number)

@@ -1,0 +1,59 @@
+"""The size and the transactions a second of each shard, for the status. Not in the mover's thread: a move can take hours."""
+import contextlib
+import time
+from typing import Any
+
+import sql
+from mover import Problem
+from shards import APPLICATION, records, tables
+from shards.clusters import Clusters
+
+EVERY_SECONDS = 15
+# A tag is an annotation and a change of it a status write, so small changes are not reported.
+SIZE_TOLERANCE, RATE_TOLERANCE = 0.05, 0.25
+
+
+def steady(before: dict[str, int], now: dict[str, int], tolerance: float) -> dict[str, int]:
+    return {name: before[name] if name in before and abs(value - before[name]) <= max(before[name] * tolerance, 1) else value
+            for name, value in now.items()}
+
+
+class Load:
+    def __init__(self) -> None:
+        self._clusters = Clusters(exclusive=False)
+        self._counts: dict[tuple[int, str], tuple[float, int]] = {}
+        self._next = 0.0
+        self.tag: dict[str, dict[str, int]] = {}
+
+    def follow(self, settings: dict[str, Any] | None) -> None:
+        if settings is None:
+            self._clusters.close()
+            self.tag = {}
+        elif time.monotonic() >= self._next:
+            self._next = time.monotonic() + EVERY_SECONDS
+            self._clusters.refresh(settings["hosts"])
+            with contextlib.suppress(Problem):  # a cluster has just gone
+                self._measure(settings)
+
+    def _measure(self, settings: dict[str, Any]) -> None:
+        located = records.locate(self._clusters.records)
+        sizes, rates, counts = self._estimate_unsplit(settings, located), {}, {}
+        for number, cluster in self._clusters.reachable.items():
+            names = [name for name, record in located.items() if record.cluster == number and not record.is_in_app]
+            for name, size, count in sql.rows(cluster.cursor, "SELECT datname, pg_database_size(datid), xact_commit + xact_rollback "
+                                                              "FROM pg_stat_database WHERE datname = ANY(%s::name[])", names):
+                sizes[name], counts[number, name] = (size or 0) >> 20, (time.monotonic(), count)
+                if (before := self._counts.get((number, name))) and count >= before[1]:
+                    rates[name] = round((count - before[1]) / (time.monotonic() - before[0]))
+        self._counts = counts
+        self.tag = {"sizeMiB": steady(self.tag.get("sizeMiB", {}), sizes, SIZE_TOLERANCE),
+                    "rate": steady(self.tag.get("rate", {}), rates, RATE_TOLERANCE)}
+
+    def _estimate_unsplit(self, settings: dict[str, Any], located: dict[str, records.Record]) -> dict[str, int]:
+        names = [name for name, record in located.items() if record.is_in_app]
+        if not names:
+            return {}
+        with self._clusters[0].connect(APPLICATION) as cursor:
+            oids = [oid for table in tables.sharded(cursor, settings["tables"]["sharded"]) for oid in table.leaves]
+            size = sql.rows(cursor, "SELECT coalesce(sum(pg_total_relation_size(o)), 0) FROM unnest(%s::oid[]) o", oids)[0][0]
+        return dict.fromkeys(names, int(size) // settings["logicalShards"] >> 20)

@@ -1,0 +1,59 @@
+"""What every member of a sharded database does for the mover."""
+import contextlib
+import os
+import shutil
+import time
+
+from psycopg2 import errors
+
+import logins
+import paths
+import sql
+from shards import MOVE, clusters
+
+FREE_BYTES = "scalableapp-free-bytes"  # a file beside the server's socket, which the mover reads by SQL
+EVERY_SECONDS = 10
+
+
+def set_login(wanted: bool) -> None:
+    with sql.superuser() as cursor:
+        found = sql.rows(cursor, "SELECT rolpassword FROM pg_authid WHERE rolname = %s", clusters.USER)
+        if wanted and not found:
+            sql.run(cursor, "CREATE ROLE {} SUPERUSER REPLICATION", clusters.USER)
+        if wanted and not (found and logins.matches(found[0][0], clusters.password())):
+            sql.set_password(cursor, clusters.USER, clusters.password())
+        if not wanted and found and found[0][0]:
+            sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", clusters.USER)
+
+
+def drop_slots_of_former_primary() -> None:
+    """Patroni is told to leave logical slots alone, and the mover only reaches primaries."""
+    with sql.superuser() as cursor, contextlib.suppress(errors.ObjectInUse, errors.UndefinedObject):
+        cursor.execute("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE pg_is_in_recovery() AND "
+                       "(slot_name = %s OR slot_name ~ '^pg_[0-9]+_sync_[0-9]+_[0-9]+$')", (MOVE,))
+
+
+def report_free_space(data: str) -> None:
+    path = os.path.join(paths.SOCKETS, FREE_BYTES)
+    with open(path + ".new", "w", encoding="ascii") as file:
+        file.write(str(shutil.disk_usage(data).free))
+    os.replace(path + ".new", path)
+
+
+class Member:
+    def __init__(self, data: str) -> None:
+        self._data = data
+        self._done_for: tuple[bool, bool] | None = None
+        self._next = 0.0
+
+    def follow(self, is_sharded: bool, is_primary: bool) -> None:
+        if self._done_for == (is_sharded, is_primary) and (not is_sharded or time.monotonic() < self._next):
+            return
+        if is_sharded:
+            clusters.server("")  # writes the password file that subscriptions name
+            report_free_space(self._data)
+        if is_primary:
+            set_login(is_sharded)
+        elif is_sharded:
+            drop_slots_of_former_primary()
+        self._done_for, self._next = (is_sharded, is_primary), time.monotonic() + EVERY_SECONDS

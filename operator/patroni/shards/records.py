@@ -1,0 +1,62 @@
+"""The map of the shards. Each cluster records its own copies in its database `postgres`, so the map survives a deleted resource and
+returns with a restore. Of several copies, the one with the highest epoch counts.
+
+    source:  unsplit or active > fenced > compared > dropped (`released`, for rows in `app`, until the split ends)
+                                       '> kept
+    target:  copying > active
+"""
+import dataclasses
+from collections.abc import Iterable
+from typing import Any
+
+from shards import APPLICATION, number_of
+
+NEW, UNSPLIT, COPYING, ACTIVE, FENCED = "new", "unsplit", "copying", "active", "fenced"
+COMPARED, KEPT, RELEASED = "compared", "kept", "released"
+# Cluster 0 also records where every other database is, so that the map has no holes while a cluster is down.
+ELSEWHERE, ELSEWHERE_EPOCH = "elsewhere", -1
+
+CREATE = """
+    CREATE TABLE public.scalableapp_shards (name text, epoch int, state text NOT NULL, peer int, note text NOT NULL DEFAULT '',
+                                            PRIMARY KEY (name, epoch));
+    CREATE TABLE public.scalableapp_sharding (routing jsonb NOT NULL, tables jsonb, split jsonb, touched timestamptz);
+    INSERT INTO public.scalableapp_sharding VALUES ('{}');
+    GRANT SELECT ON public.scalableapp_shards, public.scalableapp_sharding TO app"""
+EXISTS = "SELECT to_regclass('public.scalableapp_shards') IS NOT NULL"
+READ = ("SELECT routing, (SELECT coalesce(json_agg(json_build_array(name, epoch, state, peer, note) ORDER BY name, epoch), '[]') "
+        "FROM public.scalableapp_shards) FROM public.scalableapp_sharding")
+
+
+@dataclasses.dataclass(frozen=True)
+class Record:
+    cluster: int
+    name: str
+    epoch: int
+    state: str
+    peer: int | None = None  # the other end of its move
+    note: str = ""
+
+    @property
+    def is_in_app(self) -> bool:
+        return self.epoch == 0 and number_of(self.name) is not None
+
+    @property
+    def database(self) -> str:
+        if self.is_in_app:
+            return APPLICATION
+        return f"{self.name}-epoch-{self.epoch}" if self.state in (COMPARED, KEPT) else self.name
+
+
+def parse(cluster: int, rows: list[list[Any]]) -> list[Record]:
+    return [Record(cluster, *row) for row in rows]
+
+
+def locate(records: Iterable[Record]) -> dict[str, Record]:
+    """The copy that clients belong to, by name. If only cluster 0 knows of it, its state is ELSEWHERE."""
+    found: dict[str, Record] = {}
+    for record in sorted(records, key=lambda one: one.epoch):
+        if record.state == ELSEWHERE and record.peer is not None:
+            found[record.name] = dataclasses.replace(record, cluster=record.peer)
+        elif record.state in (UNSPLIT, ACTIVE, FENCED):
+            found[record.name] = record
+    return found

@@ -1,0 +1,107 @@
+"""Finishes or undoes what an interrupted move has left, and drops old copies. It runs between moves, and acts only on the records."""
+import logging
+import re
+
+import sql
+from mover import Problem
+from shards import APPLICATION, copies, number_of, records, split
+from shards.clusters import Cluster, Clusters
+from shards.records import Record
+
+HAS_DATA = (records.UNSPLIT, records.ACTIVE, records.FENCED, records.COMPARED, records.KEPT)
+DISCARDED = "0/0"  # in place of the position that has to be archived first
+
+logger = logging.getLogger(__name__)
+
+
+def has_archived(cluster: Cluster, position: str) -> bool:
+    """Until then a restore of the target would lack the shard."""
+    if position == DISCARDED:
+        return True
+    last, needed = sql.rows(cluster.cursor, "SELECT last_archived_wal, pg_walfile_name(%s) FROM pg_stat_archiver", position)[0]
+    return bool(re.match(r"[0-9A-F]{24}($|\.[0-9A-F]{8}\.backup)", last or "") and last[8:24] >= needed[8:24])
+
+
+def abandon(clusters: Clusters, copy: Record) -> None:
+    in_app = copy.epoch == 1 and number_of(copy.name) is not None
+    copies.end_replication(clusters[copy.peer], APPLICATION if in_app else copy.name, clusters[copy.cluster])
+    copies.drop(clusters[copy.cluster], copy)
+
+
+def supersede(clusters: Clusters, record: Record, newer: Record) -> None:
+    """The move was committed. The snapshot for the comparison is gone, so a person decides about the old copy."""
+    origin = clusters[record.cluster]
+    if record.state != records.FENCED:  # the clusters were restored to moments on either side of the switch
+        record = copies.close(origin, record, newer.cluster)
+        if record.is_in_app:
+            with split.opened(origin) as rows:
+                rows.fence(split.departed(origin), attempts=3)
+    copies.note_location(clusters[0], record.name, newer.cluster)
+    copies.end_replication(origin, record.database, clusters[newer.cluster])
+    copies.retire(origin, record, records.KEPT, "the move was interrupted before the comparison")
+
+
+def release(clusters: Clusters, record: Record) -> None:
+    if record.is_in_app:
+        copies.retire(clusters[0], record, records.RELEASED, "")
+    else:
+        copies.drop(clusters[record.cluster], record)
+
+
+def was_never_committed(clusters: Clusters, record: Record, others: list[Record]) -> bool:
+    """Only the target can say that. After a restore, even a copy that was retired may be the newest."""
+    if record.state not in (records.FENCED, records.COMPARED, records.KEPT):
+        return False
+    if record.peer not in clusters.reachable:
+        if record.state == records.FENCED:
+            raise Problem(f"{record.name} is closed until cluster {record.peer} answers, which may have taken it over")
+        return False
+    unfinished = any(one.state == records.COPYING and one.epoch == record.epoch + 1 for one in others)
+    return record.state == records.FENCED or (not clusters.unreachable and (record.state == records.COMPARED or unfinished))
+
+
+def repair_record(clusters: Clusters, record: Record, has_backups: bool) -> bool:
+    others = [one for one in clusters.records if one.name == record.name and one != record]
+    newer = max((one for one in others if one.epoch > record.epoch and one.state in HAS_DATA), key=lambda one: one.epoch, default=None)
+    if record.state == records.COPYING:
+        abandon(clusters, record)
+    elif newer is None:
+        if not was_never_committed(clusters, record, others):
+            return False
+        copies.reopen(clusters[record.cluster], record)
+    elif record.state == records.NEW:
+        copies.note_location(clusters[0], record.name, newer.cluster)
+        clusters[0].forget(record)
+    elif record.state in (records.UNSPLIT, records.ACTIVE, records.FENCED):
+        supersede(clusters, record, newer)
+    elif record.state == records.COMPARED and (not has_backups or newer.cluster != record.peer or
+                                               has_archived(clusters[record.peer], record.note)):
+        release(clusters, record)
+    else:
+        return False
+    logger.info("settled the copy of %s on cluster %d, which was %s", record.name, record.cluster, record.state)
+    return True
+
+
+def finish_split(clusters: Clusters) -> bool:
+    in_app = [record for record in clusters.records if record.is_in_app]
+    if not in_app or any(record.state != records.RELEASED for record in in_app):
+        return False
+    with split.opened(clusters[0]) as rows:
+        rows.finish()
+    clusters[0].cursor.execute("DELETE FROM public.scalableapp_shards WHERE epoch = 0")
+    return True
+
+
+def repair(clusters: Clusters, has_backups: bool) -> bool:
+    """True if it changed something, after which the records have to be read again. Closed shards go first."""
+    problems = []
+    for record in sorted(clusters.records, key=lambda one: (one.state == records.COPYING, one.state != records.FENCED)):
+        try:
+            if record.state != records.ELSEWHERE and repair_record(clusters, record, has_backups):
+                return True
+        except Problem as problem:
+            problems.append(problem)
+    if problems:
+        raise problems[0]
+    return finish_split(clusters)

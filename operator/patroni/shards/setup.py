@@ -1,0 +1,97 @@
+"""What has to exist before anything moves: the first records, empty shards, and what the poolers read."""
+import hashlib
+import json
+from typing import Any
+
+import logins
+import sql
+from mover import Problem, catalog
+from shards import APPLICATION, copies, number_of, pooler_user, records, shard_name
+from shards.clusters import Cluster, Clusters
+from shards.records import Record
+
+
+def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:
+    """A database that has no tables to split gets empty shards. Otherwise every name leads to `app` at first."""
+    first, count = clusters[0], settings["logicalShards"]
+    present = [record for record in clusters.records if number_of(record.name) is not None]
+    recorded = len({record.name for record in present})
+    if present and any(record.state != records.UNSPLIT for record in present):
+        if (before := clusters.routing[0].get("logicalShards", count)) != count:
+            raise Problem(f"the data has {before} logical shards: set `sharding.logicalShards` to {before}")
+        return False
+    if recorded == count:
+        return False
+    with first.connect(APPLICATION) as cursor:
+        is_empty = settings["createdSharded"] or not catalog.tables(cursor)
+    state = records.NEW if is_empty and not settings["tables"]["sharded"] else records.UNSPLIT
+    if state == records.NEW and clusters.unreachable:  # one of them may have the shards of an earlier cluster 0
+        raise Problem(f"waiting for cluster {min(clusters.unreachable)}")
+    with first.transaction():
+        first.cursor.execute("DELETE FROM public.scalableapp_shards WHERE epoch = 0; UPDATE public.scalableapp_sharding SET split = NULL, "
+                             "routing = routing || %s", (json.dumps({"logicalShards": count}),))
+        for number in range(count):
+            first.store(Record(0, shard_name(number), 0, state))
+    return True
+
+
+def create_empty_shard(clusters: Clusters, settings: dict[str, Any]) -> bool:
+    for record in clusters.records:
+        target = settings["target"].get(record.name)
+        if record.state == records.NEW and target in settings["ready"] and target in clusters.reachable:
+            copy = copies.create(clusters[target], record.name, 1, 0)
+            with clusters[target].connect(record.name) as cursor:
+                cursor.execute("SET search_path = public")
+                for extension in settings["extensions"]:
+                    sql.run(cursor, "CREATE EXTENSION IF NOT EXISTS {} CASCADE", extension)
+            copies.activate(clusters[target], copy)
+            return True
+    return False
+
+
+def enrol_databases(clusters: Clusters, settings: dict[str, Any]) -> bool:
+    """One of `database.databases` is created on cluster 0, and moves from there."""
+    known = {record.name for record in clusters.records}
+    found = sql.rows(clusters[0].cursor, "SELECT datname FROM pg_database WHERE datname = ANY(%s::name[])",
+                     [name for name in settings["target"] if number_of(name) is None and name not in known])
+    for name, in found:
+        clusters[0].store(Record(0, name, 1, records.ACTIVE))
+    return bool(found)
+
+
+def note_locations(clusters: Clusters) -> bool:
+    noted = {record.name: record.peer for record in clusters.records if record.state == records.ELSEWHERE}
+    wrong = [record for name, record in records.locate(clusters.records).items()
+             if record.state in (records.ACTIVE, records.UNSPLIT) and noted.get(name, 0) != record.cluster
+             and noted.get(name, 0) not in clusters.unreachable]
+    for record in wrong:
+        copies.note_location(clusters[0], record.name, record.cluster)
+    return bool(wrong)
+
+
+def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
+    user = pooler_user(owner)
+    verifiers = dict(sql.rows(cluster.cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolname IN (%s, %s)", owner, user))
+    if owner not in verifiers or logins.matches(verifiers.get(user), logins.poolers_password()):
+        return
+    if user not in verifiers:
+        sql.run(cluster.cursor, "CREATE ROLE {0} IN ROLE {1}; ALTER ROLE {0} SET role = {1}", user, owner)
+    sql.set_password(cluster.cursor, user, logins.poolers_password())
+
+
+def publish_routing(clusters: Clusters, settings: dict[str, Any]) -> str:
+    """Every cluster has it, so that a pooler can start while cluster 0 is down. Returns its ID."""
+    owners = sorted({record.name for record in clusters.records if number_of(record.name) is None})
+    routing = {"logicalShards": settings["logicalShards"], "hosts": settings["hosts"], "connections": settings["connections"],
+               "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
+                                                              "AND rolname = ANY(%s::name[])", owners))}
+    routing["id"] = hashlib.sha256(json.dumps(routing, sort_keys=True).encode()).hexdigest()[:16]
+    for number, cluster in clusters.reachable.items():
+        for owner in owners:
+            ensure_pooler_login(cluster, owner)
+        if clusters.routing[number] != routing:
+            cluster.update("routing = %s", json.dumps(routing))
+    # For `shards check` and `shards split`, which run in a process of their own.
+    if clusters[0].value("SELECT tables FROM public.scalableapp_sharding") != settings["tables"]:
+        clusters[0].update("tables = %s", json.dumps(settings["tables"]))
+    return str(routing["id"])

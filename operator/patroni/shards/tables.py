@@ -1,0 +1,64 @@
+"""The tables of `sharding.tables` and `copiedTables`, as the database `app` has them."""
+import dataclasses
+from typing import Any
+
+import sql
+
+# Without them a framework would run all its migrations again in each shard.
+BOOKKEEPING = ["django_migrations", "django_content_type", "auth_permission", "schema_migrations", "ar_internal_metadata",
+               "alembic_version", "flyway_schema_history", "pgmigrations", "_prisma_migrations", "goose_db_version"]
+INTEGERS = ("smallint", "integer", "bigint")
+KEY_TYPES = (*INTEGERS, "text", "character varying", "uuid")
+
+
+@dataclasses.dataclass(frozen=True)
+class Table:
+    name: str  # as in the spec
+    oid: int
+    quoted: str
+    leaves: dict[int, str]  # the tables that have its rows, quoted: itself, or its partitions
+    key: str = ""
+    quoted_key: str = ""
+    key_type: str = ""  # empty: it has no such column
+
+    def shard_of(self, count: int, row: str = "") -> str:
+        """SQL for the shard of a row. operator/cli/shards_view.h has the same in C++. A publication's filter may have no cast
+        through text, so the input and output functions are called by name."""
+        key = row + self.quoted_key
+        if self.key_type in INTEGERS:
+            return f"mod(mod({key}, {count}) + {count}, {count})"
+        text = f"textin(uuid_out({key}))" if self.key_type == "uuid" else key
+        return f"mod(int8(bit_in(textout('x' || substr(md5({text}), 1, 8)), 0, 32)), {count})"
+
+
+def find(cursor: Any, name: str, key: str = "") -> Table | None:
+    schema, _, table = name.partition(".") if "." in name else ("public", "", name)
+    found = sql.rows(cursor, "SELECT c.oid, c.oid::regclass::text, quote_ident(%s), coalesce(format_type(atttypid, NULL), '') "
+                             "FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
+                             "LEFT JOIN pg_attribute ON attrelid = c.oid AND attname = %s AND attnum > 0 "
+                             "WHERE nspname = %s AND relname = %s AND relkind IN ('r', 'p') AND NOT relispartition",
+                     key, key, schema, table)
+    if not found:
+        return None
+    oid, quoted, quoted_key, key_type = found[0]
+    leaves = sql.rows(cursor, "SELECT oid, oid::regclass::text FROM pg_class WHERE relkind = 'r' AND "
+                              "(oid = %s OR oid IN (SELECT relid FROM pg_partition_tree(%s::oid))) ORDER BY 1", oid, oid)
+    return Table(name, oid, quoted, dict(leaves), key, quoted_key, key_type)
+
+
+def sharded(cursor: Any, wanted: list[dict[str, str]]) -> list[Table]:
+    """Without those that do not exist."""
+    return [table for one in wanted if (table := find(cursor, one["name"], one["key"]))]
+
+
+def copied(cursor: Any, wanted: dict[str, Any]) -> list[Table]:
+    found = {table.oid: table for name in (*BOOKKEEPING, *wanted["copied"]) if (table := find(cursor, name))}
+    return list(found.values())
+
+
+def sequences(cursor: Any, table: Table) -> list[tuple[str, str, bool, int]]:
+    """Of its serial and identity columns: the quoted name, the column, whether both are bigint, and the increment."""
+    return sql.rows(cursor, "SELECT seqrelid::regclass::text, attname, seqtypid = 'int8'::regtype AND atttypid = 'int8'::regtype, "
+                            "seqincrement FROM pg_sequence JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid "
+                            "JOIN pg_attribute ON attrelid = refobjid AND attnum = refobjsubid "
+                            "WHERE refclassid = 'pg_class'::regclass AND refobjid = %s ORDER BY 1", table.oid)

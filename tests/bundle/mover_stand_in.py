@@ -1,0 +1,56 @@
+"""mover_stand_in.py SETTINGS DATA: a primary's part in sharding without Patroni, which needs an API server. Writes its tag to `tag`.
+The settings may also have `poolers`, `dieAfter` and `skip`: a function after which the process dies, and those that do nothing."""
+import contextlib
+import json
+import logging
+import os
+import pkgutil
+import sys
+import threading
+import time
+from typing import Any
+
+import psycopg2
+from shards import coordinator, member
+
+
+def settings() -> dict[str, Any]:
+    with open(sys.argv[1], encoding="utf-8") as file:
+        return dict(json.load(file))
+
+
+def replace(path: str, dies: bool) -> None:
+    owner_path, _, name = path.rpartition(".")
+    owner = pkgutil.resolve_name(owner_path)
+    function = getattr(owner, name)
+
+    def replacement(*arguments: Any) -> None:
+        if dies:
+            function(*arguments)
+            os._exit(9)
+
+    setattr(owner, name, replacement)
+
+
+def beside() -> None:
+    own = member.Member(sys.argv[2])
+    while True:
+        with contextlib.suppress(psycopg2.OperationalError):
+            own.follow(True, True)
+        with open("tag.new", "w", encoding="utf-8") as file:
+            json.dump(mover.tag, file)
+        os.replace("tag.new", "tag")
+        time.sleep(0.1)
+
+
+logging.basicConfig(level=logging.INFO, format="%(asctime)s mover: %(message)s")
+coordinator.POLL_SECONDS, coordinator.RETRY_MOVE_SECONDS, coordinator.LONGEST_RETRY_SECONDS, member.EVERY_SECONDS = 0, 1, 1, 3600
+for skipped in settings().get("skip", ()):
+    replace(skipped, dies=False)
+if "dieAfter" in settings():
+    replace(settings()["dieAfter"], dies=True)
+mover = coordinator.Coordinator(lambda: settings() if "target" in settings() else None, lambda: settings()["poolers"])
+threading.Thread(target=beside, daemon=True).start()
+while True:
+    mover.follow()
+    time.sleep(0.3)
