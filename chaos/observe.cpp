@@ -39,10 +39,11 @@ ApiResult<std::map<std::string, int64_t>> sums(kube::Client& client, const kube:
         return base::failWith(list.error());
     }
     for (const auto& item : list->items) {
-        auto tier = item->meta().labels.find(api::kTierLabel);
-        auto value = base::intAt(item->json(), pointer);
-        if (value && tier != item->meta().labels.end()) {
-            out[tier->second] += *value;
+        const auto object = item->json();
+        auto tier = topology::tierLabelOf(object);
+        auto value = base::intAt(object, pointer);
+        if (value && !tier.empty()) {
+            out[tier] += *value;
         }
     }
     return out;
@@ -72,7 +73,7 @@ std::string waitingText(const base::Json& pod) {
 // Sentinel and RabbitMQ do not label their primaries, so the roles come from `status.sets`.
 ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
                           std::vector<topology::Pod>& pods, const std::stop_token& stop) {
-    const auto* tier = topology::tierNamed(run.spec.target.tier);
+    const auto* tier = topology::tierOf(run.spec.target);
     auto members = tier == nullptr ? std::vector<topology::Pod>() : ofTier(pods, tier->label);
     if (members.empty() || !tier->hasPrimary ||
         std::any_of(members.begin(), members.end(),

@@ -106,6 +106,9 @@ spec:
                 description: Selects the pods of the application that the fault targets.
                 type: object
                 minProperties: 0
+                x-kubernetes-validations:
+                - rule: "!has(self.cluster) || self.tier == 'Database'"
+                  message: "`cluster` needs `tier: Database`: set the tier, or remove `cluster`"
                 properties:
                   tier:
                     description: Tier whose pods are targeted.
@@ -144,6 +147,12 @@ spec:
                     minimum: 1
                     maximum: 1000
                     default: 1
+                  cluster:
+                    description: "With the tier `Database`: the cluster of `database.sharding` whose members are targeted. Defaults to 0."
+                    type: integer
+                    format: int32
+                    minimum: 0
+                    maximum: 15
                 default: {}
               fault:
                 description: The fault to inject.
@@ -1361,6 +1370,40 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+                      shards:
+                        description: "With `database.sharding`: the writes to each shard during the whole run. `acknowledged` and `lost` include them."
+                        type: array
+                        maxItems: 256
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the shard.
+                              type: string
+                              maxLength: 63
+                            acknowledged:
+                              description: Writes that were acknowledged.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            lost:
+                              description: Acknowledged writes that were missing.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            failed:
+                              description: Writes that were not acknowledged in time.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            longestGapMilliseconds:
+                              description: Longest time between two acknowledgements. A shard gets two writes a second.
+                              type: integer
+                              format: int64
+                              minimum: 0
                       problem:
                         description: Why the records could not be read back.
                         type: string
@@ -1429,6 +1472,40 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+                      shards:
+                        description: "With `database.sharding`: the writes to each shard during the whole run. `acknowledged` and `lost` include them."
+                        type: array
+                        maxItems: 256
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              description: Name of the shard.
+                              type: string
+                              maxLength: 63
+                            acknowledged:
+                              description: Writes that were acknowledged.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            lost:
+                              description: Acknowledged writes that were missing.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            failed:
+                              description: Writes that were not acknowledged in time.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            longestGapMilliseconds:
+                              description: Longest time between two acknowledgements. A shard gets two writes a second.
+                              type: integer
+                              format: int64
+                              minimum: 0
                       problem:
                         description: Why the records could not be read back.
                         type: string

@@ -204,6 +204,9 @@ spec:
                     description: Selects the pods of the application that the fault targets.
                     type: object
                     minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "!has(self.cluster) || self.tier == 'Database'"
+                      message: "`cluster` needs `tier: Database`: set the tier, or remove `cluster`"
                     properties:
                       tier:
                         description: Tier whose pods are targeted.
@@ -242,6 +245,12 @@ spec:
                         minimum: 1
                         maximum: 1000
                         default: 1
+                      cluster:
+                        description: "With the tier `Database`: the cluster of `database.sharding` whose members are targeted. Defaults to 0."
+                        type: integer
+                        format: int32
+                        minimum: 0
+                        maximum: 15
                     default: {}
                   fault:
                     description: The fault to inject.

@@ -2218,6 +2218,14 @@ spec:
                   message: "`upgradeTo` needs `backup`, because an upgrade takes one first: `backup: {}` is enough"
                 - rule: "!has(self.external) || !(has(self.pooler) || has(self.backup) || has(self.restore) || has(self.__import__) || has(self.tls) || has(self.extensions) || has(self.databases) || has(self.roles))"
                   message: "with `external`, remove `pooler`, `backup`, `restore`, `import`, `tls`, `extensions`, `databases` and `roles`: they need a database that the operator runs"
+                - rule: "!has(self.sharding) || !has(self.pooler) || self.pooler.mode == 'Transaction'"
+                  message: "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused"
+                - rule: "!has(self.sharding) || !(has(self.__import__) || has(self.external))"
+                  message: "`sharding` needs a database that the operator runs: finish the import and remove `import` or `external` first"
+                - rule: "!has(self.sharding) || !has(self.upgradeTo) || self.sharding.clusters == 1"
+                  message: "`upgradeTo` needs `sharding.clusters: 1`: move the shards to one cluster first"
+                - rule: "!has(self.databases) || self.databases.all(one, !has(one.cluster) || (has(self.sharding) && one.cluster < self.sharding.clusters))"
+                  message: "`databases[].cluster` needs `sharding`, and must be below `sharding.clusters`"
                 - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
                   message: "remove `overrides.serviceAccountName`: Patroni needs the ServiceAccount that the operator creates for the database"
                 properties:
@@ -2440,8 +2448,8 @@ spec:
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
                             message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
-                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
-                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|shard|shard_.*|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct, shard, shard_* and pg_*"
                         extensions:
                           description: Extensions to create in this database.
                           type: array
@@ -2452,6 +2460,12 @@ spec:
                             type: string
                             minLength: 0
                             maxLength: 63
+                        cluster:
+                          description: "Cluster of `sharding` that this database moves to. With this field, its URL leads through the pooler."
+                          type: integer
+                          format: int32
+                          minimum: 0
+                          maximum: 15
                     x-kubernetes-list-map-keys:
                     - name
                   roles:
@@ -2473,8 +2487,8 @@ spec:
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z]([a-z0-9_]*[a-z0-9])?$')"
                             message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
-                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|pg_.*)$')"
-                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct and pg_*"
+                          - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|shard|shard_.*|pg_.*)$')"
+                            message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct, shard, shard_* and pg_*"
                         access:
                           description: "What the role may do with the rows of the application's tables. Default: `ReadOnly`."
                           type: string
@@ -3147,6 +3161,114 @@ spec:
                         x-kubernetes-validations:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`readOnlySecretName` must be the name of a Secret in this namespace"
+                  sharding:
+                    description: "Spreads the data over several PostgreSQL clusters. The application connects to the database `shard_N` of a key, at DATABASE_SHARD_URL. Implies `pooler`."
+                    type: object
+                    required:
+                    - logicalShards
+                    x-kubernetes-validations:
+                    - rule: self.logicalShards == oldSelf.logicalShards
+                      message: "`logicalShards` may not change, because every key would get another shard: set the number that it had, and change `clusters` instead"
+                    - rule: "self.clusters <= self.logicalShards"
+                      message: "`clusters` must not be greater than `logicalShards`: lower `clusters`"
+                    - rule: "!has(self.placement) || self.placement.all(one, one.shard < self.logicalShards && one.cluster < self.clusters)"
+                      message: "in `placement`, `shard` must be below `logicalShards` and `cluster` below `clusters`: both count from 0"
+                    - rule: "!has(self.placement) || self.placement.all(one, self.placement.exists_one(other, other.shard == one.shard || (has(one.dedicated) && one.dedicated && other.cluster == one.cluster)))"
+                      message: "`placement` may only name a shard once, and a dedicated cluster once: remove the other entry"
+                    - rule: "!has(self.placement) || self.placement.filter(one, has(one.dedicated) && one.dedicated).size() < self.clusters"
+                      message: "one cluster must remain for the other shards: raise `clusters`, or remove `dedicated`"
+                    properties:
+                      logicalShards:
+                        description: "Number of shards, each a database. It limits `clusters`, and cannot be changed."
+                        type: integer
+                        format: int32
+                        minimum: 2
+                        maximum: 256
+                      clusters:
+                        description: "Number of clusters, including the one that has the database `app`. A change moves shards one at a time, while they serve."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 16
+                        default: 1
+                      replicas:
+                        description: "Number of standbys in each further cluster. Defaults to `database.replicas`."
+                        type: integer
+                        format: int32
+                        minimum: 0
+                        maximum: 4
+                      strategy:
+                        description: "How shards are assigned to clusters. `ConsistentHashing` keeps the shares equal with the fewest moves. `Modulo` puts shard N on cluster N modulo `clusters`, so a change moves most shards."
+                        type: string
+                        enum:
+                        - ConsistentHashing
+                        - Modulo
+                        default: ConsistentHashing
+                      tables:
+                        description: "Tables whose rows `kubectl scalableapp shards split` moves from the database `app` to the shards. Other tables stay in `app`. Without this field, a database that has no tables yet gets empty shards at once."
+                        type: array
+                        minItems: 0
+                        maxItems: 256
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - key
+                          properties:
+                            name:
+                              description: "Name of the table, without quotes: `orders`, or `sales.orders` outside the schema `public`."
+                              type: string
+                              minLength: 1
+                              maxLength: 127
+                            key:
+                              description: "Column that decides a row's shard. It must be NOT NULL, and of an integer type, text, varchar or uuid."
+                              type: string
+                              minLength: 1
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      copiedTables:
+                        description: Tables that the split copies whole to every shard, in addition to the migration tables of common frameworks. Later changes are not copied.
+                        type: array
+                        minItems: 0
+                        maxItems: 64
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: string
+                          minLength: 0
+                          maxLength: 127
+                      placement:
+                        description: "Shards that are on a given cluster, whatever `strategy` says."
+                        type: array
+                        minItems: 0
+                        maxItems: 64
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          required:
+                          - shard
+                          - cluster
+                          properties:
+                            shard:
+                              description: Number of the shard.
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 255
+                            cluster:
+                              description: "Number of the cluster. Cluster 0 also has the database `app`."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 15
+                            dedicated:
+                              description: "Whether the cluster has no other shard. Default: false."
+                              type: boolean
+                      paused:
+                        description: Whether moves are suspended. An unfinished copy is dropped, and starts again later.
+                        type: boolean
+                        default: false
                   overrides:
                     description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set."
                     type: object
@@ -5031,6 +5153,13 @@ spec:
                     minimum: 1
                     maximum: 86400
                     default: 600
+                  shards:
+                    description: "With `database.sharding`: `Each` runs the command for every shard and then for `app`, with that database as DATABASE_URL. `Once` runs it once, with DATABASE_SHARD_<N>_URL for every shard."
+                    type: string
+                    enum:
+                    - Each
+                    - Once
+                    default: Each
                   env:
                     description: "Environment variables in addition to `spec.env` and `web.env`."
                     type: array
@@ -5640,7 +5769,7 @@ spec:
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -5686,7 +5815,7 @@ spec:
                       type: string
                       maxLength: 32768
               stage:
-                description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`."
+                description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`."
                 type: string
                 maxLength: 64
               endpoints:
@@ -6194,6 +6323,487 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+              sharding:
+                description: The shards and their clusters.
+                type: object
+                properties:
+                  summary:
+                    description: Shards and clusters, for display.
+                    type: string
+                    maxLength: 32
+                  named:
+                    description: True once the poolers have had the name of every shard.
+                    type: boolean
+                  bound:
+                    description: Whether new pods of the application get DATABASE_SHARD_URL.
+                    type: boolean
+                  holdsData:
+                    description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed."
+                    type: boolean
+                  heldFor:
+                    description: The migration during which no shard moves.
+                    type: string
+                    maxLength: 63
+                  shards:
+                    description: The shards by number, and then the databases that can move.
+                    type: array
+                    maxItems: 320
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: One shard or database.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: Its name at the pooler.
+                          type: string
+                          maxLength: 63
+                        cluster:
+                          description: "The cluster that has it; absent if none does."
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        inApp:
+                          description: "True while its name leads to the database `app`."
+                          type: boolean
+                        target:
+                          description: The cluster that it has to move to.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        moves:
+                          description: How often the shard has changed its cluster.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        sizeMiB:
+                          description: "Its size, within 5 percent. Before the split, an equal share of `tables`."
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        transactionsPerSecond:
+                          description: On the primary, over 15 seconds and within 25 percent.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                  move:
+                    description: The move in progress.
+                    type: object
+                    properties:
+                      name:
+                        description: The shard or database.
+                        type: string
+                        maxLength: 63
+                      to:
+                        description: Its new cluster.
+                        type: integer
+                        format: int32
+                        minimum: 0
+                      step:
+                        description: "`Preparing`, `Copying`, `CatchingUp` or `Comparing`."
+                        type: string
+                        maxLength: 63
+                  lastMove:
+                    description: The last move that finished.
+                    type: object
+                    properties:
+                      name:
+                        description: The shard or database.
+                        type: string
+                        maxLength: 63
+                      to:
+                        description: Its new cluster.
+                        type: integer
+                        format: int32
+                        minimum: 0
+                      seconds:
+                        description: Duration of the move.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      pauseMilliseconds:
+                        description: How long its clients waited.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                  keptCopies:
+                    description: "Old copies that stay until `kubectl scalableapp shards discard`."
+                    type: array
+                    maxItems: 8
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: One copy.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: The shard or database.
+                          type: string
+                          maxLength: 63
+                        cluster:
+                          description: The cluster that has the copy.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        why:
+                          description: Why it was not dropped.
+                          type: string
+                          maxLength: 512
+                  clusters:
+                    description: The clusters that run.
+                    type: array
+                    maxItems: 16
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: "One cluster. For cluster 0, see `status.database` and `status.backup`."
+                      type: object
+                      required:
+                      - number
+                      properties:
+                        number:
+                          description: Its number.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        name:
+                          description: Name of its StatefulSet.
+                          type: string
+                          maxLength: 63
+                        ready:
+                          description: Whether it has all its members, and can take shards.
+                          type: boolean
+                        empty:
+                          description: "True if it is beyond `sharding.clusters` and has no data, so that it is removed."
+                          type: boolean
+                        database:
+                          description: The PostgreSQL pods.
+                          type: object
+                          properties:
+                            replicas:
+                              description: Current number of pods, including the primary.
+                              type: integer
+                              format: int32
+                              minimum: 0
+                            ready:
+                              description: Number of ready pods.
+                              type: integer
+                              format: int32
+                              minimum: 0
+                            summary:
+                              description: Ready and desired pods, for display.
+                              type: string
+                              maxLength: 32
+                            primary:
+                              description: "The pod that accepts writes; absent while there is none."
+                              type: string
+                              maxLength: 253
+                            primaryZone:
+                              description: Zone of the primary, if pods have a zone label.
+                              type: string
+                              maxLength: 63
+                            synchronousStandby:
+                              description: The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.
+                              type: string
+                              maxLength: 253
+                            timeline:
+                              description: PostgreSQL timeline, which increases by one with each change of primary.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            lagMiB:
+                              description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            tls:
+                              description: Whether the primary offers TLS, and whether it refuses connections without it.
+                              type: string
+                              enum:
+                              - "Off"
+                              - Optional
+                              - Required
+                            secrets:
+                              description: "The Secrets with the logins of `databases` and `roles`."
+                              type: array
+                              maxItems: 32
+                              x-kubernetes-list-type: atomic
+                              items:
+                                type: string
+                                maxLength: 253
+                            restored:
+                              description: The restore that created this database.
+                              type: object
+                              properties:
+                                backup:
+                                  description: The backup that it started from.
+                                  type: string
+                                  maxLength: 64
+                                targetTime:
+                                  description: "The moment that was asked for; absent for the end of the archive."
+                                  type: string
+                                  maxLength: 64
+                                lastTransactionAt:
+                                  description: Commit time of the last replayed transaction, if there was one.
+                                  type: string
+                                  maxLength: 64
+                                finishedAt:
+                                  description: When the restore finished.
+                                  type: string
+                                  maxLength: 64
+                                seconds:
+                                  description: Duration of the restore.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                            import:
+                              description: "The progress of `database.import`."
+                              type: object
+                              properties:
+                                step:
+                                  description: "`Checking`, `Copying`, `Following`, `CuttingOver`, and then `Done` or `Cancelled`."
+                                  type: string
+                                  maxLength: 64
+                                tables:
+                                  description: Number of tables to copy.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                copiedTables:
+                                  description: Number of tables that are copied and follow the source.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                lagMiB:
+                                  description: WAL of the source that is not applied yet, rounded down to a power of two.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                copies:
+                                  description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                slot:
+                                  description: The replication slot and the publication on the source, while they may exist.
+                                  type: string
+                                  maxLength: 64
+                                request:
+                                  description: The last cutover or cancellation that was answered.
+                                  type: string
+                                  maxLength: 64
+                            majorVersion:
+                              description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            keptMajorVersion:
+                              description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            failedUpgrade:
+                              description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
+                              type: object
+                              properties:
+                                to:
+                                  description: "Its `upgradeTo`."
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                image:
+                                  description: "Its `image`."
+                                  type: string
+                                  maxLength: 512
+                                message:
+                                  description: Why it failed.
+                                  type: string
+                                  maxLength: 1024
+                            members:
+                              description: Members known to Patroni.
+                              type: array
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                              items:
+                                description: One member.
+                                type: object
+                                required:
+                                - name
+                                properties:
+                                  name:
+                                    description: "Name of the member's pod."
+                                    type: string
+                                    maxLength: 253
+                                  role:
+                                    description: Role of the member.
+                                    type: string
+                                    enum:
+                                    - Primary
+                                    - SynchronousStandby
+                                    - Standby
+                                  state:
+                                    description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
+                                    type: string
+                                    maxLength: 64
+                                  zone:
+                                    description: Zone of the member, if pods have a zone label.
+                                    type: string
+                                    maxLength: 63
+                                  login:
+                                    description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted."
+                                    type: string
+                                    maxLength: 64
+                                  timeline:
+                                    description: PostgreSQL timeline of the member.
+                                    type: integer
+                                    format: int64
+                                    minimum: 0
+                                  lagMiB:
+                                    description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."
+                                    type: integer
+                                    format: int64
+                                    minimum: 0
+                                  divergedWal:
+                                    description: WAL that this member wrote as a primary and that its successor never received. It was saved before the member was rewound.
+                                    type: object
+                                    properties:
+                                      path:
+                                        description: "The directory on the member's volume with the latest such WAL."
+                                        type: string
+                                        maxLength: 253
+                                      bytes:
+                                        description: Size of the WAL past the fork.
+                                        type: integer
+                                        format: int64
+                                        minimum: 0
+                                      keptBytes:
+                                        description: Size of the saved part.
+                                        type: integer
+                                        format: int64
+                                        minimum: 0
+                                      commits:
+                                        description: "Commit records in the saved part; absent if the image has no pg_waldump."
+                                        type: integer
+                                        format: int64
+                                        minimum: 0
+                        backup:
+                          description: The backups of the database.
+                          type: object
+                          properties:
+                            location:
+                              description: The bucket and folder, or the PVC.
+                              type: string
+                              maxLength: 512
+                            path:
+                              description: "The folder in the bucket, for `restore.from.s3.path`."
+                              type: string
+                              maxLength: 512
+                            pod:
+                              description: The pod that takes the backups.
+                              type: string
+                              maxLength: 253
+                            running:
+                              description: True while a backup is being taken.
+                              type: boolean
+                            count:
+                              description: Number of backups that can be restored.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            earliest:
+                              description: Earliest moment that can be restored.
+                              type: string
+                              maxLength: 64
+                            latest:
+                              description: Latest moment that can be restored, updated every five minutes.
+                              type: string
+                              maxLength: 64
+                            missedSince:
+                              description: The first scheduled run that has not led to a backup yet.
+                              type: string
+                              maxLength: 64
+                            last:
+                              description: The newest backup.
+                              type: object
+                              properties:
+                                name:
+                                  description: Its label in pgBackRest.
+                                  type: string
+                                  maxLength: 64
+                                type:
+                                  description: "`Full` or `Incremental`."
+                                  type: string
+                                  maxLength: 64
+                                startedAt:
+                                  description: When it began.
+                                  type: string
+                                  maxLength: 64
+                                finishedAt:
+                                  description: When it ended.
+                                  type: string
+                                  maxLength: 64
+                                databaseBytes:
+                                  description: Size of the database.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                storedBytes:
+                                  description: Size that it added to the repository.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                            gaps:
+                              description: The latest ranges of time that cannot be restored, because WAL is missing.
+                              type: array
+                              maxItems: 8
+                              x-kubernetes-list-type: atomic
+                              items:
+                                description: One gap.
+                                type: object
+                                required:
+                                - from
+                                properties:
+                                  from:
+                                    description: Last moment before it that can be restored.
+                                    type: string
+                                    maxLength: 64
+                                  to:
+                                    description: "First moment after it; absent until a new backup exists."
+                                    type: string
+                                    maxLength: 64
+                                  missing:
+                                    description: The first missing WAL file.
+                                    type: string
+                                    maxLength: 64
+                            rehearsal:
+                              description: The last restore rehearsal.
+                              type: object
+                              properties:
+                                job:
+                                  description: Name of its Job.
+                                  type: string
+                                  maxLength: 63
+                                passed:
+                                  description: Whether the restore and the query succeeded.
+                                  type: boolean
+                                message:
+                                  description: "The query's first value, or why the rehearsal failed."
+                                  type: string
+                                  maxLength: 512
+                                backup:
+                                  description: The backup that was restored.
+                                  type: string
+                                  maxLength: 64
+                                finishedAt:
+                                  description: When it ended.
+                                  type: string
+                                  maxLength: 64
+                                seconds:
+                                  description: Duration of the restore and the query.
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
               cache:
                 description: The cache members, including those for sessions.
                 type: object
@@ -6255,11 +6865,11 @@ spec:
                       type: string
                       maxLength: 63
                     tier:
-                      description: "`database`, `cache` or `queue`."
+                      description: "`database`, `sharding`, `cache` or `queue`."
                       type: string
                       maxLength: 63
                     id:
-                      description: "Name of the set within its tier: `main`, `cache` or `sessions`."
+                      description: "Name of the set within its tier: `main`, `s1` and so on, `cache` or `sessions`."
                       type: string
                       maxLength: 63
                     size:
@@ -6349,6 +6959,10 @@ spec:
                     description: "Name of the migration's Job, whose log has the output."
                     type: string
                     maxLength: 63
+                  shards:
+                    description: Shards that are migrated, out of all, until the migration is done.
+                    type: string
+                    maxLength: 32
                   retries:
                     description: Number of retries because a server was unavailable.
                     type: integer
@@ -6459,6 +7073,10 @@ spec:
         x-kubernetes-validations:
         - rule: "(has(self.spec.database) && has(self.spec.database.__import__)) || !has(oldSelf.status) || !has(oldSelf.status.database) || !has(oldSelf.status.database.__import__) || !has(oldSelf.status.database.__import__.slot)"
           message: "`database.import` may not be removed while it replicates, because the source would keep its WAL forever: run `kubectl scalableapp import cutover` or `import cancel` first"
+        - rule: "!has(self.spec.database) || !has(self.spec.database.upgradeTo) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.clusters) || size(oldSelf.status.sharding.clusters) <= 1"
+          message: "`database.upgradeTo` may only be added when the further clusters are gone: wait until `status.sharding.clusters` has one entry"
+        - rule: "!has(self.spec.database) || has(self.spec.database.sharding) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.holdsData)"
+          message: "`database.sharding` may not be removed while shards hold data: put it back, with `clusters: 1` to use a single cluster"
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
           message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are derived from it"
         - rule: "!has(self.spec.jobs) || self.spec.jobs.all(job, size(self.metadata.name) + size(job.name) <= 47)"

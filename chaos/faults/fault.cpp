@@ -9,7 +9,7 @@ std::vector<topology::Pod> Fault::subjects(const Scene& scene) const {
 }
 
 std::optional<int64_t> Fault::wanted(const Scene& scene) const {
-    const auto* tier = topology::tierNamed(scene.run.spec.target.tier);
+    const auto* tier = topology::tierOf(scene.run.spec.target);
     if (tier == nullptr) {
         return std::nullopt;
     }

@@ -146,7 +146,7 @@ std::vector<run::Target> choose(const std::vector<Pod>& from, size_t count, uint
 }
 
 std::vector<Pod> tierPods(const Scene& scene) {
-    const auto* tier = topology::tierNamed(scene.run.spec.target.tier);
+    const auto* tier = topology::tierOf(scene.run.spec.target);
     return tier == nullptr ? std::vector<Pod>() : topology::ofTier(scene.seen.pods, tier->label);
 }
 
@@ -157,7 +157,7 @@ Plan planOf(const Scene& scene, std::vector<run::Target> targets) {
     for (const auto& target : plan.targets) {
         out.targets.push_back(target.name);
     }
-    for (const auto& tier : topology::tiers()) {
+    for (const auto& tier : topology::tiersAndClusters()) {
         auto pods = topology::ofTier(scene.seen.pods, tier.label);
         if (pods.empty()) {
             continue;
@@ -172,8 +172,9 @@ Plan planOf(const Scene& scene, std::vector<run::Target> targets) {
                                                                 : std::optional(budget->second))});
     }
     out.zones = remainsByZone(tierPods(scene), plan.targets);
+    const auto* targeted = topology::tierOf(scene.run.spec.target);
     for (const auto& tier : out.tiers) {
-        if (tier.name == scene.run.spec.target.tier) {
+        if (targeted != nullptr && tier.name == targeted->name) {
             out.readyBefore = tier.before;
             out.readyAfter = tier.after;
             out.minimum = tier.minimum;

@@ -4,6 +4,7 @@
 // pod has them from Secrets.
 #include <CLI/CLI.hpp>
 #include <cstdlib>
+#include <functional>
 #include <iostream>
 #include <mutex>
 #include <optional>
@@ -13,6 +14,7 @@
 #include "chaos/ledger/ledger.h"
 #include "chaos/ledger/postgres.h"
 #include "chaos/ledger/rabbit.h"
+#include "chaos/ledger/shard_accounts.h"
 #include "chaos/probe/signals.h"
 
 namespace {
@@ -26,6 +28,8 @@ struct Flags {
     int durationSeconds = 60;
     int timeoutMilliseconds = 2000;
     std::string queueLeader;
+    std::string database;
+    std::vector<int> shards;
 };
 
 // The process's exit code when it is to end now.
@@ -44,6 +48,9 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
         ->capture_default_str();
     app.add_option("--queue-leader", flags.queueLeader,
                    "the address of the broker that is to lead the ledger's queue");
+    app.add_option("--database", flags.database, "in place of the one in $DATABASE_URL");
+    app.add_option("--shard", flags.shards, "also write a few records to shard_N; may be repeated")
+        ->check(CLI::Range(0, 255));
     app.add_option("--duration-seconds", flags.durationSeconds, "for how long")
         ->check(CLI::Range(1, 90000))
         ->capture_default_str();
@@ -71,12 +78,15 @@ void writeLine(const std::string& line) {
 // The ledgers of one process: they begin and end together.
 class Ledgers {
   public:
+    using Sink = std::function<void(const std::string&)>;
+
     explicit Ledgers(const Flags& flags) : flags_(flags) {}
 
     // `open` makes the store out of the URI in that variable.
     template <class Open>
-    base::Status add(const char* view, int rate, const char* variable, const Open& open) {
-        if (rate == 0) {
+    base::Status add(const char* view, chaos::ledger::LedgerOptions options, const char* variable,
+                     const Open& open, const Sink& sink) {
+        if (options.writesPerSecond == 0) {
             return {};
         }
         const char* uri = std::getenv(variable);
@@ -88,12 +98,10 @@ class Ledgers {
             return base::fail(std::string("$") + variable + " " + store.error().message);
         }
         stores_.push_back(std::move(*store));
-        ledgers_.push_back(std::make_unique<Ledger>(
-            chaos::ledger::LedgerOptions{
-                .writesPerSecond = rate,
-                .timeout = std::chrono::milliseconds(flags_.timeoutMilliseconds),
-                .duration = std::chrono::seconds(flags_.durationSeconds)},
-            *stores_.back(), view, writeLine, base::systemClock()));
+        options.timeout = std::chrono::milliseconds(flags_.timeoutMilliseconds);
+        options.duration = std::chrono::seconds(flags_.durationSeconds);
+        ledgers_.push_back(
+            std::make_unique<Ledger>(options, *stores_.back(), view, sink, base::systemClock()));
         return {};
     }
 
@@ -129,15 +137,40 @@ class Ledgers {
     std::vector<std::unique_ptr<Ledger>> ledgers_;
 };
 
+base::Status addDatabases(Ledgers& ledgers, const Flags& flags) {
+    constexpr int kWritesToEachShard = 2;
+    constexpr std::chrono::milliseconds kReadingOfEachShard{50};
+    const auto until = base::systemClock().wall() + std::chrono::seconds(flags.durationSeconds);
+    auto opener = [&](const std::string& database) {
+        return [=](const char* uri) { return chaos::ledger::Postgres::at(uri, until, database); };
+    };
+    std::vector<std::string> names;
+    for (const int shard : flags.writesPerSecond == 0 ? std::vector<int>() : flags.shards) {
+        names.push_back("shard_" + std::to_string(shard));
+    }
+    const auto accounts = std::make_shared<chaos::ledger::ShardAccounts>(names);
+    auto added = ledgers.add("writes", {.writesPerSecond = flags.writesPerSecond}, "DATABASE_URL",
+                             opener(flags.database), [accounts](const std::string& line) {
+                                 writeLine(accounts->added(line, "writes"));
+                             });
+    chaos::ledger::LedgerOptions few{.writesPerSecond = kWritesToEachShard, .lines = 1};
+    few.readEvery = std::max(few.readEvery, kReadingOfEachShard * std::ssize(names));
+    for (const auto& name : names) {
+        if (added) {
+            added = ledgers.add("shard", few, "DATABASE_URL", opener(name),
+                                [=](const std::string& line) { accounts->take(name, line); });
+        }
+    }
+    return added;
+}
+
 base::Status fill(Ledgers& ledgers, const Flags& flags) {
-    auto until = base::systemClock().wall() + std::chrono::seconds(flags.durationSeconds);
-    auto added = ledgers.add("writes", flags.writesPerSecond, "DATABASE_URL", [&](const char* uri) {
-        return chaos::ledger::Postgres::at(uri, until);
-    });
+    auto added = addDatabases(ledgers, flags);
     if (added) {
-        added = ledgers.add("messages", flags.messagesPerSecond, "QUEUE_URL", [&](const char* uri) {
-            return chaos::ledger::Rabbit::at(uri, flags.queueLeader);
-        });
+        added = ledgers.add(
+            "messages", {.writesPerSecond = flags.messagesPerSecond}, "QUEUE_URL",
+            [&](const char* uri) { return chaos::ledger::Rabbit::at(uri, flags.queueLeader); },
+            writeLine);
     }
     if (added && ledgers.empty()) {
         return base::fail("nothing to write: give --writes-per-second or --messages-per-second");

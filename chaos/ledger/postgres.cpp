@@ -295,7 +295,8 @@ class PostgresLine final : public Line {
 Postgres::Postgres(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Postgres::~Postgres() = default;
 
-base::Result<std::unique_ptr<Postgres>> Postgres::at(const std::string& uri, base::WallTime until) {
+base::Result<std::unique_ptr<Postgres>> Postgres::at(const std::string& uri, base::WallTime until,
+                                                     const std::string& database) {
     // Its own words about a wrong one repeat the password.
     char* words = nullptr;
     auto* parsed = PQconninfoParse(uri.c_str(), &words);
@@ -310,6 +311,9 @@ base::Result<std::unique_ptr<Postgres>> Postgres::at(const std::string& uri, bas
         }
     }
     PQconninfoFree(parsed);
+    if (!database.empty()) {
+        impl->options["dbname"] = database;
+    }
     impl->options.try_emplace("gssencmode", "disable");
     auto host = valueOf(impl->options, "host", "");
     if (isName(host) && impl->options.count("hostaddr") == 0) {

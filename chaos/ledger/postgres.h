@@ -20,7 +20,9 @@ namespace chaos::ledger {
 class Postgres final : public Store {
   public:
     // `until`: nobody needs the records after that.
-    static base::Result<std::unique_ptr<Postgres>> at(const std::string& uri, base::WallTime until);
+    // `database`: in place of the URI's, unless it is empty.
+    static base::Result<std::unique_ptr<Postgres>> at(const std::string& uri, base::WallTime until,
+                                                      const std::string& database = "");
     ~Postgres() override;
 
     std::string target() const override;

@@ -228,6 +228,14 @@ std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen) {
             "spec.load.writesPerSecond: ScalableApp " + quoted(run.spec.app) +
                 " uses no database that the operator runs: give it one, or leave this field out"};
     }
+    if (const auto cluster = run.spec.target.cluster.value_or(0);
+        cluster != 0 && std::ranges::none_of(seen.app->shards, [&](const auto& shard) {
+            return shard.second == cluster;
+        })) {
+        return Refusal{"NoDatabase", "spec.target.cluster: ScalableApp " + quoted(run.spec.app) +
+                                         " has no shard on cluster " + to_string(cluster) +
+                                         ": see kubectl scalableapp shards " + run.spec.app};
+    }
     if (run.spec.load.messagesPerSecond && !seen.app->hasQueue) {
         return Refusal{"NoQueue", "spec.load.messagesPerSecond: ScalableApp " +
                                       quoted(run.spec.app) +

@@ -97,6 +97,16 @@ std::optional<ReadBack> readBackOf(const base::Json& line) {
     out.acknowledged = acknowledged.value_or(0);
     out.lost = lost.value_or(0);
     out.doubled = base::intAt(line, "/doubled").value_or(0);
+    for (const auto& shard : base::arrayAt(line, "/shards")) {
+        if (out.shards.size() == kMostShardAccounts) {
+            return std::nullopt;
+        }
+        auto count = [&](const char* place) {
+            return std::max<int64_t>(base::intAt(shard, place).value_or(0), 0);
+        };
+        out.shards.push_back({base::textAt(shard, "/0").substr(0, 63), count("/1"), count("/2"),
+                              count("/3"), count("/4")});
+    }
     return out;
 }
 
@@ -233,6 +243,10 @@ std::string writeReadBack(const ReadBack& found, const std::string& view) {
         line["lost"] = found.lost;
         if (found.doubled > 0) {
             line["doubled"] = found.doubled;
+        }
+        for (const auto& shard : found.shards) {
+            line["shards"].push_back({shard.name, shard.acknowledged, shard.lost, shard.failed,
+                                      shard.longestGapMilliseconds});
         }
     } else {
         line["problem"] = found.problem;

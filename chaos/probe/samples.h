@@ -54,6 +54,7 @@ inline constexpr std::chrono::milliseconds kSlow{1000};
 inline constexpr std::chrono::milliseconds kBlind{500};
 
 inline constexpr size_t kMostViews = 32;  // more are malformed
+inline constexpr size_t kMostShardAccounts = 256;
 
 struct Header {
     base::WallTime startedAt;
@@ -87,13 +88,24 @@ struct Second {
     bool operator==(const Second&) const = default;
 };
 
+// What became of the writes to one shard, in the whole run.
+struct ShardAccount {
+    std::string name;
+    int64_t acknowledged = 0;
+    int64_t lost = 0;
+    int64_t failed = 0;
+    int64_t longestGapMilliseconds = 0;
+    bool operator==(const ShardAccount&) const = default;
+};
+
 // What a ledger found when it read its records back. With a problem it found nothing out.
 struct ReadBack {
     base::WallTime at;  // it began: what was acknowledged by then is accounted for
     int64_t acknowledged = 0;
-    int64_t lost = 0;     // of those: not there
-    int64_t doubled = 0;  // of a queue: deliveries of what had arrived already
-    std::string problem;  // why it could not read them
+    int64_t lost = 0;                       // of those: not there
+    int64_t doubled = 0;                    // of a queue: deliveries of what had arrived already
+    std::string problem;                    // why it could not read them
+    std::vector<ShardAccount> shards = {};  // the totals include them
     bool operator==(const ReadBack&) const = default;
 };
 

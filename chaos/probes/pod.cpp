@@ -86,6 +86,12 @@ base::Json ledgerArgs(const PodRequest& request) {
     if (!request.ledger->queueLeader.empty()) {
         args.push_back("--queue-leader=" + request.ledger->queueLeader);
     }
+    if (!request.ledger->database.empty()) {
+        args.push_back("--database=" + request.ledger->database);
+    }
+    for (const int64_t shard : request.ledger->shards) {
+        args.push_back("--shard=" + std::to_string(shard));
+    }
     return args;
 }
 

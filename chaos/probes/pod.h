@@ -43,7 +43,9 @@ struct Ledger {
     int64_t messagesPerSecond = 0;  // through the queue
     std::string queueLeader{};  // the address of the broker that is to lead its queue; empty: any
     std::string
-        databaseSecret{};  // the application's own, such as the pooler's; empty: the direct one
+        databaseSecret{};    // the application's own, such as the pooler's; empty: the direct one
+    std::string database{};  // in place of that Secret's
+    std::vector<int64_t> shards{};  // each gets a few writes as well
 };
 
 struct PodRequest {

@@ -215,6 +215,9 @@ std::string ledger(const base::Json& document, const char* pointer, const char* 
     if (base::intAt(*all, "/doubled").value_or(0) > 0) {
         row("delivered more than once", count("/doubled"));
     }
+    for (const auto& shard : base::arrayAt(*all, "/shards")) {
+        row(base::textAt(shard, "/name").c_str(), shardOutcome(shard));
+    }
     auto problem = base::textAt(*all, "/problem");
     return out + "</table>" +
            (problem.empty() ? "" : "<p>Not read back: " + escaped(problem) + "</p>") + "\n";

@@ -77,6 +77,9 @@ std::vector<std::pair<std::string, std::string>> ledgerLines(const base::Json& d
         }
     };
     tell("/measurements/writes", "seconds without writes", "acknowledged writes lost");
+    for (const auto& shard : base::arrayAt(document, "/measurements/writes/shards")) {
+        out.emplace_back("writes to " + base::textAt(shard, "/name"), shardOutcome(shard));
+    }
     tell("/measurements/messages", "seconds without messages", "confirmed messages lost");
     return out;
 }
@@ -229,6 +232,13 @@ std::string text(const base::Json& document) {
                base::textAt(entry, "/what") + "\n";
     }
     return out;
+}
+
+std::string shardOutcome(const base::Json& shard) {
+    auto count = [&](const char* field) { return base::intAt(shard, field).value_or(0); };
+    return std::to_string(count("/lost")) + " of " + std::to_string(count("/acknowledged")) +
+           " lost, " + std::to_string(count("/failed")) + " failed, longest gap " +
+           verdict::fixed(static_cast<double>(count("/longestGapMilliseconds")) / 1000, 1) + " s";
 }
 
 }  // namespace chaos::report

@@ -271,6 +271,13 @@ probes::PodRequest Turn::ledgerRequest() const {
             pod.ledger->databaseSecret =
                 set.tier == "database" ? set.binding : pod.ledger->databaseSecret;
         }
+        // The outage is measured on the targeted cluster.
+        for (const auto& [shard, cluster] : seen_.app->shards) {
+            pod.ledger->shards.push_back(shard);
+            if (cluster != 0 && cluster == spec_.target.cluster && pod.ledger->database.empty()) {
+                pod.ledger->database = "shard_" + std::to_string(shard);
+            }
+        }
     }
     // The ledger's queue has to lose its leader when the application's queue does.
     auto brokers = topology::ofTier(seen_.pods, "queue");

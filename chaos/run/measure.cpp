@@ -302,6 +302,7 @@ LedgerMeasure measureLedger(const Status& status, const probe::Series& series) {
         out.acknowledged = found->acknowledged;
         out.lost = found->lost;
         out.doubled = found->doubled;
+        out.shards = found->shards;
     }
     return out;
 }

@@ -304,6 +304,15 @@ void fields(IO& io, ViewMeasure& x) {
 }
 
 template <class IO>
+void fields(IO& io, probe::ShardAccount& x) {
+    io.text("name", x.name);
+    io.number("acknowledged", x.acknowledged);
+    io.number("lost", x.lost);
+    io.number("failed", x.failed);
+    io.number("longestGapMilliseconds", x.longestGapMilliseconds);
+}
+
+template <class IO>
 void fields(IO& io, LedgerMeasure& x) {
     io.number("secondsBefore", x.secondsBefore);
     io.number("acknowledgedBefore", x.acknowledgedBefore);
@@ -317,6 +326,7 @@ void fields(IO& io, LedgerMeasure& x) {
     io.number("acknowledged", x.acknowledged);
     io.number("lost", x.lost);
     io.number("doubled", x.doubled);
+    io.list("shards", x.shards);
     io.text("problem", x.problem);
 }
 

@@ -18,6 +18,7 @@
 #include "api/condition.h"
 #include "base/clock.h"
 #include "base/json_fwd.h"
+#include "chaos/probe/samples.h"
 
 namespace chaos::run {
 
@@ -170,6 +171,7 @@ struct LedgerMeasure {
     std::optional<int64_t> lost;     // of those: not there
     std::optional<int64_t> doubled;  // of a queue: deliveries of what had arrived already
     std::string problem;
+    std::vector<probe::ShardAccount> shards = {};
     bool operator==(const LedgerMeasure&) const = default;
 };
 

@@ -24,7 +24,7 @@ std::string percent(double value) {
 
 // Of a tier whose primary matters to the run.
 std::string withoutPrimary(const api::ChaosExperimentSpec& spec, const Seen& seen) {
-    const auto* tier = topology::tierNamed(spec.target.tier);
+    const auto* tier = topology::tierOf(spec.target);
     if (spec.expectations.failover == "Ignore" || tier == nullptr ||
         topology::primaryOf(topology::ofTier(seen.pods, tier->label)) != nullptr) {
         return "";

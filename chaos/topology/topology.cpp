@@ -7,11 +7,14 @@
 #include "api/condition.h"
 #include "api/labels.h"
 #include "api/scalable_app.h"
+#include "api/sharding.h"
 #include "base/json.h"
 #include "base/lower_case.h"
 
 namespace chaos::topology {
 namespace {
+
+constexpr const char* kSharding = "sharding";
 
 bool readyPod(const base::Json& pod) {
     for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
@@ -92,10 +95,21 @@ void readTiers(const base::Json& app, App& out) {
                        base::textAt(app, "/status/database/import/step") == "Done");
     out.hasQueue = base::at(app, "/spec/queue") != nullptr;
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
-        out.sets.push_back({.tier = base::textAt(set, "/tier"),
-                            .size = base::intAt(set, "/size").value_or(0),
-                            .primary = base::textAt(set, "/primary"),
-                            .binding = base::textAt(set, "/binding")});
+        const auto tier = base::textAt(set, "/tier");
+        out.sets.push_back(
+            {.tier = tier == kSharding ? tier + "/" + base::textAt(set, "/id") : tier,
+             .size = base::intAt(set, "/size").value_or(0),
+             .primary = base::textAt(set, "/primary"),
+             .binding = base::textAt(set, "/binding")});
+    }
+    int64_t index = 0;
+    for (const auto& shard : base::arrayAt(app, "/status/sharding/shards")) {
+        const auto cluster = base::intAt(shard, "/cluster");
+        if (cluster && base::textAt(shard, "/name").starts_with("shard_") &&
+            !shard.contains("inApp")) {
+            out.shards[index] = *cluster;
+        }
+        ++index;
     }
 }
 
@@ -127,7 +141,7 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     out.namespace_ = base::stringAt(pod, "/metadata/namespace").value_or("");
     out.name = base::stringAt(pod, "/metadata/name").value_or("");
     out.uid = base::stringAt(pod, "/metadata/uid").value_or("");
-    out.tier = labelOf(pod, api::kTierLabel);
+    out.tier = tierLabelOf(pod);
     out.node = base::stringAt(pod, "/spec/nodeName").value_or("");
     out.address = base::stringAt(pod, "/status/podIP").value_or("");
     auto zone = zoneOfNode.find(out.node);
@@ -248,8 +262,38 @@ const Tier* tierNamed(const std::string& name) {
     return nullptr;
 }
 
+const std::vector<Tier>& tiersAndClusters() {
+    static const auto kWords = [] {
+        std::vector<std::pair<std::string, std::string>> out;
+        for (int64_t number = 1; number < api::kMostClusters; ++number) {
+            out.emplace_back("Cluster " + std::to_string(number),
+                             kSharding + ("/s" + std::to_string(number)));
+        }
+        return out;
+    }();
+    static const auto kAll = [] {
+        auto out = tiers();
+        for (const auto& [name, label] : kWords) {
+            out.push_back({name.c_str(), label.c_str(), true});
+        }
+        return out;
+    }();
+    return kAll;
+}
+
+const Tier* tierOf(const api::ChaosTarget& target) {
+    const int64_t cluster = target.cluster.value_or(0);
+    return cluster == 0 ? tierNamed(target.tier)
+                        : tierLabelled(kSharding + ("/s" + std::to_string(cluster)));
+}
+
+std::string tierLabelOf(const base::Json& object) {
+    const auto tier = labelOf(object, api::kTierLabel);
+    return tier == kSharding ? tier + "/" + labelOf(object, api::kSetLabel) : tier;
+}
+
 const Tier* tierLabelled(const std::string& label) {
-    for (const auto& tier : tiers()) {
+    for (const auto& tier : tiersAndClusters()) {
         if (label == tier.label) {
             return &tier;
         }

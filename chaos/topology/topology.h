@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "api/chaos.h"
 #include "base/clock.h"
 #include "base/json.h"
 
@@ -116,6 +117,7 @@ struct App {
     bool hasDatabase = false;
     bool hasQueue = false;
     std::vector<MemberSet> sets;
+    std::map<int64_t, int64_t> shards;  // the cluster of each that has left the database `app`
     std::optional<base::WallTime> readySince;
 };
 
@@ -130,6 +132,11 @@ struct Tier {
 };
 const std::vector<Tier>& tiers();           // chaos/registry.cpp
 const Tier* tierNamed(const std::string&);  // null: no such tier
+// Those, and a tier for each further cluster of a sharded database, labelled "sharding/s1" and so on.
+const std::vector<Tier>& tiersAndClusters();
+const Tier* tierOf(const api::ChaosTarget& target);  // null: no such tier
+// The tier label of an object, with the set for the further clusters.
+std::string tierLabelOf(const base::Json& object);
 const Tier* tierLabelled(const std::string&);
 
 // Of any object; empty: it has none of that name.

@@ -28,6 +28,7 @@ CREATE TABLE IF NOT EXISTS outbox (
     key text PRIMARY KEY REFERENCES orders,
     free_at timestamptz NOT NULL DEFAULT now()
 );
+CREATE TABLE IF NOT EXISTS sales (key text PRIMARY KEY);
 INSERT INTO products (id, name, cents)
     SELECT id, name, cents FROM json_to_recordset(')") +
            std::string(firstProducts()) + R"(') AS first(id int, name text, cents int)

@@ -12,6 +12,7 @@
 #include "shop/options.h"
 #include "shop/routes.h"
 #include "shop/server.h"
+#include "shop/shards.h"
 #include "shop/shop.h"
 #include "shop/trouble.h"
 #include "shop/worker.h"
@@ -65,6 +66,19 @@ int work(const shop::Options& options) {
     return 0;
 }
 
+int migrate(const shop::Options& options) {
+    shop::Database database(options.stores.database);
+    const shop::Rows rows = shop::prepareForShards(database);
+    if (!rows.done()) {
+        std::cerr << "shop: the migration failed: "
+                  << (rows.lost() ? "connection timed out or was lost" : "SQLSTATE " + rows.state)
+                  << '\n';
+        return 1;
+    }
+    std::cout << "shop migrated" << std::endl;
+    return 0;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -73,6 +87,9 @@ int main(int argc, char** argv) {
     const shop::CommandLine line = shop::parse(argc, argv);
     if (line.exitCode) {
         return *line.exitCode;
+    }
+    if (line.options.migrate) {
+        return migrate(line.options);
     }
     try {
         return line.options.worker ? work(line.options) : serve(line.options);

@@ -16,6 +16,7 @@ constexpr const char* kAboutStores =
     "Stores, each optional, from the environment:\n"
     "  DATABASE_URL                postgres://USER:PASSWORD@HOST/NAME: products and orders\n"
     "  DATABASE_RO_URL             the same, for reading only: a replica\n"
+    "  DATABASE_SHARD_URL          the same with {shard} in NAME, and DATABASE_SHARDS: orders\n"
     "  CACHE_URL                   redis://:PASSWORD@HOST:6379/0: products once read\n"
     "  SESSION_URL                 the same, for visitors\n"
     "  QUEUE_URL                   amqp://USER:PASSWORD@HOST/: orders on their way to workers";
@@ -31,11 +32,17 @@ bool isRedis(const std::string& url) {
     return Redis::at(url) != nullptr;
 }
 
+bool isOfShards(const std::string& url) {
+    return url.find("{shard}") != std::string::npos && Postgres::understands(url);
+}
+
 constexpr const char* kPostgresForm = "postgres://USER:PASSWORD@HOST/NAME";
 constexpr const char* kRedisForm = "redis://:PASSWORD@HOST:6379/0";
 constexpr std::array kVariables{
     Variable{"DATABASE_URL", &Stores::database, Postgres::understands, kPostgresForm},
     Variable{"DATABASE_RO_URL", &Stores::replica, Postgres::understands, kPostgresForm},
+    Variable{"DATABASE_SHARD_URL", &Stores::shard, isOfShards,
+             "postgres://USER:PASSWORD@HOST/shard_{shard}"},
     Variable{"CACHE_URL", &Stores::cache, isRedis, kRedisForm},
     Variable{"SESSION_URL", &Stores::sessions, isRedis, kRedisForm},
     Variable{"QUEUE_URL", &Stores::queue, Queue::understands, "amqp://USER:PASSWORD@HOST/"}};
@@ -52,7 +59,14 @@ std::string read(Stores& stores) {
         }
         stores.*variable.value = value;
     }
-    return "";
+    if (stores.shard.empty()) {
+        return "";
+    }
+    const char* count = std::getenv("DATABASE_SHARDS");
+    stores.shards = count == nullptr ? 0 : std::atoi(count);
+    return stores.shards >= 1 && stores.shards <= 256
+               ? ""
+               : "DATABASE_SHARD_URL needs DATABASE_SHARDS: set it to a number from 1 to 256";
 }
 
 std::string readAll(Options& options) {
@@ -60,6 +74,9 @@ std::string readAll(Options& options) {
     if (mistake.empty() && options.worker &&
         (options.stores.database.empty() || options.stores.queue.empty())) {
         mistake = "a worker needs DATABASE_URL and QUEUE_URL: set both";
+    }
+    if (mistake.empty() && options.migrate && options.stores.database.empty()) {
+        mistake = "a migration needs DATABASE_URL: set it";
     }
     return mistake;
 }
@@ -113,6 +130,8 @@ CommandLine parse(int argc, const char* const* argv) {
     app.add_subcommand("worker", "Handle orders from the queue, until SIGTERM")
         ->fallthrough()
         ->callback([&line] { line.options.worker = true; });
+    app.add_subcommand("migrate", "Prepare the database at DATABASE_URL for shards")
+        ->callback([&line] { line.options.migrate = true; });
     try {
         app.parse(argc, argv);
         line.options.cacheTtl = std::chrono::seconds(cacheTtl);

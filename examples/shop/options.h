@@ -23,6 +23,8 @@ struct Stores {
     std::string cache;
     std::string sessions;
     std::string queue;
+    std::string shard = {};  // with "{shard}" in place of the number
+    int shards = 0;
 };
 
 struct Options {
@@ -36,6 +38,7 @@ struct Options {
     std::chrono::seconds cacheTtl{300};
     std::chrono::milliseconds handling{0};  // what handling an order takes beside the database
     bool worker = false;                    // handles orders instead of taking them
+    bool migrate = false;
 };
 
 struct CommandLine {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "shop/database.h"
+#include "shop/shards.h"
 
 namespace shop {
 
@@ -27,8 +28,10 @@ class Orders {
   public:
     enum class Outcome { Done, NoSuchProduct, BadText, NoSuchOrder, Lost };
 
-    Orders(Database& database, std::string handler)
-        : database_(database), handler_(std::move(handler)) {}
+    // `database` has the products. The orders are in the shards, if there are any.
+    Orders(Database& database, std::string handler, const std::string& shardUrl = "",
+           int shards = 0)
+        : database_(database), shards_(database, shardUrl, shards), handler_(std::move(handler)) {}
 
     Outcome place(const Order& order);
     Outcome handle(const std::string& key);
@@ -45,7 +48,10 @@ class Orders {
     void passedOn(const std::string& key);
 
   private:
+    Database& shardOf(const std::string& key) { return shards_.at(shards_.of(key)); }
+
     Database& database_;
+    Shards shards_;
     const std::string handler_;
 };
 

@@ -69,7 +69,7 @@ Shop::Shop(const Options& options, const std::string& hostname)
     }
     if (!stores.database.empty()) {
         database_ = std::make_unique<Database>(stores.database);
-        orders_ = std::make_unique<Orders>(*database_, hostname);
+        orders_ = std::make_unique<Orders>(*database_, hostname, stores.shard, stores.shards);
         outbox_ = std::make_unique<Outbox>(
             *orders_, Outbox::Options{.queue = stores.queue, .handling = options.handling});
     }

@@ -40,7 +40,7 @@ void handle(Orders& orders, Queue& queue, const Message& message, const std::sto
 
 void workOff(const Options& options, const std::string& hostname, const std::stop_token& stop) {
     Database database(options.stores.database);
-    Orders orders(database, hostname);
+    Orders orders(database, hostname, options.stores.shard, options.stores.shards);
     std::unique_ptr<Queue> queue;
     bool known = true;  // what was last said of the queue
     while (!stop.stop_requested()) {

@@ -1,6 +1,7 @@
 #include "api/chaos.h"
 
 #include "api/fields.h"
+#include "api/sharding.h"
 
 namespace api {
 namespace {
@@ -25,6 +26,12 @@ void readTarget(Fields& spec, ChaosTarget& out) {
             from.integer("count", out.count, 1, 1000,
                          "Number of pods (nodes for `NodeDrain` and `NodeStop`), chosen at random "
                          "from those that match.");
+            from.integer("cluster", out.cluster, 0, kMostClusters - 1,
+                         "With the tier `Database`: the cluster of `database.sharding` whose "
+                         "members are targeted. Defaults to 0.");
+            from.rule(!out.cluster || out.tier == "Database",
+                      "`cluster` needs `tier: Database`: set the tier, or remove `cluster`",
+                      {"!has(self.cluster) || self.tier == 'Database'"});
         },
         Absent::AllDefaults);
 }

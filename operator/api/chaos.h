@@ -36,6 +36,7 @@ struct ChaosTarget {
     std::string role;  // empty: any
     std::string zone;  // empty: any
     int64_t count = 1;
+    std::optional<int64_t> cluster = {};  // of a sharded database; empty: 0
     bool operator==(const ChaosTarget&) const = default;
 };
 

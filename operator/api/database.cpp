@@ -103,6 +103,33 @@ void readUpgrade(Fields& database, Database& out) {
                   {"!has(self.upgradeTo) || has(self.backup)"});
 }
 
+void checkWithSharding(Fields& database, Database& out) {
+    const auto& sharding = out.sharding;
+    database.rule(
+        !sharding || !out.pooler || out.pooler->mode == kTransactionMode,
+        "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused",
+        {"!has(self.sharding) || !has(self.pooler) || self.pooler.mode == 'Transaction'"});
+    database.rule(
+        !sharding || (!out.import && database.find("external") == nullptr),
+        "`sharding` needs a database that the operator runs: finish the import and remove "
+        "`import` or `external` first",
+        {"!has(self.sharding) || !(has(self.__import__) || has(self.external))"});
+    database.rule(!sharding || !out.upgradeTo || sharding->clusters == 1,
+                  "`upgradeTo` needs `sharding.clusters: 1`: move the shards to one cluster first",
+                  {"!has(self.sharding) || !has(self.upgradeTo) || self.sharding.clusters == 1"});
+    database.rule(std::ranges::all_of(out.objects.databases,
+                                      [&](const FurtherDatabase& one) {
+                                          return !one.cluster ||
+                                                 (sharding && *one.cluster < sharding->clusters);
+                                      }),
+                  "`databases[].cluster` needs `sharding`, and must be below `sharding.clusters`",
+                  {"!has(self.databases) || self.databases.all(one, !has(one.cluster) || "
+                   "(has(self.sharding) && one.cluster < self.sharding.clusters))"});
+    if (sharding && !out.pooler) {
+        out.pooler.emplace();
+    }
+}
+
 }  // namespace
 
 void readDatabase(Fields& spec, std::optional<Database>& out,
@@ -158,6 +185,8 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
             readImport(from, database.import);
             readUpgrade(from, database);
             readExternal(from, external);
+            readSharding(from, database.sharding);
+            checkWithSharding(from, database);
             readOverrides(from, database.overrides,
                           "Additional settings for the members' pods. A change replaces the "
                           "members one at a time. `serviceAccountName` cannot be set.");

@@ -18,6 +18,7 @@
 #include "api/fields.h"
 #include "api/pod_fields.h"
 #include "api/pooler.h"
+#include "api/sharding.h"
 
 namespace api {
 
@@ -55,6 +56,8 @@ struct Database {
     std::optional<Restore> restore;
     std::optional<Import> import;
     std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
+    std::optional<Sharding> sharding;
+    int64_t cluster = 0;  // not a field: which cluster is meant (plan/sharding/clusters.h)
     bool operator==(const Database&) const = default;
 };
 

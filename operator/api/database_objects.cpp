@@ -4,6 +4,7 @@
 #include <set>
 
 #include "api/pattern.h"
+#include "api/sharding.h"
 
 namespace api {
 namespace {
@@ -13,7 +14,8 @@ bool isReserved(const std::string& name) {
     static const std::set<std::string> kNames{"app",       "postgres",  "replicator", "rewind",
                                               "template0", "template1", "public",     "none",
                                               "ro",        "direct",    "app_b",      "app_pooler"};
-    return kNames.contains(name) || name.starts_with("pg_");
+    return kNames.contains(name) || name.starts_with("pg_") || name == "shard" ||
+           name.starts_with("shard_");
 }
 
 void readName(Fields& item, std::string& out, std::string_view about) {
@@ -24,10 +26,10 @@ void readName(Fields& item, std::string& out, std::string_view about) {
     item.rule(!isReserved(out),
               "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, "
               "rewind, template0, "
-              "template1, public, none, ro, direct and pg_*",
+              "template1, public, none, ro, direct, shard, shard_* and pg_*",
               {"!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|"
                "public|none|ro|direct|"
-               "pg_.*)$')",
+               "shard|shard_.*|pg_.*)$')",
                "name"});
 }
 
@@ -47,6 +49,9 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
             readName(item, one.name, "Name of the database and of its owner.");
             item.texts("extensions", one.extensions, 32, 63,
                        "Extensions to create in this database.");
+            item.integer("cluster", one.cluster, 0, kMostClusters - 1,
+                         "Cluster of `sharding` that this database moves to. With this field, its "
+                         "URL leads through the pooler.");
         });
     database.list("roles", {.most = 16, .key = "name"},
                   "Further logins to the application's database. The application's pods get "

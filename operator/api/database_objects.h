@@ -6,6 +6,8 @@
 // Thread safety: plain values, pure functions.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +18,7 @@ namespace api {
 struct FurtherDatabase {
     std::string name;  // also of the role that owns it
     std::vector<std::string> extensions;
+    std::optional<int64_t> cluster = {};  // of `sharding`
     bool operator==(const FurtherDatabase&) const = default;
 };
 

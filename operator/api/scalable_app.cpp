@@ -234,6 +234,7 @@ void readRoot(Fields& root, ScalableApp& out) {
     root.object("spec", "Desired state of the application.",
                 [&](Fields& spec) { readSpec(spec, out); });
     protectUnfinishedImport(root);
+    protectShards(root);
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
     root.serverRule(kLongJobNames, {"!has(self.spec.jobs) || self.spec.jobs.all(job, "
                                     "size(self.metadata.name) + size(job.name) <= 47)"});

@@ -54,6 +54,10 @@ void readMigration(Fields& spec, std::optional<Migration>& out) {
                     readCommand(from, migration.command);
                     from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
                                  "Time after which the migration counts as failed, in seconds.");
+                    from.oneOf("shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
+                               "With `database.sharding`: `Each` runs the command for every shard "
+                               "and then for `app`, with that database as DATABASE_URL. `Once` "
+                               "runs it once, with DATABASE_SHARD_<N>_URL for every shard.");
                     readSettings(from, migration.settings);
                 });
 }

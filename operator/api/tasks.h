@@ -29,6 +29,7 @@ struct Migration {
     std::vector<std::string> command;
     int64_t timeoutSeconds = 600;
     TaskSettings settings = {};
+    bool forEachShard = true;  // `shards: Each`
     bool operator==(const Migration&) const = default;
 };
 

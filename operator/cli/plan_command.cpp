@@ -10,6 +10,7 @@
 #include "cli/changes.h"
 #include "cli/lookup.h"
 #include "cli/manifest.h"
+#include "cli/shards_view.h"
 #include "cli/steps.h"
 #include "plan/adoption.h"
 #include "plan/common/network_policy.h"
@@ -225,6 +226,9 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         manifest.app = std::move(app).value();
         manifest.app.namespace_ = meta.key.namespace_;
         manifest.app.uid = meta.uid;
+        if (const auto* shards = base::at(before, "/status/sharding")) {
+            manifest.app.lastStatus["sharding"] = *shards;
+        }
         auto found = childrenOf(client, meta);
         if (!found) {
             return base::failWith(found.error());
@@ -249,6 +253,9 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
     }
     auto changes = changesOf(manifest.app, steps, seen, *objects);
     askServer(dryRun, manifest, before, steps, changes);
+    if (manifest.app.database && manifest.app.database->sharding) {
+        std::ranges::move(shardMoves(manifest.app), std::back_inserter(changes));
+    }
     return changes;
 }
 

@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "cli/lookup.h"
+#include "plan/sharding/clusters.h"
 
 namespace cli {
 namespace {
@@ -45,6 +46,19 @@ std::string whyNot(const Json& app, const std::string& pod) {
                                  (standbys.empty() ? "wait until one does" : "name " + standbys);
 }
 
+// The application as if that cluster were its database.
+Json seenFrom(int64_t cluster, Json app) {
+    const auto* item = cluster == 0 ? nullptr : plan::clusterStatus(app["status"], cluster);
+    if (item != nullptr) {
+        const Json database = item->value("database", Json::object());
+        app["status"]["database"] = database;
+        if (const auto replicas = base::intAt(app, "/spec/database/sharding/replicas")) {
+            app["spec"]["database"]["replicas"] = *replicas;
+        }
+    }
+    return app;
+}
+
 int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const NamedApp& app,
                  const std::string& before) {
     auto begin = std::chrono::steady_clock::now();
@@ -53,7 +67,9 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
         if (!now && !now.error().transient()) {
             return complainOfApp(app.key, now.error());
         }
-        auto primary = now ? textAt((*now)->json(), "/status/database/primary") : before;
+        auto primary =
+            now ? textAt(seenFrom(flags.cluster, (*now)->json()), "/status/database/primary")
+                : before;
         if (!primary.empty() && primary != before) {
             if (!flags.to.empty() && primary != flags.to) {
                 return complain(primary + " took over instead of " + flags.to + ": ask again",
@@ -109,7 +125,13 @@ base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::st
 
 int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        auto request = switchoverRequest(app.json, flags.to);
+        if (flags.cluster != 0 &&
+            plan::clusterStatus(app.json.value("status", Json()), flags.cluster) == nullptr) {
+            return complain(flags.name + " has no cluster " + std::to_string(flags.cluster) +
+                                ": see `kubectl scalableapp shards " + flags.name + "`",
+                            kFailed);
+        }
+        auto request = switchoverRequest(seenFrom(flags.cluster, app.json), flags.to);
         if (!request) {
             return complain(request.error().message, kFailed);
         }

@@ -19,6 +19,7 @@ struct SwitchoverFlags {
     std::string name;
     std::string to;
     int64_t timeoutSeconds = 60;
+    int64_t cluster = 0;
 };
 
 struct SwitchoverRequest {

@@ -87,7 +87,7 @@ void declareReleases(CLI::App& app, CommandLine& line) {
         app, line, "restart", "a rolling restart of the application's pods", restartCommand);
     addName(*restart, restartFlags->name);
     addChoice(*restart, "--tier", restartFlags->tier,
-              {"web", "workers", "database", "pooler", "cache", "queue"},
+              {"web", "workers", "database", "sharding", "pooler", "cache", "queue"},
               "restart only this tier; servers also get pending changes of their pod template");
     addOutput(*restart, line.globals);
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
@@ -133,6 +133,8 @@ void declareSwitchover(CLI::App& app, CommandLine& line) {
         ->add_option("--to", flags->to,
                      "the standby that takes them; default: the one that can at once")
         ->type_name("POD");
+    command->add_option("--cluster", flags->cluster, "in this cluster of a sharded database")
+        ->type_name("NUMBER");
     command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for it")
         ->check(CLI::Range(1, 3600))
         ->type_name("SECONDS")

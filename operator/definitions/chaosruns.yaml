@@ -311,6 +311,20 @@ spec:
                         acknowledged: {<<: *count, description: "Writes acknowledged during the whole run."}
                         lost: {<<: *count, description: "Acknowledged writes that were missing when all records were read back."}
                         doubled: {<<: *count, description: "Number of duplicate deliveries."}
+                        shards:
+                          description: "With `database.sharding`: the writes to each shard during the whole run. `acknowledged` and `lost` include them."
+                          type: array
+                          maxItems: 256
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            required: [name]
+                            properties:
+                              name: {description: "Name of the shard.", type: string, maxLength: 63}
+                              acknowledged: {<<: *count, description: "Writes that were acknowledged."}
+                              lost: {<<: *count, description: "Acknowledged writes that were missing."}
+                              failed: {<<: *count, description: "Writes that were not acknowledged in time."}
+                              longestGapMilliseconds: {<<: *count, description: "Longest time between two acknowledgements. A shard gets two writes a second."}
                         problem: {description: "Why the records could not be read back.", type: string, maxLength: 1024}
                     messages: {<<: *writes, description: "Results of the messages that the run sent through the application's queue."}
                     views:

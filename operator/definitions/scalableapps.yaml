@@ -82,6 +82,8 @@ spec:
                     requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones
                     have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier.
                     `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work.
+                    `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`,
+                    `ShardsBackedUp`: the standbys and the backups of the further clusters work.
                     `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the
                     load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`:
                     that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other
@@ -107,7 +109,7 @@ spec:
                       lastTransitionTime: {<<: *time, description: "When `status` last changed."}
                       reason: {description: "Machine-readable reason, in one word.", type: string, minLength: 1, maxLength: 1024, pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"}
                       message: {description: "Human-readable explanation.", type: string, maxLength: 32768}
-                stage: {description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`.", type: string, maxLength: 64}
+                stage: {description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`.", type: string, maxLength: 64}
                 endpoints:
                   description: "Addresses at which the application is reachable."
                   type: array
@@ -167,7 +169,7 @@ spec:
                     epoch: {description: "Current cache epoch. Edges serve only responses of this epoch, so a new one (after a rollout of the web tier or a change of `purgeToken`) invalidates the cache.", type: string, maxLength: 64}
                     edgesOnEpoch: {description: "Edges that report this epoch, out of all edges, for display.", type: string, maxLength: 32}
                     entry: {description: "Whether the public Service routes to the edges or bypasses them.", type: string, enum: [Edge, Past]}
-                database:
+                database: &database
                   description: "The PostgreSQL pods."
                   type: object
                   properties:
@@ -253,7 +255,7 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     bound: {description: "Whether new pods of the application connect through the pooler.", type: boolean}
-                backup:
+                backup: &backup
                   description: "The backups of the database."
                   type: object
                   properties:
@@ -298,6 +300,76 @@ spec:
                         backup: {description: "The backup that was restored.", type: string, maxLength: 64}
                         finishedAt: {description: "When it ended.", type: string, maxLength: 64}
                         seconds: {<<: *count, description: "Duration of the restore and the query."}
+                sharding:
+                  description: "The shards and their clusters."
+                  type: object
+                  properties:
+                    summary: {description: "Shards and clusters, for display.", type: string, maxLength: 32}
+                    named: {description: "True once the poolers have had the name of every shard.", type: boolean}
+                    bound: {description: "Whether new pods of the application get DATABASE_SHARD_URL.", type: boolean}
+                    holdsData: {description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed.", type: boolean}
+                    heldFor: {description: "The migration during which no shard moves.", type: string, maxLength: 63}
+                    shards:
+                      description: "The shards by number, and then the databases that can move."
+                      type: array
+                      maxItems: 320
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One shard or database."
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "Its name at the pooler.", type: string, maxLength: 63}
+                          cluster: {<<: *pods, description: "The cluster that has it; absent if none does."}
+                          inApp: {description: "True while its name leads to the database `app`.", type: boolean}
+                          target: {<<: *pods, description: "The cluster that it has to move to."}
+                          moves: {<<: *count, description: "How often the shard has changed its cluster."}
+                          sizeMiB: {<<: *count, description: "Its size, within 5 percent. Before the split, an equal share of `tables`."}
+                          transactionsPerSecond: {<<: *count, description: "On the primary, over 15 seconds and within 25 percent."}
+                    move:
+                      description: "The move in progress."
+                      type: object
+                      properties:
+                        name: {description: "The shard or database.", type: string, maxLength: 63}
+                        to: {<<: *pods, description: "Its new cluster."}
+                        step: {description: "`Preparing`, `Copying`, `CatchingUp` or `Comparing`.", type: string, maxLength: 63}
+                    lastMove:
+                      description: "The last move that finished."
+                      type: object
+                      properties:
+                        name: {description: "The shard or database.", type: string, maxLength: 63}
+                        to: {<<: *pods, description: "Its new cluster."}
+                        seconds: {<<: *count, description: "Duration of the move."}
+                        pauseMilliseconds: {<<: *count, description: "How long its clients waited."}
+                    keptCopies:
+                      description: "Old copies that stay until `kubectl scalableapp shards discard`."
+                      type: array
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One copy."
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "The shard or database.", type: string, maxLength: 63}
+                          cluster: {<<: *pods, description: "The cluster that has the copy."}
+                          why: {description: "Why it was not dropped.", type: string, maxLength: 512}
+                    clusters:
+                      description: "The clusters that run."
+                      type: array
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One cluster. For cluster 0, see `status.database` and `status.backup`."
+                        type: object
+                        required: [number]
+                        properties:
+                          number: {<<: *pods, description: "Its number."}
+                          name: {description: "Name of its StatefulSet.", type: string, maxLength: 63}
+                          ready: {description: "Whether it has all its members, and can take shards.", type: boolean}
+                          empty: {description: "True if it is beyond `sharding.clusters` and has no data, so that it is removed.", type: boolean}
+                          database: *database
+                          backup: *backup
                 cache:
                   description: "The cache members, including those for sessions."
                   type: object
@@ -325,8 +397,8 @@ spec:
                     required: [name]
                     properties:
                       name: {description: "Name of the StatefulSet. Its pods are NAME-0, NAME-1 and so on.", type: string, maxLength: 63}
-                      tier: {description: "`database`, `cache` or `queue`.", type: string, maxLength: 63}
-                      id: {description: "Name of the set within its tier: `main`, `cache` or `sessions`.", type: string, maxLength: 63}
+                      tier: {description: "`database`, `sharding`, `cache` or `queue`.", type: string, maxLength: 63}
+                      id: {description: "Name of the set within its tier: `main`, `s1` and so on, `cache` or `sessions`.", type: string, maxLength: 63}
                       size: {<<: *pods, description: "Desired number of members."}
                       ready: {<<: *pods, description: "Number of ready members."}
                       primary: {description: "The pod that accepts writes; absent while none does.", type: string, maxLength: 253}
@@ -375,6 +447,7 @@ spec:
                   type: object
                   properties:
                     job: {description: "Name of the migration's Job, whose log has the output.", type: string, maxLength: 63}
+                    shards: {description: "Shards that are migrated, out of all, until the migration is done.", type: string, maxLength: 32}
                     retries: {<<: *pods, description: "Number of retries because a server was unavailable."}
                     lastLogLines:
                       description: "Last log lines of the most recent failed run, with credentials masked."

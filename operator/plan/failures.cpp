@@ -391,6 +391,8 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
     bool application = task || tier == "web" || tier == "workers";
     bool list = tier == "workers" || tier == "jobs";
     std::string of = tier.empty() ? "" : fieldOfTier(tier) + (list ? "[]." : ".");
+    // Further clusters have the settings of the first.
+    of = tier == "sharding" ? "database." : of;
     // One field of the cache decides about all of its memory.
     bool cache = tier == "cache";
     std::string out = fix;
@@ -411,7 +413,7 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
            application ? "`$TIER.env`" + std::string(task ? ", `web.env`" : "") + " or `spec.env`"
                        : "`$TIER.overrides.podTemplatePatch`");
     fillIn(out, "`$TIER.image`",
-           of.starts_with("database.") && tier != "database"
+           of.starts_with("database.") && tier != "database" && tier != "sharding"
                ? "the chart value database.patroniImage"
                : "`$TIER.image`");
     fillIn(out, "$TIER.image", task ? "web.image" : of + "image");

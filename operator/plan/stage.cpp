@@ -13,6 +13,9 @@ bool isStateless(const ScalableApp& app) {
 }  // namespace
 
 std::string stageOf(const ScalableApp& app) {
+    if (app.database && app.database->sharding) {
+        return "Sharded";
+    }
     if (app.queue) {
         return "Queue";
     }

@@ -136,6 +136,14 @@ struct ConditionMetric {
     const char* help;
 };
 
+// A gauge with a series for each value of one label, or a single one if `label` is empty.
+struct StatusMetric {
+    const char* name;
+    const char* help;
+    const char* label;
+    std::map<std::string, double> (*values)(const base::Json& status);
+};
+
 // A metric that grows with what pods count. Its label tells the series apart.
 struct CountMetric {
     struct Series {
@@ -183,6 +191,7 @@ struct Tier {
     std::map<std::string, Counts> (*counts)(const Observed& observed) = nullptr;
     std::vector<CountMetric> countMetrics = {};
     std::vector<ConditionMetric> conditionMetrics = {};
+    std::vector<StatusMetric> statusMetrics = {};
     std::vector<Binding> (*bindings)(const api::ScalableApp& app) = nullptr;  // null: none
     // What to do about the reasons that only this tier gives; those of pods are in failures.cpp.
     std::vector<Remedy> remedies = {};

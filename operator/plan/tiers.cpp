@@ -9,6 +9,7 @@
 #include "plan/migration/migration.h"
 #include "plan/pooler/pooler.h"
 #include "plan/queue/queue.h"
+#include "plan/sharding/sharding.h"
 #include "plan/tier.h"
 #include "plan/web/web.h"
 #include "plan/workers/workers.h"
@@ -19,10 +20,13 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(), externalDatabaseTier(), poolerTier(), cacheTier(),
-        queueTier(),    migrationTier(),        webTier(),    workersTier(),
-        jobsTier(),     loadBalancerTier(),     cdnTier(),    exposureTier(),
-        backupTier(),
+        databaseTier(),     externalDatabaseTier(),
+        poolerTier(),       shardingTier(),
+        cacheTier(),        queueTier(),
+        migrationTier(),    webTier(),
+        workersTier(),      jobsTier(),
+        loadBalancerTier(), cdnTier(),
+        exposureTier(),     backupTier(),
     };
     return kTiers;
 }

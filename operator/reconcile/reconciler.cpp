@@ -103,6 +103,9 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
         for (const auto& metric : tier.conditionMetrics) {
             metrics_.define(metric.name, "gauge", metric.help);
         }
+        for (const auto& metric : tier.statusMetrics) {
+            metrics_.define(metric.name, "gauge", metric.help);
+        }
     }
 }
 
@@ -340,6 +343,9 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
                 metrics_.remove(key, {metric.name});
             }
         }
+        for (const auto& metric : tier.statusMetrics) {
+            metrics_.replace(key, {metric.name, metric.label}, metric.values(status));
+        }
     }
 }
 
@@ -359,6 +365,9 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
             metrics_.remove(key, {metric.name});
+        }
+        for (const auto& metric : tier.statusMetrics) {
+            metrics_.replace(key, {metric.name, metric.label}, {});
         }
     }
 }

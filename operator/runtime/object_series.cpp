@@ -86,6 +86,21 @@ void ObjectSeries::remove(const kube::ObjectKey& object, const Id& id) {
     }
 }
 
+void ObjectSeries::replace(const kube::ObjectKey& object, const Id& metric,
+                           const std::map<std::string, double>& values) {
+    const std::lock_guard lock(mutex_);
+    if (auto found = samples_.find(object); found != samples_.end()) {
+        std::erase_if(found->second,
+                      [&](const Sample& one) { return ids_[one.id].metric == metric.metric; });
+        if (found->second.empty()) {
+            samples_.erase(found);
+        }
+    }
+    for (const auto& [label, value] : values) {
+        valueOf(object, {metric.metric, metric.label, label}) = value;
+    }
+}
+
 void ObjectSeries::appendTo(std::string& page) const {
     const std::lock_guard lock(mutex_);
     constexpr size_t kUsualLine = 128;

@@ -35,6 +35,9 @@ class ObjectSeries {
     void set(const kube::ObjectKey& object, const Id& id, double value);
     void add(const kube::ObjectKey& object, const Id& id, double by);
     void remove(const kube::ObjectKey& object, const Id& id);
+    // All series of the metric at once, by the value of its label.
+    void replace(const kube::ObjectKey& object, const Id& metric,
+                 const std::map<std::string, double>& values);
 
     // It writes Prometheus's text format.
     void appendTo(std::string& page) const;

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "chaos/ledger/postgres.h"
+#include "chaos/ledger/shard_accounts.h"
 #include "chaos/support/postgres.h"
 
 namespace {
@@ -35,6 +36,27 @@ TEST(Records, KnowEachOnceAndWhatOthersLack) {
     EXPECT_EQ(other.missingIn(one), 1);
     EXPECT_EQ(one.missingIn(one), 0);
     EXPECT_FALSE(other.has(1000));
+}
+
+TEST(ShardAccounts, AWriteThatOneShardLostIsLostInTheTotal) {
+    const base::WallTime now{1'800'000'000s};
+    auto line = [&](base::WallTime at, int64_t lost, const char* view) {
+        return chaos::probe::writeReadBack(
+            {.at = at, .acknowledged = 10, .lost = lost, .problem = ""}, view);
+    };
+    ShardAccounts accounts({"shard_0", "shard_1"});
+    auto total = [&] {
+        const auto all =
+            chaos::probe::parseSeries(accounts.added(line(now, 0, "writes"), "writes") + "\n");
+        return all.views.at(0).series.readBack.value();
+    };
+    accounts.take("shard_0", line(now - 1s, 0, "shard"));
+    EXPECT_LT(total().at, now - 1h) << "shard_1 has not been read";
+    accounts.take("shard_1", line(now - 2s, 3, "shard"));
+    EXPECT_EQ(total().at, now - 2s);
+    EXPECT_EQ(total().acknowledged, 30);
+    EXPECT_EQ(total().lost, 3);
+    EXPECT_EQ(total().shards.at(1), (chaos::probe::ShardAccount{"shard_1", 10, 3, 0, 0}));
 }
 
 // Keeps in memory what `keeps` says, and acknowledges what `answers` says.

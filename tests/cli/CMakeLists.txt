@@ -2,7 +2,7 @@ sa_test(cli_test
         SOURCES adoption_test.cpp as_applied_test.cpp backup_verbs_test.cpp cdn_models.cpp changes_test.cpp checks_test.cpp cluster_test.cpp command_test.cpp
                 dead_letters_test.cpp examples_test.cpp export_dns_test.cpp export_rules_test.cpp export_test.cpp manifest_test.cpp output_test.cpp
                 purge_command_test.cpp remedies_test.cpp remote_verbs_test.cpp
-                rollback_command_test.cpp rotation_test.cpp status_view_test.cpp stub_cluster.cpp
+                rollback_command_test.cpp rotation_test.cpp shards_view_test.cpp status_view_test.cpp stub_cluster.cpp
                 switchover_command_test.cpp terminal_test.cpp tree_view_test.cpp yaml_test.cpp zone_command_test.cpp
                 ../e2e/support/process.cpp
         LINK sa_cli http_stub CLI11::CLI11)

@@ -209,10 +209,24 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"chaos abort", {"run"}}};
     // These pass a program's output on, or need a server: remote_verbs_test.cpp and
     // the tests in e2e/servers read their JSON.
-    const std::set<std::string> elsewhere{
-        "run",         "psql",       "redis-cli",      "logs",         "port-forward",
-        "queue list",  "queue peek", "queue requeue",  "queue purge",  "backup now",
-        "backup list", "rotate",     "import cutover", "import cancel"};
+    const std::set<std::string> elsewhere{"run",
+                                          "psql",
+                                          "redis-cli",
+                                          "logs",
+                                          "port-forward",
+                                          "queue list",
+                                          "queue peek",
+                                          "queue requeue",
+                                          "queue purge",
+                                          "backup now",
+                                          "backup list",
+                                          "rotate",
+                                          "import cutover",
+                                          "import cancel",
+                                          "shards check",
+                                          "shards split",
+                                          "shards discard",
+                                          "sql"};
     for (const auto& verb : allVerbs()) {
         if (elsewhere.contains(verb)) {
             continue;

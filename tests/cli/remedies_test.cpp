@@ -143,7 +143,9 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "Following",
                              "CuttingOver",
                              "Imported",
-                             "Cancelled"}) {
+                             "Cancelled",
+                             "Placed",
+                             "ShardMoved"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

@@ -46,7 +46,7 @@ add_dependencies(e2e_alone scalableapp-probe)
 
 # Databases, caches and queues take a processor each while they start: one such test at a time, the first
 # of all, with one other beside it.
-set(one_at_a_time TIMEOUT 900 COST 200 PROCESSORS 3 RESOURCE_LOCK servers)
+set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 3 RESOURCE_LOCK servers)
 file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
 sa_test(e2e_servers LABEL e2e SOURCES ${servers} servers/writer.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
 set_source_files_properties(

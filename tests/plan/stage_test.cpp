@@ -47,7 +47,8 @@ INSTANTIATE_TEST_SUITE_P(
                     Step{"07-stateless-web.yaml", "StatelessWeb", true, true, true, true},
                     Step{"08-several-zones.yaml", "MultiZone", true, true, true, true},
                     Step{"09-message-queue.yaml", "Queue", true, true, true, true, true},
-                    Step{"10-logs-metrics-automation.yaml", "Queue", true, true, true, true, true}),
+                    Step{"10-logs-metrics-automation.yaml", "Queue", true, true, true, true, true},
+                    Step{"11-sharding.yaml", "Sharded", true, true, true, true, true}),
     [](const auto& one) { return "Of" + std::string(one.param.file, 2); });
 
 TEST(Stage, IsTheFurthestOneThatTheSpecDescribes) {

@@ -127,6 +127,9 @@ const std::map<std::string, Json>& companions() {
     static const std::map<std::string, Json> kCompanions{
         {"cache.storage", {{"purpose", "Session"}}},
         {"database.backup.s3", {{"encryptionSecretName", "a"}}},
+        {"database.databases", {{"sharding", {{"logicalShards", 2}, {"clusters", 2}}}}},
+        {"database.sharding.placement", {{"clusters", 2}}},
+        {"database.sharding.replicas", {{"clusters", 2}}},
         {"database.upgradeTo", {{"backup", Json::object()}}},
         {"database.restore.from.s3", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.encryptionSecretName", {{"s3", {{"bucket", "a"}, {"path", "a"}}}}},
@@ -330,6 +333,14 @@ bool isOfDataTier(const SpecField& field) {
 }
 
 bool countsWithAnswersOnly(const SpecField& field) {
+    for (const char* ofMoves :
+         {"database.sharding.tables", "database.sharding.copiedTables",
+          "database.sharding.placement", "database.sharding.paused", "database.sharding.strategy",
+          "database.databases[].cluster", "migration.shards"}) {
+        if (field.path.starts_with(ofMoves)) {
+            return true;
+        }
+    }
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            field.path == kRestart || field.path == "workers[].queue" ||
            field.path == "database.upgradeTo" || field.path == "database.storage.maxSizeGiB" ||

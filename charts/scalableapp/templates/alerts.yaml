@@ -53,6 +53,14 @@ spec:
             summary: The database of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} has no current backup
             description: "Backups fail or do not start. A restore has to replay more WAL, or is impossible."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppBackupOld") | nindent 12 }}
+        - alert: ScalableAppShardBackupBroken
+          expr: max by (namespace, name) (scalableapp_shards_backed_up) == 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: A cluster of shards of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is not backed up
+            description: "Its backups, its WAL archive or its rehearsals fail."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppShardBackupBroken") | nindent 12 }}
         - alert: ScalableAppArchiveBroken
           expr: max by (namespace, name) (scalableapp_archive_healthy) == 0
           for: 5m

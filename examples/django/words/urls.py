@@ -2,6 +2,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import path
 
 from words.models import Document, Total
+from words.shards import in_each_shard, new_key
 from words.tasks import count_words
 
 
@@ -12,11 +13,12 @@ def health(request: HttpRequest) -> HttpResponse:
 
 def documents(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
-        document = Document.objects.create(text=request.body.decode(errors="replace"))
+        document = Document(id=new_key(Document), text=request.body.decode(errors="replace"))
+        document.save(force_insert=True)
         count_words.delay(document.id)
         return JsonResponse({"id": document.id}, status=202)
-    latest = Document.objects.order_by("-id").values("id", "words", "runs")[:1000]
-    return JsonResponse({"documents": list(latest)})
+    latest = [row for shard in in_each_shard(Document) for row in shard.order_by("-id").values("id", "words", "runs")[:1000]]
+    return JsonResponse({"documents": sorted(latest, key=lambda row: -int(row["id"]))[:1000]})
 
 
 def total(request: HttpRequest) -> HttpResponse:

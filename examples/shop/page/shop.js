@@ -104,9 +104,19 @@ async function look() {
   byId("missing").replaceChildren(...next.map((store) => make("li", `Still ${ways[store]}.`)));
 }
 
+function randomHex(bytes) {
+  return Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (n) => n.toString(16).padStart(2, "0")).join("");
+}
+
+// An order's key begins with its customer, so all orders of this browser are in one shard.
+function customer() {
+  localStorage.customer ??= randomHex(6);
+  return localStorage.customer;
+}
+
 // The same key is the same order: asking again, here after a failover, orders nothing twice.
 async function order(product, button) {
-  const key = Array.from(crypto.getRandomValues(new Uint8Array(16)), (n) => n.toString(16).padStart(2, "0")).join("");
+  const key = `${customer()}-${randomHex(16)}`;
   const body = new URLSearchParams({ product: product.id, key, name: byId("name").value });
   button.disabled = true;
   for (let tries = 1; tries <= 8; ++tries) {
@@ -130,7 +140,7 @@ function tell(order) {
     queued: "in the queue, waiting for a worker",
     handled: `handled by ${order.handledBy} after ${order.milliseconds} ms`,
   };
-  return what + states[order.state];
+  return what + states[order.state] + (Number.isInteger(order.shard) ? `, in shard ${order.shard}` : "");
 }
 
 async function follow(key) {

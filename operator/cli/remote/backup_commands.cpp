@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdio>
 #include <iostream>
+#include <set>
 
 #include "base/json.h"
 #include "base/text.h"
@@ -41,21 +42,46 @@ base::Result<Json> ask(const Target& target, const char* verb) {
         return base::fail(app.name + " has no backup pod yet: see `kubectl scalableapp status " +
                           app.name + "`");
     }
-    auto captured = target.kubectl.capture(
-        pod, plan::kBackupContainer,
-        {plan::kBundlePython, "-I", "-m", "backup.request", "127.0.0.1", verb});
-    if (!captured) {
-        return base::fail(captured.error().message);
-    }
-    const auto& output = *captured;
-    // kubectl's own warnings and errors are on the lines around it.
-    const size_t begin = output.find("{\"");
-    auto answer = base::parseJson(
-        begin == std::string::npos ? "" : output.substr(begin, output.find('\n', begin) - begin));
-    if (!answer) {
-        return base::fail(pod + ": " + base::oneLine(output.substr(0, output.find('\n'))));
-    }
-    return answer;
+    return askBundle(target, pod, plan::kBackupContainer, "backup.request", {"127.0.0.1", verb});
+}
+
+// Cluster 0 gives the answer, and those of the further clusters are in its `clusters`.
+int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
+                   std::string (*text)(const Json&)) {
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        std::set<int64_t> numbers{0};
+        for (const auto& cluster : base::arrayAt(target.app.lastStatus, "/sharding/clusters")) {
+            numbers.insert(base::intAt(cluster, "/number").value_or(0));
+        }
+        Json all;
+        for (const int64_t number : numbers) {
+            const auto cluster = atCluster(target, number);
+            auto answer = cluster ? ask(*cluster, verb) : base::fail(cluster.error().message);
+            if (!answer) {
+                return failWith(answer.error());
+            }
+            if (std::string_view(verb) == "list") {
+                (*answer)["location"] = base::textAt(cluster->app.lastStatus, "/backup/location");
+            }
+            if (globals.output == "text") {
+                std::cout << (numbers.size() > 1 ? "Cluster " + std::to_string(number) + ": " : "")
+                          << text(*answer) << std::flush;
+            } else if (number == 0) {
+                all = std::move(*answer);
+            } else {
+                (*answer)["cluster"] = number;
+                all["clusters"].push_back(std::move(*answer));
+            }
+        }
+        std::cout << (globals.output == "text" ? "" : render(all, globals.output));
+        return kOk;
+    });
+}
+
+std::string finishedText(const Json& backup) {
+    return textAt(backup, "/type") + " backup " + textAt(backup, "/name") +
+           " finished: " + sizeAt(backup, "/storedBytes") + " stored for a database of " +
+           sizeAt(backup, "/databaseBytes") + "\n";
 }
 
 }  // namespace
@@ -83,32 +109,11 @@ std::string backupListText(const Json& list) {
 }
 
 int backupNowCommand(const Globals& globals, const BackupFlags& flags) {
-    return withTarget(globals, flags.name, [&](const Target& target) {
-        auto backup = ask(target, flags.full ? "full" : "now");
-        if (!backup) {
-            return failWith(backup.error());
-        }
-        std::cout << (globals.output == "text"
-                          ? textAt(*backup, "/type") + " backup " + textAt(*backup, "/name") +
-                                " finished: " + sizeAt(*backup, "/storedBytes") +
-                                " stored for a database of " + sizeAt(*backup, "/databaseBytes") +
-                                "\n"
-                          : render(*backup, globals.output));
-        return kOk;
-    });
+    return forEachCluster(globals, flags, flags.full ? "full" : "now", finishedText);
 }
 
 int backupListCommand(const Globals& globals, const BackupFlags& flags) {
-    return withTarget(globals, flags.name, [&](const Target& target) {
-        auto list = ask(target, "list");
-        if (!list) {
-            return failWith(list.error());
-        }
-        (*list)["location"] = base::textAt(target.app.lastStatus, "/backup/location");
-        std::cout << (globals.output == "text" ? backupListText(*list)
-                                               : render(*list, globals.output));
-        return kOk;
-    });
+    return forEachCluster(globals, flags, "list", backupListText);
 }
 
 }  // namespace cli::remote

@@ -2,6 +2,7 @@
 
 #include "plan/cache/sets.h"
 #include "plan/database/names.h"
+#include "plan/sharding/map.h"
 
 namespace cli::remote {
 namespace {
@@ -48,12 +49,24 @@ int runClient(const Target& target, const ClientFlags& flags, const ClientProgra
 }  // namespace
 
 int psqlCommand(const Globals& globals, const ClientFlags& flags) {
-    auto script = [&](const Endpoint&) {
-        return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
-               R"(exec psql "$@")";
-    };
     return withTarget(globals, flags.name, [&](const Target& target) {
-        return runClient(target, flags, {plan::kDatabaseTier, "postgres", script});
+        const auto map = plan::shardMapOf(target.app.lastStatus);
+        const auto name = plan::shardName(flags.shard.value_or(0));
+        const auto* shard = flags.shard ? plan::findShard(map, name) : nullptr;
+        if (flags.shard && (shard == nullptr || !shard->cluster)) {
+            return complain(flags.name + " has no " + name + ": see `kubectl scalableapp shards " +
+                                flags.name + "`",
+                            kFailed);
+        }
+        auto script = [&](const Endpoint&) {
+            return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
+                   (shard == nullptr || shard->inApp ? "" : "PGDATABASE=" + name + "; ") +
+                   R"(exec psql "$@")";
+        };
+        const auto cluster =
+            atCluster(target, shard == nullptr ? flags.cluster : shard->cluster.value_or(0));
+        return cluster ? runClient(*cluster, flags, {plan::kDatabaseTier, "postgres", script})
+                       : failWith(cluster.error());
     });
 }
 

@@ -2,6 +2,8 @@
 // connected to the primary. Passwords come from the pod's environment and never leave it.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "cli/remote/target.h"
@@ -10,10 +12,12 @@ namespace cli::remote {
 
 struct ClientFlags {
     std::string name;
-    Words words;         // for the client
-    bool asApp = false;  // psql: log in as the application, not as the superuser
-    bool admin = false;  // redis-cli: log in as the administrator, not as the application
-    std::string set;     // redis-cli: "cache" or "sessions"; empty: the first that exists
+    Words words;                   // for the client
+    bool asApp = false;            // psql: log in as the application, not as the superuser
+    int64_t cluster = 0;           // psql: of a sharded database
+    std::optional<int64_t> shard;  // psql: this shard, on its cluster
+    bool admin = false;            // redis-cli: log in as the administrator, not as the application
+    std::string set;               // redis-cli: "cache" or "sessions"; empty: the first that exists
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 

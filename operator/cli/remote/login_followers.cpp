@@ -86,6 +86,9 @@ std::vector<FollowedSecret> followedSecrets(const api::ScalableApp& app, const s
     if (app.database && asked(plan::kDatabaseTier)) {
         out.push_back(followed(plan::databaseBindingName(app), plan::kDatabaseTier,
                                plan::kPostgresContainer, kOfBundle));
+        if (app.database->sharding) {  // the members of every cluster, without their backup pods
+            out.back().selector = plan::kPatroniLabel;
+        }
         if (app.database->pooler) {
             out.push_back(
                 followed(plan::poolerName(app), plan::kPoolerTier, "pgbouncer", kOfBundle));

@@ -272,7 +272,7 @@ const std::vector<std::string>& tiersWithLogs() {
     static const std::vector<std::string> kTiers{
         plan::kWebTier,      plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier,
         plan::kDatabaseTier, plan::kCacheTier,   plan::kQueueTier,     plan::kBalancerTier,
-        plan::kEdgeTier,     plan::kPoolerTier,  plan::kBackupTier};
+        plan::kEdgeTier,     plan::kPoolerTier,  plan::kBackupTier,    plan::kShardingTier};
     return kTiers;
 }
 

@@ -12,6 +12,7 @@
 #include "cli/remote/queue_commands.h"
 #include "cli/remote/rotate_command.h"
 #include "cli/remote/run_command.h"
+#include "cli/remote/shards_commands.h"
 
 namespace cli::remote {
 namespace {
@@ -81,6 +82,11 @@ void declareClients(CLI::App& app, CommandLine& line) {
     addWords(*psql, line, psqlFlags->words, "arguments for psql");
     psql->add_flag("--as-app", psqlFlags->asApp,
                    "log in as the application's user, not as the superuser");
+    auto* shard = psql->add_option("--shard", psqlFlags->shard, "in this shard, on its cluster")
+                      ->type_name("NUMBER");
+    psql->add_option("--cluster", psqlFlags->cluster, "on this cluster of a sharded database")
+        ->type_name("NUMBER")
+        ->excludes(shard);
     addServerTimeout(*psql, psqlFlags->timeoutSeconds);
 
     auto [redis, redisFlags] = declareVerb<ClientFlags>(
@@ -154,6 +160,43 @@ void declareBackup(CLI::App& app, CommandLine& line) {
     addOutput(*list, line.globals);
 }
 
+void declareShards(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("shards", "its shards: cluster, size, load and moves");
+    group->require_subcommand(0, 1);
+    auto own = std::make_shared<ShardsFlags>();
+    group->add_option("name", own->name, "the ScalableApp")->type_name("NAME");
+    auto* key =
+        group->add_option("--key", own->key, "only say where this key is")->type_name("KEY");
+    group->add_flag("--text", own->keyIsText, "the key is text, even if it looks like a number")
+        ->needs(key);
+    addOutput(*group, line.globals);
+    group->callback([&line, own, group] {
+        if (!group->get_subcommands().empty()) {
+            return;
+        }
+        if (own->name.empty()) {
+            throw CLI::RequiredError("name");
+        }
+        line.action = [&line, own] { return shardsCommand(line.globals, *own); };
+    });
+    auto declare = [&](CLI::App& parent, const char* name, const char* about,
+                       int (*run)(const Globals&, const ShardsFlags&)) {
+        auto [command, flags] = declareVerb<ShardsFlags>(parent, line, name, about, run);
+        addName(*command, flags->name);
+        addOutput(*command, line.globals);
+        return std::pair{command, flags};
+    };
+    declare(*group, "check", "what the schema has to change before the split", shardsCheckCommand);
+    declare(*group, "split", "starts to move the rows of `sharding.tables` to the shards",
+            shardsSplitCommand);
+    declare(*group, "discard", "drops old copies that could not be compared", shardsDiscardCommand);
+    auto [sql, flags] = declare(app, "sql", "a read-only query on every shard", sqlCommand);
+    sql->add_option("query", flags->query, "one SELECT")->required()->type_name("QUERY");
+    sql->add_flag("--all-shards")
+        ->description("run it on each shard; for one, use psql --shard")
+        ->required();
+}
+
 void declareRotate(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RotateFlags>(
         app, line, "rotate", "new passwords for its database, cache and queue", rotateCommand);
@@ -176,6 +219,7 @@ void declareRemoteVerbs(CLI::App& app, CommandLine& line) {
     declareForward(app, line);
     declareQueue(app, line);
     declareBackup(app, line);
+    declareShards(app, line);
     declareRotate(app, line);
 }
 

@@ -131,7 +131,8 @@ class Rotation {
     }
 
     bool isClient(const Json& pod) const {
-        static const std::set<std::string> kServers{"database", "pooler", "cache", "queue"};
+        static const std::set<std::string> kServers{"database", "sharding", "pooler", "cache",
+                                                    "queue"};
         if (!plan::isActivePod(pod) || kServers.contains(labelOf(pod, api::kTierLabel))) {
             return false;
         }

@@ -4,12 +4,15 @@
 #include <iostream>
 
 #include "api/labels.h"
+#include "base/text.h"
 #include "cli/lookup.h"
 #include "cli/pod_state.h"
 #include "cli/remote/interrupt.h"
 #include "plan/cache/sets.h"
+#include "plan/database/bundle.h"
 #include "plan/database/names.h"
 #include "plan/queue/backlog.h"
+#include "plan/sharding/clusters.h"
 #include "reconcile/resources.h"
 
 namespace cli::remote {
@@ -115,8 +118,12 @@ kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube
 
 base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind) {
     if (kind == plan::kDatabaseTier && app.database) {
+        const auto members = plan::clusterOf(app) == 0
+                                 ? tierSelector(kind)
+                                 : tierSelector(plan::kShardingTier) + "," + api::kSetLabel + "=" +
+                                       plan::clusterId(app);
         return Server{.kind = kind,
-                      .selector = tierSelector(kind) + "," + api::kRoleLabel + "=primary",
+                      .selector = members + "," + api::kRoleLabel + "=primary",
                       .secret = plan::databaseBindingName(app)};
     }
     if (kind == plan::kDatabaseTier && app.externalDatabase) {
@@ -177,6 +184,37 @@ base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
     return base::fail("the " + server.kind + " of " + target.app.name + " has no " + wanted +
                       " after " + std::to_string(timeout.count()) +
                       " s: see `kubectl scalableapp status " + target.app.name + "`");
+}
+
+base::Result<Target> atCluster(const Target& target, int64_t cluster) {
+    const auto& app = target.app;
+    if (cluster != 0 &&
+        (!app.database || plan::clusterStatus(app.lastStatus, cluster) == nullptr)) {
+        return base::fail(app.name + " has no cluster " + std::to_string(cluster) +
+                          ": see `kubectl scalableapp shards " + app.name + "`");
+    }
+    return Target{
+        .client = target.client, .app = plan::forCluster(app, cluster), .kubectl = target.kubectl};
+}
+
+base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
+                                   const std::string& container, const std::string& module,
+                                   const Words& arguments) {
+    Words command{plan::kBundlePython, "-I", "-m", module};
+    command.insert(command.end(), arguments.begin(), arguments.end());
+    auto captured = target.kubectl.capture(pod, container, command);
+    if (!captured) {
+        return base::fail(captured.error().message);
+    }
+    const auto& output = *captured;
+    // kubectl's own warnings and errors are on the lines around it.
+    const size_t begin = output.find("{\"");
+    auto answer = base::parseJson(
+        begin == std::string::npos ? "" : output.substr(begin, output.find('\n', begin) - begin));
+    if (!answer) {
+        return base::fail(pod + ": " + base::oneLine(output.substr(0, output.find('\n'))));
+    }
+    return answer;
 }
 
 }  // namespace cli::remote

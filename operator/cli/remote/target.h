@@ -66,4 +66,12 @@ kube::ApiResult<std::vector<Endpoint>> endpointsOf(const Target& target, const S
 base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
                                      std::chrono::seconds timeout);
 
+// The same application, with `database` meaning that cluster. Error: it has no such cluster.
+base::Result<Target> atCluster(const Target& target, int64_t cluster);
+
+// Runs a module of the bundle (operator/patroni) in a pod, and returns the JSON that it prints.
+base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
+                                   const std::string& container, const std::string& module,
+                                   const Words& arguments);
+
 }  // namespace cli::remote

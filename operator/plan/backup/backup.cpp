@@ -27,9 +27,9 @@ Json serviceOf(const ScalableApp& app) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"port", number}, {"targetPort", number}, {"protocol", "TCP"}};
     };
-    Json selector = selectorFor(app, kBackupTier);
+    Json selector = selectorFor(app, backupTierOf(app));
     selector[api::kRoleLabel] = kRepositoryRole;
-    Json out = childOf(app, "v1", "Service", backupName(app.name), kBackupTier);
+    Json out = childOf(app, "v1", "Service", repositoryName(app), backupTierOf(app));
     out["spec"] = {
         {"selector", std::move(selector)},
         {"ports", Json::array({port("admin", kPatroniPort), port("pgbackrest", kPgBackRestPort)})}};
@@ -39,9 +39,10 @@ Json serviceOf(const ScalableApp& app) {
 // Members of other applications in the namespace may restore from it, with this application's CA.
 Json policyOf(const ScalableApp& app, const Observed& observed) {
     return openOnly(
-        app, backupName(app.name), kBackupTier,
-        {{.from = podsWith(selectorFor(app, kBackupTier))},
-         {.ports = {kPgBackRestPort}, .from = podsWith({{api::kTierLabel, kDatabaseTier}})},
+        app, repositoryName(app), backupTierOf(app),
+        {{.from = podsWith(selectorFor(app, backupTierOf(app)))},
+         {.ports = {kPgBackRestPort},
+          .from = podsWith({{api::kTierLabel, tierIn(memberTier(app))}})},
          {.ports = {kPatroniPort}, .from = operatorPods(observed.environment.operatorNamespace)}});
 }
 

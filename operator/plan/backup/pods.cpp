@@ -17,7 +17,7 @@ constexpr int64_t kStartingDeadlineSeconds = 3600;
 constexpr int64_t kKeepRehearsalSeconds = 3600;
 
 Json labelsOf(const ScalableApp& app, const char* role) {
-    Json out = labelsFor(app, kBackupTier);
+    Json out = labelsFor(app, backupTierOf(app));
     out[api::kRoleLabel] = role;
     return out;
 }
@@ -60,7 +60,7 @@ base::Result<Json> repositoryPod(const ScalableApp& app, const std::string& imag
                                         {"dataDirectory", kDataDirectory},
                                         {"sockets", kSocketDirectory},
                                         {"volumePath", "/data/repository"},
-                                        {"tlsNames", tlsNamesOf(app, backupName(app.name))}},
+                                        {"tlsNames", tlsNamesOf(app, repositoryName(app))}},
                            .resources = proxyResources(backup.resources),
                            .secrets = std::move(secrets),
                            .containerFields = std::move(container),
@@ -73,7 +73,7 @@ base::Result<Json> schedulePod(const ScalableApp& app, const std::string& image)
                            .image = image,
                            .container = kBackupContainer,
                            .module = "backup.request",
-                           .arguments = {hostOf(app, backupName(app.name)), "now"},
+                           .arguments = {hostOf(app, repositoryName(app)), "now"},
                            .resources = proxyResources(backup.resources),
                            .podFields = {{"restartPolicy", "Never"}},
                            .overrides = overridesOf(app)});
@@ -104,7 +104,7 @@ base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image
 Json cronJobOf(const ScalableApp& app, const std::string& name, const std::string& schedule,
                Json job) {
     const Json labels = job["template"]["metadata"]["labels"];
-    Json out = childOf(app, "batch/v1", "CronJob", name, kBackupTier);
+    Json out = childOf(app, "batch/v1", "CronJob", name, backupTierOf(app));
     out["spec"] = {{"schedule", schedule},
                    {"concurrencyPolicy", "Forbid"},
                    {"startingDeadlineSeconds", kStartingDeadlineSeconds},
@@ -121,9 +121,9 @@ Json cronJobOf(const ScalableApp& app, const std::string& name, const std::strin
 
 MemberSet backupSet(const ScalableApp& app) {
     const auto& backup = *app.database->backup;
-    return {.tier = kBackupTier,
+    return {.tier = backupTierOf(app),
             .id = kRepositoryRole,
-            .name = backupName(app.name) + (backup.s3 ? "-s3" : ""),
+            .name = repositoryName(app) + (backup.s3 ? "-s3" : ""),
             .binding = "",
             .size = 1,
             .storageGiB = backup.s3 ? 0 : backup.storage.sizeGiB,
@@ -132,7 +132,7 @@ MemberSet backupSet(const ScalableApp& app) {
 }
 
 std::string rehearsalName(const ScalableApp& app) {
-    return app.name + "-rehearsal";
+    return app.name + "-rehearsal" + numberInNames(app);
 }
 
 base::Result<std::vector<Json>> backupWorkloads(const ScalableApp& app, const Observed& observed) {
@@ -163,7 +163,7 @@ base::Result<std::vector<Json>> backupWorkloads(const ScalableApp& app, const Ob
         observed.assumeServing || base::at(app.lastStatus, "/backup/last") != nullptr;
     rehearsals["spec"]["suspend"] = !backup.rehearsal.enabled || !hasBackup;
     return std::vector<Json>{std::move(members),
-                             cronJobOf(app, backupName(app.name), backup.schedule,
+                             cronJobOf(app, repositoryName(app), backup.schedule,
                                        {{"backoffLimit", 3}, {"template", std::move(*schedule)}}),
                              std::move(rehearsals)};
 }

@@ -67,7 +67,7 @@ Json resultOf(const Json& job, const Observed& observed) {
 Json lastRehearsal(const api::ScalableApp& app, const Observed& observed) {
     const auto* recorded = base::at(app.lastStatus, "/backup/rehearsal");
     Json out = recorded == nullptr ? Json() : *recorded;
-    for (const auto* job : jobsOf(observed, kBackupTier)) {
+    for (const auto* job : jobsOf(observed, backupTierOf(app))) {
         if (textAt(*job, "/metadata/labels/scalableapp.dev~1role") != kRehearsalRole ||
             !isFinished(*job)) {
             continue;

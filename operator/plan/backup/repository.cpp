@@ -32,11 +32,16 @@ std::string caOfSource(const api::Restore& restore) {
     return databaseCaName(source);
 }
 
+// Within that of cluster 0, so that one path restores all clusters.
+std::string folderOf(const ScalableApp& app) {
+    return clusterOf(app) == 0 ? "" : "/" + clusterId(app);
+}
+
 }  // namespace
 
 std::string bucketPath(const ScalableApp& app, const api::Bucket& bucket) {
     return (bucket.path.empty() ? "" : bucket.path + "/") + app.namespace_ + "/" + app.name +
-           (app.uid.empty() ? "" : "/" + app.uid);
+           (app.uid.empty() ? "" : "/" + app.uid) + folderOf(app);
 }
 
 std::string encryptionSecretName(const ScalableApp& app) {
@@ -49,7 +54,7 @@ Json repositorySettings(const ScalableApp& app) {
     if (const auto& bucket = app.database->backup->s3) {
         out["s3"] = bucketSettings(*bucket, bucketPath(app, *bucket));
     } else {
-        out["host"] = hostOf(app, backupName(app.name));
+        out["host"] = hostOf(app, repositoryName(app));
     }
     const std::string id = intentHash(out);
     out["id"] = id;
@@ -94,11 +99,14 @@ std::vector<SecretMount> memberBackupMounts(const ScalableApp& app) {
 
 Json restoreSettings(const ScalableApp& app) {
     const auto& restore = *app.database->restore;
-    Json source{{"host", hostOf(app, backupName(restore.application))},
+    Json source{{"host", hostOf(app, backupName(restore.application) + numberInNames(app))},
                 {"caSecretName", caOfSource(restore)}};
     if (restore.s3) {
         source = {{"s3", bucketSettings(*restore.s3, restore.s3->path)},
                   {"encryptionSecretName", restore.encryptionSecretName}};
+        if (clusterOf(app) != 0) {
+            source["folder"] = folderOf(app);
+        }
     }
     return {{"source", std::move(source)},
             {"targetTime", restore.targetTime},

@@ -21,9 +21,22 @@ inline constexpr const char* kBackupTier = "backup";
 inline constexpr const char* kBackupContainer = "backup";
 inline constexpr const char* kBackupPoll = "backup/status";
 
-// Of its Service, its CronJob and the Secret with a generated passphrase.
+// Of the Secret with a generated passphrase, and of the Service and the CronJob of cluster 0.
 inline std::string backupName(const std::string& app) {
     return app + "-backup";
+}
+
+// A further cluster's names end with its number alone: "-s3" is taken, and there is no room for more.
+inline std::string numberInNames(const api::ScalableApp& app) {
+    return clusterOf(app) == 0 ? "" : std::to_string(clusterOf(app));
+}
+
+inline std::string repositoryName(const api::ScalableApp& app) {
+    return backupName(app.name) + numberInNames(app);
+}
+
+inline std::string backupTierOf(const api::ScalableApp& app) {
+    return clusterOf(app) == 0 ? kBackupTier : kShardingTier + ("/backup" + numberInNames(app));
 }
 
 // The folder in the bucket. With the UID, an application of the same name in another cluster, such

@@ -115,7 +115,7 @@ std::optional<Cause> overdue(const ScalableApp& app, const Observed& observed, T
     // An hour more, for a daily backup with a retention of one day.
     auto due = *started + 24h * app.database->backup->retentionDays + 1h;
     std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
-    const auto* cronJob = findChild(observed, "CronJob", backupName(app.name));
+    const auto* cronJob = findChild(observed, "CronJob", repositoryName(app));
     const auto scheduled =
         cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
     if (scheduled && *scheduled > *started + kClockSkew) {
@@ -215,7 +215,7 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Observed& observed,
                              const std::optional<Json>& report, TierState& out) {
     const auto set = backupSet(app);
     const auto late = overdue(app, observed, out);
-    auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, kBackupTier)));
+    auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, backupTierOf(app))));
     if (ofPod && !ofPod->starting) {
         return ofPod;
     }

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "api/labels.h"
 #include "plan/stateful/member_set.h"
 #include "plan/tier.h"
 
@@ -23,7 +24,7 @@ namespace plan {
 
 inline constexpr const char* kCacheTier = "cache";
 inline constexpr const char* kCacheCondition = "CacheReady";
-inline constexpr const char* kSetLabel = "scalableapp.dev/set";
+using api::kSetLabel;
 inline constexpr const char* kSessions = "sessions";
 inline constexpr int64_t kRedisPort = 6379;
 inline constexpr int64_t kJoiningPort = 6378;  // of members that have yet to get the data

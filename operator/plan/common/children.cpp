@@ -1,6 +1,7 @@
 #include "plan/common/children.h"
 
 #include "api/labels.h"
+#include "plan/common/names.h"
 
 namespace plan {
 
@@ -13,8 +14,11 @@ std::string tierOf(const Json& child) {
 
 std::vector<const Json*> childrenOf(const Observed& observed, const std::string& tier) {
     std::vector<const Json*> out;
+    const auto label = tierIn(tier);
+    const auto set = setIn(tier);
     for (const auto& child : observed.children) {
-        if (tierOf(child) == tier) {
+        if (tierOf(child) == label &&
+            (set.empty() || child.at("metadata").at("labels").value(api::kSetLabel, "") == set)) {
             out.push_back(&child);
         }
     }

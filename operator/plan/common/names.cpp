@@ -4,18 +4,31 @@
 
 namespace plan {
 
+std::string tierIn(const std::string& tier) {
+    return tier.substr(0, tier.find('/'));
+}
+
+std::string setIn(const std::string& tier) {
+    const auto slash = tier.find('/');
+    return slash == std::string::npos ? "" : tier.substr(slash + 1);
+}
+
 base::Json labelsFor(const api::ScalableApp& app, const std::string& tier) {
-    return {{"app.kubernetes.io/name", app.name},
-            {"app.kubernetes.io/instance", app.name},
-            {"app.kubernetes.io/component", tier},
-            {"app.kubernetes.io/part-of", app.name},
-            {"app.kubernetes.io/managed-by", "scalableapp-operator"},
-            {api::kAppLabel, app.name},
-            {api::kTierLabel, tier}};
+    base::Json out{{"app.kubernetes.io/name", app.name},
+                   {"app.kubernetes.io/instance", app.name},
+                   {"app.kubernetes.io/component", tierIn(tier)},
+                   {"app.kubernetes.io/part-of", app.name},
+                   {"app.kubernetes.io/managed-by", "scalableapp-operator"}};
+    out.update(selectorFor(app, tier));
+    return out;
 }
 
 base::Json selectorFor(const api::ScalableApp& app, const std::string& tier) {
-    return {{api::kAppLabel, app.name}, {api::kTierLabel, tier}};
+    base::Json out{{api::kAppLabel, app.name}, {api::kTierLabel, tierIn(tier)}};
+    if (auto set = setIn(tier); !set.empty()) {
+        out[api::kSetLabel] = std::move(set);
+    }
+    return out;
 }
 
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,

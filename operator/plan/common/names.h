@@ -13,6 +13,10 @@
 
 namespace plan {
 
+// Wherever children are made or found by their tier, "TIER/SET" stands for those of one set.
+std::string tierIn(const std::string& tier);
+std::string setIn(const std::string& tier);  // empty: the whole tier
+
 base::Json labelsFor(const api::ScalableApp& app, const std::string& tier);
 // What selects the pods of a tier: never changes, a Deployment's selector cannot.
 base::Json selectorFor(const api::ScalableApp& app, const std::string& tier);

@@ -96,7 +96,8 @@ std::string memberImage(const ScalableApp& app, const Observed& observed) {
 }
 
 int64_t memberVolumeGiB(const ScalableApp& app, const Observed& observed) {
-    return std::max(app.database->storage.sizeGiB, largestGiB(volumesOf(observed, kDatabaseTier)));
+    return std::max(app.database->storage.sizeGiB,
+                    largestGiB(volumesOf(observed, memberTier(app))));
 }
 
 Json temporaryDataVolume(const ScalableApp& app, const Observed& observed) {

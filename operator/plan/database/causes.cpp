@@ -97,7 +97,8 @@ std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseClus
         return std::nullopt;
     }
     const std::string psql =
-        "`kubectl scalableapp psql " + app.name + " -n " + app.namespace_ + " -- ";
+        "`kubectl scalableapp psql " + app.name + " -n " + app.namespace_ +
+        (clusterOf(app) == 0 ? "" : " --cluster " + std::to_string(clusterOf(app))) + " -- ";
     const std::string secret = "the Secret `" + databaseBindingName(app) + "`";
     const std::map<std::string, std::string> details{
         {"DatabaseMissing", "the database in " + secret +

@@ -155,8 +155,8 @@ bool wanted(const ScalableApp& app) {
 // As long as there is data that they are about.
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
     std::vector<const Json*> out;
-    for (const auto* child : childrenOf(observed, kDatabaseTier)) {
-        if (remembersData(app, *child) && !volumesOf(observed, kDatabaseTier).empty()) {
+    for (const auto* child : childrenOf(observed, memberTier(app))) {
+        if (remembersData(app, *child) && !volumesOf(observed, memberTier(app)).empty()) {
             out.push_back(child);
         }
     }

@@ -1,13 +1,14 @@
 #include "plan/database/declared.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 #include "base/text.h"
 #include "plan/database/bundle.h"
 #include "plan/database/observed.h"
 #include "plan/diff.h"
+#include "plan/pooler/binding.h"
+#include "plan/sharding/bindings.h"
 #include "plan/stateful/secrets.h"
 
 namespace plan {
@@ -108,6 +109,9 @@ Json objectSettings(const ScalableApp& app) {
     for (const auto& role : objects.roles) {
         out["roles"].push_back({{"name", role.name}, {"access", role.access}});
     }
+    if (clusterOf(app) != 0) {
+        out["cluster"] = clusterOf(app);
+    }
     const std::string id = intentHash(out);
     out["id"] = id;
     return out;
@@ -117,13 +121,16 @@ Json objectSettings(const ScalableApp& app) {
 std::vector<Binding> declaredBindings(const ScalableApp& app) {
     std::vector<Binding> out;
     for (const auto& login : loginsOf(app.database->objects)) {
-        std::string name = login.role;
-        std::ranges::transform(name, name.begin(),
-                               [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-        out.push_back({.type = kDatabaseTier,
-                       .secret = secretNameOf(app, login.role),
-                       .environment = {{"DATABASE_" + name + "_URL", "uri"}},
-                       .mounted = false});
+        Binding binding{.type = kDatabaseTier,
+                        .secret = secretNameOf(app, login.role),
+                        .environment = {{variableOf(login.role, "URL"), "uri"}},
+                        .mounted = false};
+        if (isRouted(app, login.role)) {
+            binding.environment = {{variableOf(login.role, "PASSWORD"), "password"}};
+            binding.values = {{variableOf(login.role, "URL"),
+                               urlOf(app, poolerName(app), login.role, login.role)}};
+        }
+        out.push_back(std::move(binding));
     }
     return out;
 }

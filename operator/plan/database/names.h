@@ -35,8 +35,31 @@ inline constexpr const char* kInstallContainer = "patroni";  // the init contain
 // Patroni writes every second, and the operator would wake up for it.
 inline constexpr const char* kPatroniLabel = "scalableapp.dev/patroni";
 
-inline std::string databaseName(const api::ScalableApp& app) {
+// The further clusters of a sharded database, with their backups.
+inline constexpr const char* kShardingTier = "sharding";
+
+// Which cluster of a sharded database is meant (sharding/clusters.h).
+inline int64_t clusterOf(const api::ScalableApp& app) {
+    return app.database ? app.database->cluster : 0;
+}
+
+// "s2"; "main" for cluster 0.
+inline std::string clusterId(const api::ScalableApp& app) {
+    return clusterOf(app) == 0 ? "main" : "s" + std::to_string(clusterOf(app));
+}
+
+// The selectors of cluster 0 are immutable and take the whole tier, so the others are in another.
+inline std::string memberTier(const api::ScalableApp& app) {
+    return clusterOf(app) == 0 ? kDatabaseTier : kShardingTier + ("/" + clusterId(app));
+}
+
+// The Secret with the passwords of PostgreSQL's own users, which all clusters share.
+inline std::string databaseSecretName(const api::ScalableApp& app) {
     return app.name + "-pg";
+}
+
+inline std::string databaseName(const api::ScalableApp& app) {
+    return app.name + "-pg" + (clusterOf(app) == 0 ? "" : "-" + clusterId(app));
 }
 
 inline std::string databaseWriteName(const api::ScalableApp& app) {
@@ -49,7 +72,7 @@ inline std::string databaseReadName(const api::ScalableApp& app) {
 
 // The Secret with the CA that signs the certificates of members, poolers and the backup pod.
 inline std::string databaseCaName(const api::ScalableApp& app) {
-    return databaseName(app) + "-ca";
+    return databaseSecretName(app) + "-ca";
 }
 
 inline std::string hostOf(const api::ScalableApp& app, const std::string& service) {

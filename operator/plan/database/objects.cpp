@@ -45,7 +45,7 @@ Json roleOf(const ScalableApp& app) {
     for (int64_t i = 0; i < kMostMembers; ++i) {
         pods.push_back(databaseName(app) + "-" + std::to_string(i));
     }
-    Json out = childOf(app, std::string(kRbac) + "/v1", "Role", databaseName(app), kDatabaseTier);
+    Json out = childOf(app, std::string(kRbac) + "/v1", "Role", databaseName(app), memberTier(app));
     // What is made, listed or watched cannot be narrowed by name.
     out["rules"] = Json::array({rule("endpoints", {"create", "list", "watch"}),
                                 rule("endpoints", {"get", "patch"}, dcsEndpoints(app)),
@@ -55,7 +55,7 @@ Json roleOf(const ScalableApp& app) {
 
 Json bindingOf(const ScalableApp& app) {
     auto name = databaseName(app);
-    Json out = childOf(app, std::string(kRbac) + "/v1", "RoleBinding", name, kDatabaseTier);
+    Json out = childOf(app, std::string(kRbac) + "/v1", "RoleBinding", name, memberTier(app));
     out["roleRef"] = {{"apiGroup", kRbac}, {"kind", "Role"}, {"name", name}};
     out["subjects"] =
         Json::array({{{"kind", "ServiceAccount"}, {"name", name}, {"namespace", app.namespace_}}});
@@ -63,7 +63,7 @@ Json bindingOf(const ScalableApp& app) {
 }
 
 Json serviceOf(const ScalableApp& app, const std::string& name, Json spec) {
-    Json out = childOf(app, "v1", "Service", name, kDatabaseTier);
+    Json out = childOf(app, "v1", "Service", name, memberTier(app));
     if (spec.value("clusterIP", "") != "None" || spec.contains("selector")) {
         spec["ports"] = Json::array({{{"name", "postgresql"},
                                       {"port", kPostgresPort},
@@ -91,8 +91,8 @@ Json rememberingService(const ScalableApp& app, const std::string& name,
 
 // Standbys, as long as one is ready: reading goes on at the primary otherwise.
 Json readSelector(const ScalableApp& app, const Observed& observed) {
-    Json out = selectorFor(app, kDatabaseTier);
-    auto pods = childrenOf(observed, kDatabaseTier);
+    Json out = selectorFor(app, memberTier(app));
+    auto pods = childrenOf(observed, memberTier(app));
     bool standbys = std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
         return base::textAt(*pod, "/kind") == "Pod" && isReadyPod(*pod) &&
                (*pod)["metadata"]["labels"].value(api::kRoleLabel, "") == "replica";
@@ -106,17 +106,17 @@ Json readSelector(const ScalableApp& app, const Observed& observed) {
 }  // namespace
 
 std::vector<Json> databaseAccess(const ScalableApp& app) {
-    return {childOf(app, "v1", "ServiceAccount", databaseName(app), kDatabaseTier), roleOf(app),
+    return {childOf(app, "v1", "ServiceAccount", databaseName(app), memberTier(app)), roleOf(app),
             bindingOf(app)};
 }
 
 std::vector<Json> databaseServices(const ScalableApp& app, const Observed& observed) {
-    auto claims = volumesOf(observed, kDatabaseTier);
+    auto claims = volumesOf(observed, memberTier(app));
     auto scope = databaseWriteName(app);
     return {serviceOf(app, databaseName(app),
                       {{"clusterIP", "None"},
                        {"publishNotReadyAddresses", true},
-                       {"selector", selectorFor(app, kDatabaseTier)}}),
+                       {"selector", selectorFor(app, memberTier(app))}}),
             // Without a selector: Patroni says whom it leads to.
             serviceOf(app, scope, Json::object()),
             serviceOf(app, databaseReadName(app), {{"selector", readSelector(app, observed)}}),
@@ -137,7 +137,7 @@ std::vector<SecretIntent> databaseSecrets(const ScalableApp& app) {
                                      .tier = kDatabaseTier,
                                      .host = hostOf(app, databaseWriteName(app)),
                                      .readHost = hostOf(app, databaseReadName(app))});
-    auto own = secretOf(app, databaseName(app), kDatabaseTier,
+    auto own = secretOf(app, databaseSecretName(app), kDatabaseTier,
                         {{"superuser", "${password:superuser}"},
                          {"replication", "${password:replication}"},
                          {"rewind", "${password:rewind}"},
@@ -155,9 +155,9 @@ Json databasePolicy(const ScalableApp& app, const Observed& observed) {
     AllowedPorts ports{.application = {kPostgresPort}, .operator_ = {kPatroniPort}};
     if (app.database->backup) {
         ports.further.push_back({.ports = {kPatroniPort, kPgBackRestPort},
-                                 .from = podsWith(selectorFor(app, kBackupTier))});
+                                 .from = podsWith(selectorFor(app, backupTierOf(app)))});
     }
-    return closedTo(app, databaseName(app), kDatabaseTier, ports,
+    return closedTo(app, databaseName(app), memberTier(app), ports,
                     observed.environment.operatorNamespace);
 }
 

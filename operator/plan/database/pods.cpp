@@ -44,7 +44,7 @@ Json fromSecret(const char* name, const std::string& secret, const char* key) {
 }
 
 Json environment(const ScalableApp& app) {
-    std::string secret = databaseName(app);
+    std::string secret = databaseSecretName(app);
     std::string address = "$(PATRONI_KUBERNETES_POD_IP):";
     return Json::array(
         {fromField("PATRONI_NAME", "metadata.name"),
@@ -259,6 +259,12 @@ bool hasDuties(const Json& statefulSet) {
     return named(statefulSet, "/spec/template/spec/volumes", "secret-ca") != nullptr;
 }
 
+bool isRestoredBy(const Json& statefulSet) {
+    const auto file =
+        base::parseJson(annotationOf(statefulSet.at("spec").at("template"), kSettingsAnnotation));
+    return file && base::at(*file, "/scalableapp/restore") != nullptr;
+}
+
 bool hasRun(const ScalableApp& app, const Json& statefulSet) {
     return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
            base::intAt(statefulSet, "/status/readyReplicas") > 0;
@@ -305,7 +311,7 @@ Json installContainer(const std::string& image, const Json& resources) {
 }
 
 Json agentPassword(const ScalableApp& app) {
-    return fromSecret("AGENT_PASSWORD", databaseName(app), "patroni");
+    return fromSecret("AGENT_PASSWORD", databaseSecretName(app), "patroni");
 }
 
 // Patroni's heartbeat needs processor time within 3 s, or the primary steps down.
@@ -334,7 +340,7 @@ void recordZones(const ScalableApp& app, const Json* present, Json& statefulSet)
 
 base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
                                const Json* present, bool ran) {
-    Json labels = labelsFor(app, kDatabaseTier);
+    Json labels = labelsFor(app, memberTier(app));
     labels[kPatroniLabel] = databaseWriteName(app);
     int64_t user = userOf(app.database->image);
     Json spec{{"serviceAccountName", databaseName(app)},
@@ -349,7 +355,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
                 {"fsGroupChangePolicy", "OnRootMismatch"},
                 {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
               {"topologySpreadConstraints",
-               spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, kDatabaseTier))},
+               spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, memberTier(app)))},
               {"initContainers",
                Json::array({installContainer(newestBundleImage(observed),
                                              memberResources(app.database->resources))})},

@@ -45,4 +45,7 @@ base::Json agentPassword(const api::ScalableApp& app);
 // Of a member's container, with the defaults filled in.
 base::Json memberResources(const api::Resources& given);
 
+// Whether its members would restore a backup instead of running initdb.
+bool isRestoredBy(const base::Json& statefulSet);
+
 }  // namespace plan

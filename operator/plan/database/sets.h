@@ -17,8 +17,8 @@ inline std::string applicationBindingName(const api::ScalableApp& app) {
 }
 
 inline MemberSet databaseSet(const api::ScalableApp& app) {
-    return {.tier = kDatabaseTier,
-            .id = "main",
+    return {.tier = memberTier(app),
+            .id = clusterId(app),
             .name = databaseName(app),
             .binding = applicationBindingName(app),
             .size = app.database->replicas + 1,

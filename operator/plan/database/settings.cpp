@@ -10,6 +10,7 @@
 #include "plan/database/pods.h"
 #include "plan/database/upgrade.h"
 #include "plan/pooler/binding.h"
+#include "plan/sharding/mover.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -99,8 +100,11 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool o
     }
     auto& parameters = out["postgresql"]["parameters"];
     const bool hasNewDefaults = present.contains(kCreated);
-    if (hasNewDefaults) {
+    // It stays when `sharding` goes, which would otherwise cost a restart.
+    if (hasNewDefaults || database.sharding || parameterIn(present, "wal_level") == "logical") {
         parameters["wal_level"] = "logical";
+    }
+    if (hasNewDefaults) {
         followMemoryLimit(database, parameters);
     }
     archive(hasNewDefaults || database.backup || parameterIn(present, "archive_mode") == "on",
@@ -121,6 +125,11 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool o
     }
     if (database.maxSizeGiB) {
         duties["reportDiskUsage"] = true;
+    }
+    if (database.sharding) {
+        duties["cluster"] = database.cluster;
+        // Patroni drops the slots that it does not know, also those of a move.
+        out["ignore_slots"] = Json::array({{{"type", "logical"}, {"plugin", "pgoutput"}}});
     }
     out[kDuties] = base::dumpJson(duties);
     return out;
@@ -147,7 +156,10 @@ bool asksForOnlyTls(const api::Database& database) {
 }  // namespace
 
 Json firstSettings(const ScalableApp& app) {
-    const Json created{{"locale", app.database->restore ? "" : app.database->locale}};
+    Json created{{"locale", app.database->restore ? "" : app.database->locale}};
+    if (app.database->sharding && !app.database->restore) {
+        created["sharded"] = true;
+    }
     Json origin{{kCreated, created}};
     origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
     Json out = settingsOf(app, origin, Json::object(), asksForOnlyTls(*app.database));
@@ -168,6 +180,11 @@ Json wantedSettings(const ScalableApp& app, const Observed& observed,
     }
     if (Json import = importSettings(app, observed); !import.is_null()) {
         duties["import"] = std::move(import);
+    }
+    if (app.database->sharding && clusterOf(app) == 0) {
+        duties["sharding"] = moverSettings(app, observed);
+        duties["sharding"]["createdSharded"] =
+            base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false);
     }
     if (const int64_t major = confirmedMajor(app, cluster, observed); major > 0) {
         duties["confirmedMajor"] = major;

@@ -44,7 +44,7 @@ struct Database {
 };
 
 Database look(const ScalableApp& app, const Observed& observed) {
-    auto children = childrenOf(observed, kDatabaseTier);
+    auto children = childrenOf(observed, memberTier(app));
     Database out{.workload = workloadOf(databaseName(app), children),
                  .cluster = databaseCluster(app, observed),
                  .members = app.database->replicas + 1};
@@ -386,7 +386,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     } else {
         out.conditions.push_back(replication(app, database));
         out.singlePoints =
-            sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, kDatabaseTier)));
+            sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, memberTier(app))));
     }
     if (!app.database->backup) {
         out.singlePoints.push_back({kDatabaseTier, "no backup",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/labels.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -10,6 +11,7 @@
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/migration/retry.h"
+#include "plan/migration/shards.h"
 #include "plan/migration/state.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
@@ -22,20 +24,28 @@ using base::Json;
 
 // Of earlier releases.
 constexpr size_t kMostKept = 10;
+constexpr int64_t kShardsAtOnce = 4;
 
 // Without `retries` it is the Job as operators made it that neither retried nor kept the log's end:
 // an upgrade of the operator must not make a failed Job look outdated, and so run it again.
-base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries) {
+base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries,
+                         std::optional<int64_t> shard = {}) {
+    auto settings = app.migration->settings;
+    settings.env = migrationEnvironment(app, shard);
     auto pod = taskPod(app, {.tier = kMigrationTier,
                              .command = app.migration->command,
                              .timeoutSeconds = app.migration->timeoutSeconds,
-                             .settings = app.migration->settings,
+                             .settings = settings,
                              .keepEndOfLog = retries.has_value(),
                              .direct = true});
     if (!pod) {
         return base::fail(pod.error().message);
     }
-    Json out = childOf(app, "batch/v1", "Job", migrationName(app), kMigrationTier);
+    Json out = childOf(app, "batch/v1", "Job",
+                       shard ? shardJobName(app, *shard) : migrationName(app), kMigrationTier);
+    if (shard) {
+        out["metadata"]["labels"][api::kRoleLabel] = kShardRole;
+    }
     if (retries) {
         out["metadata"]["annotations"][kRetriesAnnotation] = std::to_string(*retries);
     }
@@ -59,18 +69,21 @@ std::vector<const Json*> underWay(const ScalableApp&, const Observed& observed) 
 // What is done already, of whatever release.
 std::vector<const Json*> completed(const Observed& observed) {
     auto out = jobsOf(observed, kMigrationTier);
-    std::erase_if(out, [](const Json* job) { return endedAs(*job, "Complete") == nullptr; });
+    std::erase_if(out, [](const Json* job) {
+        return endedAs(*job, "Complete") == nullptr ||
+               job->at("metadata").at("labels").value(api::kRoleLabel, "") == kShardRole;
+    });
     out.resize(std::min(out.size(), kMostKept));
     return out;
 }
 
 // A Job's pod template cannot be changed, so one that failed or cannot start is replaced.
 bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& observed,
-                    TierIntents& out) {
+                    TierIntents& out, std::optional<int64_t> shard = {}) {
     if (endedAs(job, "Complete") != nullptr || isUnderWay(job, observed)) {
         return false;
     }
-    auto wanted = jobOf(app, retriesBefore(job));
+    auto wanted = jobOf(app, retriesBefore(job), shard);
     if (wanted && annotationOf(job, kHashAnnotation) != intentHash(*wanted)) {
         return true;
     }
@@ -80,6 +93,27 @@ bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& obs
         return false;
     }
     return retry && boundServersServe(app, observed);
+}
+
+// No further shard starts after a failure, so that a wrong migration reaches as few as possible.
+void migrateShards(const ScalableApp& app, const std::vector<ShardRun>& runs,
+                   const Observed& observed, TierIntents& out) {
+    int64_t room = kShardsAtOnce;
+    for (const auto& run : runs) {
+        if (run.job != nullptr && !isToBeReplaced(app, *run.job, observed, out, run.shard)) {
+            out.staying.push_back(run.job);
+        }
+        room -= run.hasFailed(observed) ? kShardsAtOnce : run.job != nullptr && !run.isDone();
+    }
+    if (room <= 0 || std::ranges::all_of(runs, &ShardRun::job) ||
+        earlierMigration(runs, observed) != nullptr || !boundServersServe(app, observed)) {
+        return;
+    }
+    for (const auto& run : runs) {
+        if (run.job == nullptr && room-- > 0) {
+            out.objects.push_back(jobOf(app, retriesSoFar(app), run.shard).value());
+        }
+    }
 }
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
@@ -93,10 +127,13 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     for (const auto* running : underWay(app, observed)) {
         out.staying.push_back(running);
     }
+    const auto runs = shardRuns(app, observed);
+    migrateShards(app, runs, observed, out);
     const auto* present = findChild(observed, "Job", migrationName(app));
     if (present == nullptr) {
         if (observed.assumeServing ||
-            (unfinishedMigration(observed) == nullptr && boundServersServe(app, observed))) {
+            (std::ranges::all_of(runs, &ShardRun::isDone) &&
+             unfinishedMigration(observed) == nullptr && boundServersServe(app, observed))) {
             out.objects.push_back(std::move(*job));
         }
     } else if (!isToBeReplaced(app, *present, observed, out)) {

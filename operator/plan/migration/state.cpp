@@ -1,10 +1,14 @@
 #include "plan/migration/state.h"
 
+#include <algorithm>
+
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
 #include "plan/common/release.h"
 #include "plan/migration/retry.h"
+#include "plan/migration/shards.h"
+#include "plan/sharding/map.h"
 
 namespace plan {
 namespace {
@@ -92,20 +96,55 @@ void tellProgress(const ScalableApp& app, const Json& job, const Observed& obser
     }
 }
 
+// False: no shard's Job is running or has failed.
+bool tellOfShards(const ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto runs = shardRuns(app, observed);
+    if (runs.empty()) {
+        return false;
+    }
+    const auto done = std::to_string(std::ranges::count_if(runs, &ShardRun::isDone)) + "/" +
+                      std::to_string(runs.size());
+    out.summary["shards"] = done;
+    auto told =
+        std::ranges::find_if(runs, [&](const auto& run) { return run.hasFailed(observed); });
+    if (told == runs.end()) {
+        told = std::ranges::find_if(
+            runs, [](const ShardRun& run) { return run.job != nullptr && !run.isDone(); });
+    }
+    if (told == runs.end()) {
+        return false;
+    }
+    tellProgress(app, *told->job, observed, out);
+    out.summary["retries"] = std::max(out.summary["retries"].get<int64_t>(), retriesSoFar(app));
+    out.progress = shardName(told->shard) + " " + out.progress + "; " + done + " shards are done";
+    if (out.cause) {
+        out.cause->part = shardName(told->shard);
+    }
+    if (out.cause && told->hasFailed(observed)) {
+        out.cause->detail +=
+            "; to resume there: kubectl delete job -n " + app.namespace_ + " " + told->name;
+    }
+    return true;
+}
+
+void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& out) {
+    if (const auto* job = findChild(observed, "Job", migrationName(app))) {
+        tellProgress(app, *job, observed, out);
+    } else if (const auto* earlier = unfinishedMigration(observed)) {
+        out.doing = "WaitingForEarlierMigration";
+        out.progress = waitsFor(app, *earlier);
+    } else {
+        const auto moving = textAt(app.lastStatus, "/sharding/move/name");
+        out.doing = "WaitingForServers";
+        out.progress = moving.empty() ? "waits for the servers that the application is bound to"
+                                      : "waits for the move of " + moving;
+    }
+}
+
 }  // namespace
 
 const Json* unfinishedMigration(const Observed& observed) {
-    for (const auto* job : jobsOf(observed, kMigrationTier)) {
-        if (!isFinished(*job)) {
-            return job;
-        }
-    }
-    for (const auto* child : childrenOf(observed, kMigrationTier)) {
-        if (textAt(*child, "/kind") == "Pod" && isActivePod(*child)) {
-            return child;
-        }
-    }
-    return nullptr;
+    return earlierMigration({}, observed);
 }
 
 TierState migrationState(const ScalableApp& app, const Observed& observed) {
@@ -113,14 +152,8 @@ TierState migrationState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.summary = {
         {"job", name}, {"retries", retriesSoFar(app)}, {"lastLogLines", keptLogLines(app)}};
-    if (const auto* job = findChild(observed, "Job", name)) {
-        tellProgress(app, *job, observed, out);
-    } else if (const auto* earlier = unfinishedMigration(observed)) {
-        out.doing = "WaitingForEarlierMigration";
-        out.progress = waitsFor(app, *earlier);
-    } else {
-        out.doing = "WaitingForServers";
-        out.progress = "waits for the servers that the application is bound to";
+    if (!tellOfShards(app, observed, out)) {
+        tellOfRelease(app, observed, out);
     }
     if (out.summary["retries"] == 0) {
         out.summary.erase("retries");

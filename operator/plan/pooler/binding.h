@@ -13,6 +13,8 @@
 namespace plan {
 
 inline constexpr const char* kPoolerTier = "pooler";
+// For the superuser, the agents, migrations and DATABASE_DIRECT_URL.
+inline constexpr int64_t kReservedConnections = 10;
 
 // Of its Deployment, its Service and its Secret.
 inline std::string poolerName(const api::ScalableApp& app) {

@@ -5,6 +5,7 @@
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
+#include "plan/sharding/clusters.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -23,6 +24,8 @@ Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             {"tlsRequired", tls && tls->required},
             {"writeHost", hostOf(app, databaseWriteName(app))},
             {"readHost", hostOf(app, databaseReadName(app))},
+            // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
+            {"secondHost", hostOf(app, databaseWriteName(forCluster(app, 1)))},
             {"tlsNames", tlsNamesOf(app, poolerName(app))}};
 }
 

@@ -20,8 +20,6 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kCondition = "PoolerReady";
-// For the superuser, the agents, migrations and DATABASE_DIRECT_URL.
-constexpr int64_t kReservedConnections = 10;
 
 bool wanted(const ScalableApp& app) {
     return app.database && app.database->pooler;
@@ -72,8 +70,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     if (out.problem) {
         return out;
     }
-    const Opening members{.ports = {kPatroniPort},
-                          .from = podsWith(selectorFor(app, kDatabaseTier))};
+    Opening members{.ports = {kPatroniPort}, .from = podsWith(selectorFor(app, kDatabaseTier))};
+    if (app.database->sharding) {
+        members.from.push_back(podsWith(selectorFor(app, kShardingTier)).front());
+    }
     out.objects = {
         serviceOf(app),
         closedTo(

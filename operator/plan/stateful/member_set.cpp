@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "plan/common/children.h"
+#include "plan/common/names.h"
 
 namespace plan {
 namespace {
@@ -76,8 +77,8 @@ Json setStatus(const MemberSet& set, const SetView& view, const std::string& pri
     const auto ready = view.statefulSet == nullptr
                            ? 0
                            : base::intAt(*view.statefulSet, "/status/readyReplicas").value_or(0);
-    Json out{{"name", set.name}, {"tier", set.tier}, {"id", set.id},
-             {"size", set.size}, {"ready", ready},   {"binding", set.binding}};
+    Json out{{"name", set.name}, {"tier", tierIn(set.tier)}, {"id", set.id},
+             {"size", set.size}, {"ready", ready},           {"binding", set.binding}};
     if (!primary.empty()) {
         out["primary"] = primary;
     }

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "plan/common/children.h"
+#include "plan/common/names.h"
 
 namespace plan {
 namespace {
@@ -81,7 +82,8 @@ int64_t largestGiB(const std::vector<const Json*>& claims) {
 void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
                  TierIntents& out) {
     for (const auto* claim : view.claims) {
-        if (!hasToGrow(*claim, set.storageGiB) || observed.refusedPatches.contains(set.tier)) {
+        if (!hasToGrow(*claim, set.storageGiB) ||
+            observed.refusedPatches.contains(tierIn(set.tier))) {
             continue;
         }
         Json sameClaim{
@@ -100,12 +102,12 @@ std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
                                    const Observed& observed) {
     bool small = std::any_of(view.claims.begin(), view.claims.end(),
                              [&](const Json* claim) { return hasToGrow(*claim, set.storageGiB); });
-    if (!small || !observed.refusedPatches.contains(set.tier)) {
+    if (!small || !observed.refusedPatches.contains(tierIn(set.tier))) {
         return std::nullopt;
     }
     return Cause{.reason = "VolumeCannotGrow",
                  .subject = "",
-                 .detail = observed.refusedPatches.at(set.tier) +
+                 .detail = observed.refusedPatches.at(tierIn(set.tier)) +
                            "; set `allowVolumeExpansion: true` in the StorageClass",
                  .since = "",
                  .needsHelp = true};

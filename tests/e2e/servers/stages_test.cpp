@@ -77,7 +77,7 @@ TEST_F(Stages, UpToTheCacheFailNobody) {
     expectNobodyFailed("a cache");
 }
 
-TEST_F(Stages, FromTheEdgesToAutomationFailNobody) {
+TEST_F(Stages, FromTheEdgesToShardsFailNobody) {
     reach("06-cdn.yaml", "CDN");
     EXPECT_EQ(entry(), "cdn");
     sendVisitors(kPatient);
@@ -109,6 +109,15 @@ TEST_F(Stages, FromTheEdgesToAutomationFailNobody) {
     }));
     EXPECT_TRUE(kubectl({"wait", "chaosschedule/shop-daily", "--for=condition=Scheduled"}).ok());
     expectNobodyFailed("logs and a schedule");
+    reach("11-sharding.yaml", "Sharded");
+    const auto split = plugin({"shards", "split", "shop"});
+    ASSERT_TRUE(split.ok()) << split.out << split.err;
+    sells("order-in-the-split", "shop-worker-orders-");
+    EXPECT_TRUE(eventually(240s, "the shards are placed",
+                           [&] { return conditionIs("shop", "ShardsPlaced", "True"); }));
+    EXPECT_NE(kubectl({"get", "--raw", shop("/orders?key=queued-order")}).out.find("\"shard\" : "),
+              std::string::npos);
+    expectNobodyFailed("shards");
     if (havePower()) {
         EXPECT_TRUE(buysInBrowser(power({"netns", "kn1"}).out,
                                   field("service", "shop", "/spec/clusterIP")));

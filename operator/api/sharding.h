@@ -1,0 +1,53 @@
+// What a spec says about the shards of its database.
+//
+//   std::optional<api::Sharding> sharding;
+//   api::readSharding(database, sharding);     // spec.database.sharding
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/fields.h"
+
+namespace api {
+
+inline constexpr int64_t kMostClusters = 16;
+inline constexpr int64_t kMostShards = 256;
+
+enum class ShardStrategy { ConsistentHashing, Modulo };
+
+struct ShardedTable {
+    std::string name;
+    std::string key;
+    bool operator==(const ShardedTable&) const = default;
+};
+
+struct ShardPlacement {
+    int64_t shard = 0;
+    int64_t cluster = 0;
+    bool dedicated = false;
+    bool operator==(const ShardPlacement&) const = default;
+};
+
+struct Sharding {
+    int64_t logicalShards = 0;
+    int64_t clusters = 1;
+    std::optional<int64_t> replicas;  // of each further cluster; empty: the database's
+    ShardStrategy strategy = ShardStrategy::ConsistentHashing;
+    std::vector<ShardedTable> tables;
+    std::vector<std::string> copiedTables;
+    std::vector<ShardPlacement> placement;
+    bool paused = false;
+    bool operator==(const Sharding&) const = default;
+};
+
+void readSharding(Fields& database, std::optional<Sharding>& out);
+
+// Rules on the whole resource, which depend on where the status says that the data is.
+void protectShards(Fields& root);
+
+}  // namespace api

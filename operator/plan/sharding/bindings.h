@@ -1,0 +1,33 @@
+// The variables with which an application reaches its shards. The operator cannot read or change a
+// Secret, so the kubelet puts the login into each URL.
+//
+//   plan::urlOf(app, "shop-pooler", "shard_3", "");
+//   // "postgresql://$(DATABASE_SHARD_USERNAME):$(DATABASE_SHARD_PASSWORD)@shop-pooler.ns.svc:5432/shard_3"
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+// "DATABASE_BILLING_URL", of "billing" and "URL".
+std::string variableOf(const std::string& name, const std::string& part);
+
+// `owner`: one of `database.databases`; empty: the application's own login.
+std::string urlOf(const api::ScalableApp& app, const std::string& service,
+                  const std::string& database, const std::string& owner);
+
+// A running application gets the variables only when every pooler has the names.
+bool shardsAreBound(const api::ScalableApp& app);
+
+// Whether one of `database.databases` is bound through the pooler, so that it can move.
+bool isRouted(const api::ScalableApp& app, const std::string& database);
+
+std::vector<Binding> shardBindings(const api::ScalableApp& app);
+
+}  // namespace plan

@@ -1,0 +1,138 @@
+#include "plan/sharding/map.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace plan {
+namespace {
+
+constexpr const char* kPrefix = "shard_";
+constexpr int64_t kUnplaced = -1;
+
+struct Share {
+    int64_t cluster = 0;
+    int64_t pinned = 0;
+    int64_t held = 0;  // including the pinned ones
+    int64_t room = 0;  // for shards that are not pinned
+};
+
+// Equal shares, as far as pinned shards allow. The odd ones go to clusters that already have them.
+void giveRoom(std::vector<Share>& shares, int64_t count) {
+    for (; count > 0; --count) {
+        auto rank = [](const Share& share) {
+            const int64_t total = share.pinned + share.room;
+            return std::tuple(total, share.held <= total);
+        };
+        ++std::ranges::min_element(shares, {}, rank)->room;
+    }
+}
+
+void deal(std::vector<Share>& shares, const std::vector<int64_t>& now, std::vector<int64_t>& out) {
+    for (size_t shard = 0; shard < out.size(); ++shard) {
+        const auto own = std::ranges::find(shares, now[shard], &Share::cluster);
+        if (out[shard] == kUnplaced && own != shares.end()) {
+            ++own->held;
+        }
+    }
+    giveRoom(shares, std::ranges::count(out, kUnplaced));
+    for (const bool stays : {true, false}) {
+        for (size_t shard = 0; shard < out.size(); ++shard) {
+            const auto share = std::ranges::find_if(shares, [&](const Share& one) {
+                return one.room > 0 && (!stays || one.cluster == now[shard]);
+            });
+            if (out[shard] == kUnplaced && share != shares.end()) {
+                out[shard] = share->cluster;
+                --share->room;
+            }
+        }
+    }
+}
+
+}  // namespace
+
+std::string shardName(int64_t number) {
+    return kPrefix + std::to_string(number);
+}
+
+bool isShard(const std::string& name) {
+    return name.starts_with(kPrefix);
+}
+
+ShardMap shardMapOf(const base::Json& status) {
+    ShardMap out;
+    for (const auto& item : base::arrayAt(status, "/sharding/shards")) {
+        out.push_back({.name = base::textAt(item, "/name"),
+                       .cluster = base::intAt(item, "/cluster"),
+                       .inApp = item.contains("inApp"),
+                       .moves = base::intAt(item, "/moves").value_or(0),
+                       .sizeMiB = base::intAt(item, "/sizeMiB"),
+                       .transactionsPerSecond = base::intAt(item, "/transactionsPerSecond")});
+    }
+    return out;
+}
+
+const Shard* findShard(const ShardMap& map, const std::string& name) {
+    const auto found = std::ranges::find(map, name, &Shard::name);
+    return found == map.end() ? nullptr : &*found;
+}
+
+std::vector<int64_t> placeShards(const api::Sharding& sharding, const ShardMap& map) {
+    std::vector<int64_t> out(static_cast<size_t>(sharding.logicalShards), kUnplaced);
+    std::vector<Share> shares;
+    for (int64_t cluster = 0; cluster < sharding.clusters; ++cluster) {
+        Share share{.cluster = cluster};
+        bool dedicated = false;
+        for (const auto& pin : sharding.placement) {
+            if (pin.cluster == cluster) {
+                out.at(static_cast<size_t>(pin.shard)) = cluster;
+                share.held = ++share.pinned;
+                dedicated = dedicated || pin.dedicated;
+            }
+        }
+        if (!dedicated) {
+            shares.push_back(share);
+        }
+    }
+    std::vector<int64_t> now(out.size(), kUnplaced);
+    for (size_t shard = 0; shard < out.size(); ++shard) {
+        if (out[shard] == kUnplaced && sharding.strategy == api::ShardStrategy::Modulo) {
+            out[shard] = shares.at(shard % shares.size()).cluster;
+        }
+        if (shard < map.size() && isShard(map[shard].name) && !map[shard].inApp) {
+            now[shard] = map[shard].cluster.value_or(kUnplaced);
+        }
+    }
+    deal(shares, now, out);
+    return out;
+}
+
+std::map<std::string, int64_t> targetsOf(const api::Database& database, const ShardMap& map) {
+    std::map<std::string, int64_t> out;
+    int64_t number = 0;
+    for (const int64_t cluster : placeShards(*database.sharding, map)) {
+        out[shardName(number++)] = cluster;
+    }
+    for (const auto& one : map) {
+        if (!isShard(one.name)) {
+            out[one.name] = 0;
+        }
+    }
+    for (const auto& one : database.objects.databases) {
+        if (one.cluster) {
+            out[one.name] = *one.cluster;
+        }
+    }
+    return out;
+}
+
+std::string someNames(const std::vector<std::string>& names) {
+    constexpr size_t kMost = 16;
+    std::string out;
+    for (size_t i = 0; i < std::min(names.size(), kMost); ++i) {
+        out += (i == 0 ? "" : ", ") + names[i];
+    }
+    return names.size() > kMost ? out + " and " + std::to_string(names.size() - kMost) + " more"
+                                : out;
+}
+
+}  // namespace plan

@@ -1,0 +1,102 @@
+#include "plan/sharding/mover.h"
+
+#include <algorithm>
+
+#include "plan/common/job_runs.h"
+#include "plan/common/release.h"
+#include "plan/database/bundle.h"
+#include "plan/diff.h"
+#include "plan/migration/state.h"
+#include "plan/pooler/binding.h"
+#include "plan/sharding/bindings.h"
+#include "plan/sharding/clusters.h"
+#include "plan/sharding/map.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// None while the map is unknown: the fewest moves depend on where the shards are.
+Json targetsFor(const ScalableApp& app, const Observed& observed) {
+    const auto map = shardMapOf(app.lastStatus);
+    Json out = Json::object();
+    if (map.empty()) {
+        return out;
+    }
+    for (const auto& [name, cluster] : targetsOf(*app.database, map)) {
+        const auto* known = findShard(map, name);
+        const bool stays =
+            !isShard(name) &&
+            (known == nullptr || (known->cluster == 0 && hasDirectClients(name, observed)));
+        out[name] = stays ? 0 : cluster;
+    }
+    return out;
+}
+
+Json tablesOf(const api::Sharding& sharding) {
+    Json out{{"sharded", Json::array()}, {"copied", sharding.copiedTables}};
+    for (const auto& table : sharding.tables) {
+        out["sharded"].push_back({{"name", table.name}, {"key", table.key}});
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string migrationToWaitFor(const ScalableApp& app, const Observed& observed) {
+    if (!mayRollOut(app, observed)) {
+        return migrationName(app);
+    }
+    return unfinishedMigration(observed) == nullptr ? "" : "an earlier migration";
+}
+
+bool hasDirectClients(const std::string& database, const Observed& observed) {
+    const auto url = variableOf(database, "URL");
+    return std::ranges::any_of(observed.children, [&](const Json& child) {
+        const auto& variables = base::arrayAt(child, "/spec/containers/0/env");
+        return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
+               std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
+                   return base::viewAt(variable, "/name") == url && variable.contains("valueFrom");
+               });
+    });
+}
+
+int64_t connectionsPerPooler(const api::Database& database) {
+    return (maxConnections(database) - kReservedConnections) / database.pooler->replicas;
+}
+
+Json moverSettings(const ScalableApp& app, const Observed& observed) {
+    const auto& database = *app.database;
+    Json out{{"logicalShards", database.sharding->logicalShards},
+             {"target", targetsFor(app, observed)},
+             {"tables", tablesOf(*database.sharding)},
+             {"extensions", database.objects.extensions},
+             {"paused", database.sharding->paused},
+             {"hold", migrationToWaitFor(app, observed)},
+             {"backups", database.backup.has_value()},
+             {"connections", connectionsPerPooler(database)},
+             {"ready", Json::array()},
+             {"accepting", Json::array()}};
+    auto clusters = furtherClusters(app, observed);
+    clusters.insert(0);
+    for (const int64_t number : clusters) {
+        const auto cluster = forCluster(app, number);
+        out["hosts"][std::to_string(number)] = {{"write", hostOf(app, databaseWriteName(cluster))},
+                                                {"read", hostOf(app, databaseReadName(cluster))}};
+        const auto* before = clusterStatus(app.lastStatus, number);
+        if (before == nullptr || !base::boolAt(*before, "/ready").value_or(false)) {
+            continue;
+        }
+        out["ready"].push_back(number);
+        if (!database.backup || base::at(cluster.lastStatus, "/backup/last") != nullptr) {
+            out["accepting"].push_back(number);
+        }
+    }
+    const std::string id = intentHash(out);
+    out["id"] = id;
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,250 @@
+#include "plan/sharding/progress.h"
+
+#include <algorithm>
+
+#include "api/condition.h"
+#include "base/text.h"
+#include "plan/database/observed.h"
+#include "plan/sharding/mover.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using std::to_string;
+
+constexpr int64_t kInApp = -1;  // in the tag; below it: nowhere
+constexpr size_t kLongestName = 63;
+constexpr size_t kLongestMessage = 400;
+constexpr size_t kMostDatabases = 64;
+constexpr size_t kMostKept = 8;
+
+// A pod's answer enters the status only within the bounds of the schema.
+std::string lineAt(const Json& object, const char* pointer, size_t longest = kLongestName) {
+    return base::oneLine(base::textAt(object, pointer)).substr(0, longest);
+}
+
+std::optional<int64_t> countIn(const Json& object, const std::string& pointer) {
+    const auto value = base::intAt(object, pointer);
+    return value && *value >= 0 ? value : std::nullopt;
+}
+
+std::optional<int64_t> clusterIn(const Json& object, const std::string& pointer) {
+    const auto value = countIn(object, pointer);
+    return value && *value < api::kMostClusters ? value : std::nullopt;
+}
+
+// A database is listed once the poolers have it, because that changes its binding.
+ShardMap mapIn(const ScalableApp& app, const Json& tag, const Json& load, bool routed) {
+    ShardMap out;
+    for (int64_t number = 0; number < app.database->sharding->logicalShards; ++number) {
+        const auto place = "/shards/" + to_string(number);
+        const bool inApp = base::intAt(tag, place) == kInApp;
+        out.push_back({.name = shardName(number),
+                       .cluster = inApp ? 0 : clusterIn(tag, place),
+                       .inApp = inApp,
+                       .moves = std::max<int64_t>(
+                                    countIn(tag, "/epochs/" + to_string(number)).value_or(0), 1) -
+                                1});
+    }
+    const auto before = shardMapOf(app.lastStatus);
+    const Json databases = tag.value("databases", Json::object());
+    const size_t most = out.size() + kMostDatabases;
+    for (const auto& [name, cluster] : databases.items()) {
+        if ((routed || findShard(before, name) != nullptr) && out.size() < most &&
+            name.size() <= kLongestName && !isShard(name)) {
+            out.push_back({.name = name, .cluster = clusterIn(cluster, "")});
+        }
+    }
+    for (auto& one : out) {
+        one.sizeMiB = countIn(load, "/sizeMiB/" + one.name);
+        one.transactionsPerSecond = countIn(load, "/rate/" + one.name);
+    }
+    return out;
+}
+
+Json statusOf(const Shard& shard, std::optional<int64_t> target) {
+    Json out{{"name", shard.name}};
+    for (const auto& [field, value] :
+         {std::pair{"cluster", shard.cluster}, std::pair{"target", target},
+          std::pair{"sizeMiB", shard.sizeMiB},
+          std::pair{"transactionsPerSecond", shard.transactionsPerSecond}}) {
+        if (value) {
+            out[field] = *value;
+        }
+    }
+    if (shard.inApp) {
+        out["inApp"] = true;
+    }
+    if (shard.moves > 0) {
+        out["moves"] = shard.moves;
+    }
+    return out;
+}
+
+void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
+    if (const auto to = clusterIn(tag, "/move/to")) {
+        out.summary["move"] = {
+            {"name", lineAt(tag, "/move/name")}, {"to", *to}, {"step", lineAt(tag, "/move/step")}};
+    }
+    const auto* before = base::at(app.lastStatus, "/sharding/lastMove");
+    if (const auto to = clusterIn(tag, "/last/cluster")) {
+        const auto seconds = countIn(tag, "/last/seconds").value_or(0);
+        const auto pause = countIn(tag, "/last/pauseMilliseconds").value_or(0);
+        const Json last{{"name", lineAt(tag, "/last/name")},
+                        {"to", *to},
+                        {"seconds", seconds},
+                        {"pauseMilliseconds", pause}};
+        out.summary["lastMove"] = last;
+        if (before == nullptr || *before != last) {
+            out.events.push_back({.reason = "ShardMoved",
+                                  .action = "Move",
+                                  .note = "sharding: " + lineAt(tag, "/last/name") +
+                                          " moved to cluster " + to_string(*to) + " in " +
+                                          to_string(seconds) + " s, with a pause of " +
+                                          to_string(pause) + " ms"});
+        }
+    } else if (before != nullptr) {
+        out.summary["lastMove"] = *before;
+    }
+    for (const auto& kept : base::arrayAt(tag, "/kept")) {
+        if (out.summary["keptCopies"].size() < kMostKept) {
+            out.summary["keptCopies"].push_back(
+                {{"name", lineAt(kept, "/name")},
+                 {"cluster", clusterIn(kept, "/cluster").value_or(0)},
+                 {"why", lineAt(kept, "/why", kLongestMessage)}});
+        }
+    }
+}
+
+ExtraCondition notPlaced(const char* reason, std::string message) {
+    return {.type = kPlacedCondition, .reason = reason, .message = std::move(message)};
+}
+
+ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
+                            const std::vector<const Shard*>& pending, const std::string& left) {
+    if (app.database->sharding->paused) {
+        return notPlaced("MovesPaused", "`database.sharding.paused` is true; " + left);
+    }
+    if (const auto hold = base::textAt(report.settings, "/hold"); !hold.empty()) {
+        return notPlaced("WaitingForMigration",
+                         "no shard moves until " + hold + " is done; " + left);
+    }
+    const auto& next = *pending.front();
+    const auto target = base::intAt(report.settings, "/target/" + next.name);
+    const auto& accepting = report.settings.at("accepting");
+    if (!target ||
+        std::find(accepting.begin(), accepting.end(), Json(*target)) == accepting.end()) {
+        return notPlaced("WaitingForCluster",
+                         next.name + " moves when its cluster is ready" +
+                             (app.database->backup ? " and has a backup; " : "; ") + left);
+    }
+    return notPlaced("Moving", next.needsMoveTo(*target)
+                                   ? left
+                                   : next.name + " moves when every pod uses the pooler for it");
+}
+
+ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const Json& summary,
+                      std::vector<const Shard*> pending) {
+    const auto verb = [&](const char* name) {
+        return std::string("kubectl scalableapp shards ") + name + " " + app.name + " -n " +
+               app.namespace_;
+    };
+    if (report.tag.is_null()) {
+        auto out = notPlaced("MoverSilent", "the primary of cluster 0 has not reported the shards");
+        out.unknown = true;
+        return out;
+    }
+    if (auto problem = lineAt(report.tag, "/problem", kLongestMessage); !problem.empty()) {
+        return notPlaced("MoveBlocked", std::move(problem));
+    }
+    const bool awaitsSplit =
+        !base::boolAt(report.tag, "/split").value_or(false) &&
+        std::erase_if(pending, [](const Shard* one) { return one->inApp; }) > 0;
+    const auto left = to_string(pending.size()) + " to move";
+    if (summary.contains("move")) {
+        return notPlaced("Moving", base::textAt(summary, "/move/name") + " to cluster " +
+                                       to_string(*base::intAt(summary, "/move/to")) + ": " +
+                                       base::textAt(summary, "/move/step") + "; " + left);
+    }
+    if (!pending.empty()) {
+        return whileWaiting(app, report, pending, left);
+    }
+    if (awaitsSplit) {
+        return notPlaced(
+            "AwaitingSplit",
+            "every name leads to `app`; when all processes route by key: " + verb("split"));
+    }
+    if (summary.contains("keptCopies")) {
+        return notPlaced("CopyKept",
+                         "the old copy of " + base::textAt(summary, "/keptCopies/0/name") +
+                             " is kept, because " + base::textAt(summary, "/keptCopies/0/why") +
+                             "; to drop it: " + verb("discard"));
+    }
+    if (!report.current || base::boolAt(report.tag, "/oldCopies").value_or(false)) {
+        return notPlaced("Moving", "waiting for the mover to confirm, and to drop old copies");
+    }
+    return {.type = kPlacedCondition,
+            .value = true,
+            .reason = "Placed",
+            .message = "every shard is on its cluster"};
+}
+
+}  // namespace
+
+MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
+    MoverReport out{
+        .settings = moverSettings(app, observed), .tag = {}, .map = shardMapOf(app.lastStatus)};
+    const auto cluster = databaseCluster(app, observed);
+    const auto* primary = cluster.primary();
+    const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/shards");
+    if (tag == nullptr || !tag->is_object()) {
+        return out;
+    }
+    out.tag = *tag;
+    const auto count = app.database->sharding->logicalShards;
+    if (std::ssize(base::arrayAt(*tag, "/shards")) == count) {
+        const auto* databases = base::at(*tag, "/databases");
+        out.current = base::textAt(*tag, "/id") == base::textAt(out.settings, "/id");
+        out.routed = base::intAt(*tag, "/routed") ==
+                     count + (databases == nullptr ? 0 : std::ssize(*databases));
+        out.map = mapIn(app, *tag, primary->duties.value("shardLoad", Json()), out.routed);
+    }
+    return out;
+}
+
+void reportShards(const ScalableApp& app, const MoverReport& report, TierState& out) {
+    const auto targets = targetsOf(*app.database, report.map);
+    std::vector<const Shard*> pending;
+    for (const auto& one : report.map) {
+        const auto target = targets.contains(one.name) ? targets.at(one.name) : 0;
+        const bool moves = one.needsMoveTo(target);
+        out.summary["shards"].push_back(
+            statusOf(one, moves ? std::optional(target) : std::nullopt));
+        if (moves) {
+            pending.push_back(&one);
+        }
+    }
+    reportMoves(app, report.tag, out);
+    const bool holdsData = std::ranges::any_of(report.map, [](const Shard& one) {
+        return one.cluster && (isShard(one.name) ? !one.inApp : one.cluster != 0);
+    });
+    if (holdsData || out.summary.contains("move") ||
+        base::boolAt(report.tag, "/split").value_or(false)) {
+        out.summary["holdsData"] = true;
+    }
+    auto condition = placed(app, report, out.summary, std::move(pending));
+    const auto* before = api::findCondition(app.conditions, kPlacedCondition);
+    const bool wrong =
+        (condition.reason == "MoveBlocked" && report.routed) || condition.reason == "CopyKept";
+    if (wrong && (before == nullptr || before->reason != condition.reason)) {
+        out.events.push_back({.warning = true,
+                              .reason = condition.reason,
+                              .action = "Move",
+                              .note = "sharding: " + condition.message});
+    }
+    out.conditions.push_back(std::move(condition));
+}
+
+}  // namespace plan

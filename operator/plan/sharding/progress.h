@@ -1,0 +1,34 @@
+// What the mover has reported, as the status of the shards and the condition ShardsPlaced.
+//
+//   const plan::MoverReport report = plan::moverReport(app, observed);
+//   plan::reportShards(app, report, state);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/sharding/map.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+inline constexpr const char* kPlacedCondition = "ShardsPlaced";
+
+struct MoverReport {
+    base::Json settings;   // that it should have
+    base::Json tag;        // null: cluster 0 has no primary, or its mover has not begun
+    ShardMap map;          // that of the last status if there is no tag
+    bool current = false;  // it acts on `settings`
+    bool routed = false;   // every pooler has every name
+};
+
+MoverReport moverReport(const api::ScalableApp& app, const Observed& observed);
+
+// Adds the shards and the moves to the summary, the condition and its events.
+void reportShards(const api::ScalableApp& app, const MoverReport& report, TierState& out);
+
+}  // namespace plan

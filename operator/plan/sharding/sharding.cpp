@@ -1,0 +1,170 @@
+#include "plan/sharding/sharding.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "plan/backup/backup.h"
+#include "plan/common/children.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/database/database.h"
+#include "plan/database/names.h"
+#include "plan/database/observed.h"
+#include "plan/sharding/bindings.h"
+#include "plan/sharding/clusters.h"
+#include "plan/sharding/progress.h"
+#include "plan/sharding/state.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using Series = std::map<std::string, double>;
+
+// What each cluster consists of.
+const std::vector<Tier>& parts() {
+    static const std::vector<Tier> kParts{databaseTier(), backupTier()};
+    return kParts;
+}
+
+bool wanted(const ScalableApp& app) {
+    return app.database && app.database->sharding;
+}
+
+template <class Item>
+void append(std::vector<Item> from, std::vector<Item>& to) {
+    std::ranges::move(from, std::back_inserter(to));
+}
+
+// Without its Secrets: they are those of cluster 0.
+void add(TierIntents part, TierIntents& out) {
+    append(std::move(part.objects), out.objects);
+    append(std::move(part.commands), out.commands);
+    append(std::move(part.annotations), out.annotations);
+    append(std::move(part.patches), out.patches);
+    append(std::move(part.replaced), out.replaced);
+    append(std::move(part.staying), out.staying);
+    sooner(out.requeueAfter, part.requeueAfter);
+    if (!out.problem) {
+        out.problem = std::move(part.problem);
+    }
+}
+
+// As for cluster 0, what Patroni has noted about a cluster's data stays as long as its PVCs do.
+std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+    std::vector<const Json*> out;
+    if (childrenOf(observed, kShardingTier).empty()) {
+        return out;
+    }
+    ScalableApp cluster;
+    cluster.name = app.name;
+    auto& number = cluster.database.emplace().cluster;
+    for (number = 1; number < api::kMostClusters; ++number) {
+        append(parts().front().lingering(cluster, observed), out);
+    }
+    return out;
+}
+
+TierIntents intents(const ScalableApp& app, const Observed& observed) {
+    TierIntents out;
+    out.staying = lingering(app, observed);
+    for (const int64_t number : furtherClusters(app, observed)) {
+        const auto cluster = forPlanning(app, number, observed);
+        for (const auto& part : parts()) {
+            if (part.wanted(cluster)) {
+                add(part.intents(cluster, observed), out);
+            }
+        }
+    }
+    return out;
+}
+
+// Cluster 0 is polled for the mover's report, under the same ids as by the database tier.
+std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
+    auto out = databasePolls(app, observed);
+    for (const int64_t number : furtherClusters(app, observed)) {
+        const auto cluster = forCluster(app, number);
+        for (const auto& part : parts()) {
+            if (part.wanted(cluster)) {
+                append(part.polls(cluster, observed), out);
+            }
+        }
+    }
+    return out;
+}
+
+std::optional<Hop> hop(const HopEvidence& seen) {
+    if (base::at(seen.app, "/status/sharding") == nullptr) {
+        return std::nullopt;
+    }
+    const auto* ready = api::findCondition(seen.conditions, kShardsCondition);
+    return Hop{.name = "shards",
+               .detail = base::textAt(seen.app, "/status/sharding/summary"),
+               .works = ready != nullptr && ready->status == api::kTrue};
+}
+
+Series byShard(const Json& status, const char* field, double factor = 1) {
+    Series out;
+    for (const auto& item : base::arrayAt(status, "/sharding/shards")) {
+        if (const auto value = base::intAt(item, field)) {
+            out[base::textAt(item, "/name")] = static_cast<double>(*value) * factor;
+        }
+    }
+    return out;
+}
+
+Series lastPause(const Json& status) {
+    const auto pause = base::intAt(status, "/sharding/lastMove/pauseMilliseconds");
+    return pause ? Series{{"", static_cast<double>(*pause) / 1000}} : Series{};
+}
+
+std::vector<StatusMetric> statusMetrics() {
+    return {{"scalableapp_shard_cluster", "The number of the cluster that has the shard.", "shard",
+             [](const Json& status) { return byShard(status, "/cluster"); }},
+            {"scalableapp_shard_target_cluster",
+             "The cluster that the shard has to move to; absent if it stays.", "shard",
+             [](const Json& status) { return byShard(status, "/target"); }},
+            {"scalableapp_shard_size_bytes", "The size of the shard, within 5 percent.", "shard",
+             [](const Json& status) { return byShard(status, "/sizeMiB", 0x1p20); }},
+            {"scalableapp_shard_transactions_per_second",
+             "Transactions of the shard on its primary, within 25 percent.", "shard",
+             [](const Json& status) { return byShard(status, "/transactionsPerSecond"); }},
+            {"scalableapp_shard_last_pause_seconds",
+             "How long the last move paused the clients of its shard.", "", lastPause}};
+}
+
+}  // namespace
+
+Tier shardingTier() {
+    return {
+        .name = kShardingTier,
+        .condition = kShardsCondition,
+        .field = "database.sharding",
+        .alsoSets = {kPlacedCondition, kShardsReplicated, kShardsBackedUp},
+        .wanted = wanted,
+        .intents = intents,
+        .state = shardingState,
+        .lingering = lingering,
+        .hop = hop,
+        .probePort = "patroni",
+        .polls = polls,
+        .conditionMetrics = {{kShardsCondition, "scalableapp_shards_ready",
+                              "1 while every shard accepts writes."},
+                             {kPlacedCondition, "scalableapp_shards_placed",
+                              "1 while every shard is on its cluster, and no old copy is left."},
+                             {kShardsBackedUp, "scalableapp_shards_backed_up",
+                              "1 while the backups of every further cluster work."}},
+        .statusMetrics = statusMetrics(),
+        .bindings = shardBindings,
+        .remedies = {
+            {"MoveBlocked", "correct what the message names; the moves then go on by themselves"},
+            {"AwaitingSplit", "see what it needs: kubectl scalableapp shards check $APP -n $NS"},
+            {"CopyKept", "to drop it: kubectl scalableapp shards discard $APP -n $NS"},
+            {"MovesPaused", "set `database.sharding.paused` to false"},
+            {"MoverSilent",
+             "if the database has a primary: kubectl scalableapp restart $APP -n $NS --tier "
+             "database"}}};
+}
+
+}  // namespace plan

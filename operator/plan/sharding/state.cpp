@@ -1,0 +1,241 @@
+#include "plan/sharding/state.h"
+
+#include <algorithm>
+
+#include "api/condition.h"
+#include "plan/backup/state.h"
+#include "plan/common/requeue.h"
+#include "plan/database/sets.h"
+#include "plan/database/state.h"
+#include "plan/sharding/bindings.h"
+#include "plan/sharding/clusters.h"
+#include "plan/sharding/mover.h"
+#include "plan/sharding/progress.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using std::to_string;
+using namespace std::chrono_literals;
+
+std::string nameOf(int64_t cluster) {
+    return "cluster " + to_string(cluster);
+}
+
+std::vector<std::string> namesOn(const ShardMap& map, int64_t cluster) {
+    std::vector<std::string> out;
+    for (const auto& one : map) {
+        if (one.cluster == cluster) {
+            out.push_back(one.name);
+        }
+    }
+    return out;
+}
+
+// One condition stands for all further clusters, and tells of the first that fails it.
+void join(const char* type, int64_t cluster, ExtraCondition own, TierState& out) {
+    own.type = type;
+    own.message = own.value ? "in every further cluster" : nameOf(cluster) + ": " + own.message;
+    const auto found = std::ranges::find(out.conditions, own.type, &ExtraCondition::type);
+    if (found == out.conditions.end()) {
+        out.conditions.push_back(std::move(own));
+    } else if (!own.value && (found->value || (found->unknown && !own.unknown))) {
+        *found = std::move(own);
+    }
+}
+
+void followTiming(const TierState& part, TierState& out) {
+    sooner(out.requeueAfter, part.requeueAfter);
+    sooner(out.pollEvery, part.pollEvery);
+}
+
+Json reportBackups(const ScalableApp& cluster, const Observed& observed, TierState& out) {
+    auto state = backupState(cluster, observed);
+    join(kShardsBackedUp, clusterOf(cluster),
+         {.type = "",
+          .value = state.serving,
+          .reason = state.serving ? "Serving"
+                    : state.cause ? state.cause->reason
+                                  : state.doing,
+          .message = state.cause ? state.cause->text("backup") : state.progress,
+          .unknown = !state.serving && !state.cause},
+         out);
+    for (const auto& condition : state.conditions) {
+        join(kShardsBackedUp, clusterOf(cluster), condition, out);
+    }
+    followTiming(state, out);
+    return std::move(state.summary);
+}
+
+void reportMembers(const ScalableApp& app, int64_t number, const TierState& state, TierState& out) {
+    for (auto set : state.sets) {
+        set["binding"] = applicationBindingName(app);
+        out.sets.push_back(std::move(set));
+    }
+    out.operations.insert(out.operations.end(), state.operations.begin(), state.operations.end());
+    out.events.insert(out.events.end(), state.events.begin(), state.events.end());
+    for (const auto& condition : state.conditions) {
+        join(kShardsReplicated, number, condition, out);
+    }
+    // The database tier already says if there is no backup.
+    if (out.singlePoints.empty() && !state.singlePoints.empty() &&
+        state.singlePoints.front().what != "no backup") {
+        const auto& point = state.singlePoints.front();
+        out.singlePoints.push_back({kShardingTier, nameOf(number) + ": " + point.what, point.why});
+    }
+    if (state.cause && (!out.cause || (out.cause->starting && !state.cause->starting))) {
+        out.cause = state.cause;
+        out.cause->part = nameOf(number);
+    }
+    if (!state.settled && out.doing.empty()) {
+        out.doing = state.doing.empty() ? "WaitingForPods" : state.doing;
+        out.progress = nameOf(number) + ": " + state.progress;
+    }
+    followTiming(state, out);
+}
+
+// A cluster that has never had a primary cannot answer the mover, and cannot have data either.
+bool isEmpty(int64_t number, const TierState& state, const MoverReport& report) {
+    const auto& empty = base::arrayAt(report.tag, "/empty");
+    return report.current && namesOn(report.map, number).empty() &&
+           base::intAt(report.tag, "/move/to") != number &&
+           (std::find(empty.begin(), empty.end(), Json(number)) != empty.end() ||
+            !state.summary.contains("timeline"));
+}
+
+// Returns the names that cannot be written.
+std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& observed,
+                                        const MoverReport& report, TierState& out) {
+    std::vector<std::string> unavailable;
+    auto numbers = furtherClusters(app, observed);
+    numbers.insert(0);
+    for (const int64_t number : numbers) {
+        const auto cluster = number == 0 ? app : forPlanning(app, number, observed);
+        const auto state = databaseState(cluster, observed);
+        Json item{{"number", number},
+                  {"name", databaseName(cluster)},
+                  {"ready", state.serving && state.settled}};
+        if (!state.serving) {
+            std::ranges::copy(namesOn(report.map, number), std::back_inserter(unavailable));
+        }
+        if (number != 0) {
+            reportMembers(app, number, state, out);
+            item["database"] = state.summary;
+        }
+        if (number != 0 && app.database->backup) {
+            item["backup"] = reportBackups(cluster, observed, out);
+        }
+        if (number >= app.database->sharding->clusters && isEmpty(number, state, report)) {
+            item["empty"] = true;
+        }
+        out.summary["clusters"].push_back(std::move(item));
+    }
+    return unavailable;
+}
+
+// Each name needs one connection from each pooler at least.
+std::optional<Cause> tooFewConnections(const api::Database& database, const ShardMap& map) {
+    std::map<int64_t, int64_t> wanted;
+    for (const auto& [name, cluster] : targetsOf(database, map)) {
+        ++wanted[cluster];
+    }
+    for (const auto& [cluster, count] : wanted) {
+        const int64_t needed = std::max(count, std::ssize(namesOn(map, cluster))) +
+                               (cluster == 0 ? database.pooler->poolSize : 0);
+        if (needed > connectionsPerPooler(database)) {
+            return Cause{.reason = "PoolTooLarge",
+                         .part = nameOf(cluster),
+                         .subject = "",
+                         .detail =
+                             "its shards need more connections than it has: set "
+                             "`max_connections` in `database.parameters` to at least " +
+                             to_string(needed * database.pooler->replicas + kReservedConnections),
+                         .since = "",
+                         .needsHelp = true};
+        }
+    }
+    return std::nullopt;
+}
+
+void reportUnavailable(const std::vector<std::string>& names, TierState& out) {
+    const auto text = "no writes to " + someNames(names);
+    out.serving = false;
+    out.progress = text + (out.progress.empty() ? "" : "; " + out.progress);
+    out.doing = out.doing.empty() ? "WaitingForPrimary" : out.doing;
+    if (out.cause) {
+        out.cause->detail = text + (out.cause->detail.empty() ? "" : "; " + out.cause->detail);
+    }
+}
+
+void warnOfBackups(const ScalableApp& app, TierState& out) {
+    const auto now = std::ranges::find(out.conditions, kShardsBackedUp, &ExtraCondition::type);
+    const auto* before = api::findCondition(app.conditions, kShardsBackedUp);
+    if (now != out.conditions.end() && !now->value && !now->unknown &&
+        (before == nullptr || before->reason != now->reason)) {
+        out.events.push_back(
+            {.warning = true, .reason = now->reason, .action = "Backup", .note = now->message});
+    }
+}
+
+// A migration gets its addresses from the last status, which must be from after the last move.
+void holdMigration(const ScalableApp& app, const MoverReport& report, TierState& out) {
+    const auto hold = base::textAt(report.settings, "/hold");
+    const bool held = !hold.empty() && report.routed && base::textAt(report.tag, "/held") == hold;
+    if (held) {
+        out.summary["heldFor"] = hold;
+    }
+    out.preparing = !held || base::textAt(app.lastStatus, "/sharding/heldFor") != hold;
+}
+
+}  // namespace
+
+TierState shardingState(const ScalableApp& app, const Observed& observed) {
+    const auto report = moverReport(app, observed);
+    const auto& sharding = *app.database->sharding;
+    TierState out;
+    auto unavailable = reportClusters(app, observed, report, out);
+    reportShards(app, report, out);
+    warnOfBackups(app, out);
+    holdMigration(app, report, out);
+    const auto shards = to_string(sharding.logicalShards) + " shards";
+    const auto clusters = out.summary["clusters"].size();
+    out.summary["summary"] =
+        shards + " on " + to_string(clusters) + (clusters == 1 ? " cluster" : " clusters");
+    out.summary["bound"] = shardsAreBound(app) || report.routed;
+    if (report.routed || base::at(app.lastStatus, "/sharding/named") != nullptr) {
+        out.summary["named"] = true;
+    }
+    out.serving = out.summary.contains("named");
+    for (const auto& one : report.map) {
+        if (!one.cluster && out.serving) {
+            unavailable.push_back(one.name);
+        }
+    }
+    if (!unavailable.empty()) {
+        reportUnavailable(unavailable, out);
+    } else if (out.doing.empty() && (!out.serving || !shardsAreBound(app))) {
+        out.doing = "CreatingShards";
+        out.progress = out.conditions.back().message;
+    }
+    if (auto problem = tooFewConnections(*app.database, report.map); problem && out.doing.empty()) {
+        out.cause = std::move(problem);
+        out.doing = "CreatingShards";
+    }
+    out.settled = out.doing.empty();
+    if (out.settled) {
+        out.progress = base::textAt(out.summary, "/summary");
+    }
+    if (!out.settled || !report.current || out.summary.contains("move")) {
+        sooner(out.pollEvery, 1s);
+    }
+    // The mover's settings and the bindings follow the status, one reconcile later.
+    if (const auto* before = base::at(app.lastStatus, "/sharding");
+        before == nullptr || !base::sameJson(*before, out.summary)) {
+        sooner(out.requeueAfter, 1s);
+    }
+    return out;
+}
+
+}  // namespace plan

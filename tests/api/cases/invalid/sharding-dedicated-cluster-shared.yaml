@@ -1,0 +1,7 @@
+# may only name a shard once, and a dedicated cluster once
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  database: {sharding: {logicalShards: 4, clusters: 2, placement: [{shard: 1, cluster: 1, dedicated: true}, {shard: 2, cluster: 1}]}}

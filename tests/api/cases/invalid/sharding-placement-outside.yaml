@@ -1,0 +1,7 @@
+# `shard` must be below `logicalShards` and `cluster` below
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  database: {sharding: {logicalShards: 4, clusters: 2, placement: [{shard: 1, cluster: 2}]}}

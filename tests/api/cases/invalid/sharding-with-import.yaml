@@ -1,0 +1,7 @@
+# `sharding` needs a database that the operator runs
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  database: {sharding: {logicalShards: 4}, import: {secretName: rds}}

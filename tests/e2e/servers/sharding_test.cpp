@@ -1,0 +1,289 @@
+// A database that is split and resharded on the cluster while customers write, with a fault of each kind.
+#include <gmock/gmock.h>
+
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <set>
+#include <sstream>
+
+#include "e2e/support/faults.h"
+
+namespace {
+
+using namespace e2e;
+using testing::HasSubstr;
+
+// Each write is a new customer, whose key comes from `app`, with an order. It prints the key once the
+// shard has acknowledged both, and psql's errors.
+constexpr const char* kCustomers = R"yaml(apiVersion: v1
+kind: Pod
+metadata: {name: customers, labels: {scalableapp.dev/app: shop}}
+spec:
+  terminationGracePeriodSeconds: 1
+  securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
+  containers:
+  - name: customers
+    image: postgres:17
+    imagePullPolicy: IfNotPresent
+    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+    env: [{name: URL, valueFrom: {secretKeyRef: {name: shop-pooler, key: uri}}}]
+    command:
+    - bash
+    - -c
+    - |
+      ask() { timeout 40 psql "${URL%/*}/$1" -Atqc "$2" 2>&1; }
+      until [ -e /dev/shm/stop ]; do
+        key=$(ask app "select nextval('buyers_id_seq')") || { echo "error $key"; sleep 0.5; continue; }
+        error=$(ask "shard_$((key % 4))" "insert into buyers values ($key); insert into purchases (buyer) values ($key)") &&
+          echo "acknowledged $key" || echo "error $error"
+        sleep 0.05
+      done
+      echo stopped
+      sleep 3600
+)yaml";
+
+constexpr const char* kSchema =
+    "create table buyers (id bigserial primary key); "
+    "create table purchases (id bigserial primary key, buyer bigint not null references buyers)";
+
+class Sharding : public FaultTest {
+  protected:
+    static std::string shopWith(const std::string& database) {
+        return appYaml("shop", "replicas: 1", "{scalableapp.dev/chaos: allowed}") +
+               "  database: {storage: {sizeGiB: 1}, pooler: {resources: {requests: {cpu: 20m}}}, "
+               "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, " +
+               database + "}\n";
+    }
+
+    static std::string shards(int clusters) {
+        return ", sharding: {logicalShards: 4, clusters: " + std::to_string(clusters) +
+               ", tables: [{name: buyers, key: id}, {name: purchases, key: buyer}]}";
+    }
+
+    testing::AssertionResult placedAs(const std::string& reason,
+                                      const std::string& app = "shop") const {
+        if (auto seen = isSeen(app); !seen) {
+            return seen;
+        }
+        return eventually(300s, "ShardsPlaced has the reason " + reason,
+                          [&] {
+                              return base::textAt(condition(app, "ShardsPlaced"), "/reason") ==
+                                         reason &&
+                                     conditionIs(app, "Ready", "True");
+                          })
+               << base::dumpJson(condition(app, "ShardsPlaced"));
+    }
+
+    std::string sql(const std::string& where, const std::string& text) const {
+        const auto done = plugin({"psql", "shop", "--as-app", where, "--", "-Atc", text});
+        EXPECT_TRUE(done.ok()) << done.err;
+        return done.out;
+    }
+
+    void split(const std::string& manifest) const {
+        apply(manifest);
+        ASSERT_TRUE(placedAs("AwaitingSplit"));
+        EXPECT_THAT(plugin({"shards", "split", "shop"}).out, HasSubstr("buyers does not exist"));
+        sql("--cluster=0", kSchema);
+        apply(kCustomers);
+        ASSERT_TRUE(moreAreAcknowledged());
+        for (const char* verb : {"check", "split", "discard"}) {
+            const auto done = plugin({"shards", verb, "shop", "-o", "json"});
+            ASSERT_TRUE(done.ok() && base::parseJson(done.out).ok()) << done.out << done.err;
+        }
+        ASSERT_TRUE(placedAs("Placed"));
+    }
+
+    std::vector<std::string> lines(const std::string& kind) const {
+        std::vector<std::string> out;
+        std::istringstream log(kubectl({"logs", "customers"}).out);
+        for (std::string line; std::getline(log, line);) {
+            if (line.starts_with(kind)) {
+                out.push_back(line.substr(line.find(' ') + 1));
+            }
+        }
+        return out;
+    }
+
+    testing::AssertionResult moreAreAcknowledged() const {
+        const auto enough = lines("acknowledged").size() + 8;
+        return eventually(90s, "writes go on",
+                          [&] { return lines("acknowledged").size() >= enough; });
+    }
+
+    void expectEachOnceInItsShard(const std::vector<std::string>& keys,
+                                  const std::string& app) const {
+        const auto found =
+            plugin({"sql", app, "--all-shards", "select buyer, id from purchases", "-o", "json"});
+        ASSERT_TRUE(found.ok()) << found.err;
+        std::multiset<std::string> stored;
+        std::set<std::string> ids;
+        const auto answer = base::parseJson(found.out).value();
+        for (const auto& shard : base::arrayAt(answer, "/results")) {
+            for (const auto& row : base::arrayAt(shard, "/rows")) {
+                stored.insert(base::textAt(shard, "/database") + " " + base::textAt(row, "/0"));
+                ids.insert(base::textAt(row, "/1"));
+            }
+        }
+        EXPECT_EQ(ids.size(), stored.size());
+        for (const auto& key : keys) {
+            ASSERT_EQ(stored.count("shard_" + std::to_string(std::stoll(key) % 4) + " " + key), 1U)
+                << key;
+        }
+    }
+
+    void expectNothingLost(const std::string& scene) const {
+        ASSERT_TRUE(moreAreAcknowledged());
+        const auto keys = lines("acknowledged");
+        expectEachOnceInItsShard(keys, "shop");
+        for (const auto& pod : list("pods", "scalableapp.dev/patroni")) {
+            const auto name = base::textAt(pod, "/metadata/name");
+            EXPECT_TRUE(eventually(60s, name + " has no slot of a move, or is gone", [&] {
+                return gone("pod", name) ||
+                       kubectl({"exec", name, "-c", "postgres", "--", "psql", "-Atc",
+                                "select count(*) from pg_replication_slots where slot_type = "
+                                "'logical'"})
+                               .out == "0\n";
+            }));
+        }
+        std::cout << "SCENE " << scene << ": " << keys.size() << " acknowledged, "
+                  << lines("error").size() << " errors so far, last move "
+                  << field("scalableapp", "shop", "/status/sharding/lastMove") << '\n';
+    }
+
+    std::string primaryOf(int cluster) const {
+        return field("scalableapp", "shop", "/status/sets/" + std::to_string(cluster) + "/primary");
+    }
+
+    // A transaction through the pooler keeps the move of shard_3 before its switch.
+    void interruptMove(int from, int to, const std::vector<std::string>& fault) const {
+        ASSERT_TRUE(kubectl({"exec", "customers", "--", "bash", "-c",
+                             R"(psql "${URL%/*}/shard_3" -c 'select pg_sleep(900)' &>/dev/null &)"})
+                        .ok());
+        const auto* sleeper = "from pg_stat_activity where wait_event = 'PgSleep'";
+        const auto source = "--cluster=" + std::to_string(from);
+        ASSERT_TRUE(eventually(30s, "it runs", [&] {
+            return !sql(source, std::string("select 1 ") + sleeper).empty();
+        }));
+        pinShard3(to);
+        ASSERT_TRUE(eventually(120s, "the transaction is named", [&] {
+            return base::textAt(condition("shop", "ShardsPlaced"), "/message")
+                       .find("a long transaction") != std::string::npos;
+        }));
+        ASSERT_TRUE(kubectl(fault, "", 120s).ok());
+        ASSERT_TRUE(eventually(120s, "the transaction is cancelled", [&] {
+            return plugin({"psql", "shop", source, "--", "-c",
+                           std::string("select pg_cancel_backend(pid) ") + sleeper})
+                .ok();
+        }));
+        ASSERT_TRUE(placedAs("Placed"));
+        EXPECT_EQ(field("scalableapp", "shop", "/status/sharding/shards/3/cluster"),
+                  std::to_string(to));
+    }
+
+    // The others are pinned too, so that only this one moves.
+    void pinShard3(int cluster) const {
+        change(R"({"spec":{"database":{"sharding":{"placement":[{"shard":0,"cluster":0},)"
+               R"({"shard":1,"cluster":0},{"shard":2,"cluster":1},{"shard":3,"cluster":)" +
+               std::to_string(cluster) + "}]}}}}");
+    }
+};
+
+TEST_F(Sharding, ASplitAndAThirdClusterCostNoWriteAndNoError) {
+    ASSERT_NO_FATAL_FAILURE(split(shopWith("replicas: 0" + shards(2))));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("split"));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/stage"), "Sharded");
+    EXPECT_THAT(plugin({"shards", "shop", "--key", "7"}).out, HasSubstr("shard_3, on cluster 1"));
+    EXPECT_THAT(tryApply(shopWith("replicas: 0")).err, HasSubstr("while shards hold data"));
+    EXPECT_THAT(tryApply(shopWith("replicas: 0, sharding: {logicalShards: 8}")).err,
+                HasSubstr("`logicalShards` may not change"));
+
+    const auto three = shopWith("replicas: 0" + shards(3));
+    const auto file = std::filesystem::temp_directory_path() / ns();
+    std::ofstream(file) << three;
+    EXPECT_THAT(plugin({"plan", "--diff", "-f", file}).out, HasSubstr("1 of 4 move"));
+    std::filesystem::remove(file);
+    apply(three);
+    ASSERT_TRUE(placedAs("Placed"));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("2 to 3 clusters"));
+    EXPECT_EQ(sql("--shard=3", "select current_database()"), "shard_3\n");
+    std::cout << plugin({"shards", "shop"}).out;
+
+    apply(shopWith("replicas: 0" + shards(2)));
+    ASSERT_TRUE(placedAs("Placed"));
+    EXPECT_TRUE(eventually(60s, "the empty cluster is gone",
+                           [&] { return gone("statefulset", "shop-pg-s2"); }));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("3 to 2 clusters"));
+    EXPECT_THAT(lines("error"), testing::IsEmpty());
+}
+
+TEST_F(Sharding, FaultsInAMoveLoseNothing) {
+    ASSERT_NO_FATAL_FAILURE(split(shopWith("replicas: 1, durability: Synchronous" + shards(2))));
+    const auto switched = plugin({"switchover", "shop", "--cluster", "1"});
+    ASSERT_TRUE(switched.ok()) << switched.err;
+    ASSERT_TRUE(placedAs("Placed"));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("a switchover of cluster 1"));
+    EXPECT_THAT(lines("error"), testing::IsEmpty());
+
+    auto kill = [&](int cluster) {
+        return std::vector<std::string>{"exec", primaryOf(cluster),
+                                        "-c",   "postgres",
+                                        "--",   "sh",
+                                        "-c",   "kill -9 $(head -n 1 /data/pgdata/postmaster.pid)"};
+    };
+    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, kill(1)));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("the source fails over"));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(0, 1, kill(1)));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("the target fails over"));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, kill(0)));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("the mover's primary fails over"));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(
+        0, 1, {"delete", "pods", "-l", "scalableapp.dev/tier=pooler", "--grace-period=1"}));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("the poolers restart"));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(
+        1, 0,
+        {"delete", "pods", "-n", kSystemNamespace, "-l", "app.kubernetes.io/component=operator"}));
+    ASSERT_NO_FATAL_FAILURE(expectNothingLost("the operator restarts"));
+}
+
+TEST_F(Sharding, ChaosFailsOverOneClusterAndReportsEachShard) {
+    apply(shopWith("replicas: 0, sharding: {logicalShards: 4, clusters: 2, replicas: 1}"));
+    ASSERT_TRUE(placedAs("Placed"));
+    const auto run = survives("shard-failover");
+    EXPECT_THAT(base::textAt(run, "/status/targets/0/name"), HasSubstr("shop-pg-s1-"));
+    const auto& accounts = base::arrayAt(run, "/status/measurements/writes/shards");
+    std::cout << "SCENE chaos: " << base::dumpJson(accounts) << '\n';
+    ASSERT_EQ(accounts.size(), 4U);
+    EXPECT_GT(base::intAt(accounts[0], "/acknowledged"), 0);
+    EXPECT_EQ(base::intAt(accounts[0], "/failed"), 0) << "it is on cluster 0";
+}
+
+TEST_F(Sharding, ARestoreHasThePlacementOfItsMoment) {
+    const std::string database =
+        "replicas: 0, backup: {}, databases: [{name: billing, cluster: 1}]";
+    ASSERT_NO_FATAL_FAILURE(split(shopWith(database + shards(2))));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/sharding/shards/4/cluster"), "1");
+    EXPECT_TRUE(conditionIs("shop", "ShardsBackedUp", "True"));
+    const auto keys = lines("acknowledged");
+    const auto moment =
+        sql("--cluster=0", R"(select to_char(clock_timestamp() at time zone 'UTC', )"
+                           R"('YYYY-MM-DD"T"HH24:MI:SS"Z"') from pg_sleep(1))")
+            .substr(0, 20);
+    pinShard3(0);
+    ASSERT_TRUE(placedAs("Placed"));
+    ASSERT_TRUE(kubectl({"exec", "customers", "--", "touch", "/dev/shm/stop"}).ok());
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+
+    auto manifest =
+        base::parseJson(plugin({"restore", "shop", "--time", moment, "-o", "json"}).out);
+    ASSERT_TRUE(manifest.ok());
+    (*manifest)["spec"]["database"]["sharding"]["paused"] = true;
+    (*manifest)["spec"]["database"].erase("backup");
+    apply(base::dumpJson(*manifest));
+    ASSERT_TRUE(placedAs("MovesPaused", "shop-restored"));
+    EXPECT_EQ(field("scalableapp", "shop-restored", "/status/sharding/shards/3/cluster"), "1");
+    expectEachOnceInItsShard(keys, "shop-restored");
+}
+
+}  // namespace

@@ -1,0 +1,284 @@
+// The clusters, bindings and migrations of a sharded database, given what its mover reports.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "plan/database/members.h"
+#include "plan/sharding/mover.h"
+
+namespace {
+
+using namespace database_test;
+using base::Json;
+using base::textAt;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+// Applies each plan, gives every database StatefulSet a primary, and answers for the mover.
+class Sharded : public testing::Test {
+  protected:
+    void ask(const std::string& database, const std::string& more = "{}") {
+        auto next = app(R"({"replicas":0,)" + database + "}", more);
+        next.lastStatus = spec_.lastStatus;
+        spec_ = std::move(next);
+    }
+
+    const plan::Plan& settle() {
+        for (int i = 0; i < 6; ++i) {
+            plan_ = plan::planApp(spec_, observe());
+            spec_.lastStatus = plan_.status;
+            for (const auto& removal : plan_.removals) {
+                objects_.erase(removal.kind + "/" + removal.name);
+            }
+            for (const auto& [object] : plan_.intents) {
+                const auto key = textAt(object, "/kind") + "/" + textAt(object, "/metadata/name");
+                objects_[key] = object;
+                objects_[key]["metadata"]["uid"] = key;
+            }
+        }
+        return plan_;
+    }
+
+    std::vector<std::string> named(const std::string& kind) const {
+        std::vector<std::string> out;
+        for (const auto& [key, object] : objects_) {
+            if (key.starts_with(kind + "/")) {
+                out.push_back(key.substr(kind.size() + 1));
+            }
+        }
+        return out;
+    }
+
+    std::string variable(const std::string& object, const std::string& name) const {
+        for (const auto& one :
+             base::arrayAt(objects_.at(object), "/spec/template/spec/containers/0/env")) {
+            if (textAt(one, "/name") == name) {
+                return textAt(one, "/value") + textAt(one, "/valueFrom/secretKeyRef/name");
+            }
+        }
+        return "";
+    }
+
+    void endJob(const std::string& name, const char* how) {
+        objects_.at("Job/" + name)["status"]["conditions"] = Json::array(
+            {{{"type", how}, {"status", "True"}, {"lastTransitionTime", "2027-01-15T08:00:00Z"}}});
+    }
+
+    std::string said(const char* type, const char* field = "reason") const {
+        return database_test::conditionOf(plan_, type, field);
+    }
+
+    Json told() { return plan::moverSettings(spec_, observe()); }
+
+    api::ScalableApp spec_;
+    plan::Plan plan_;
+    std::map<std::string, Json> objects_;
+    Json mover_;  // its tag, to which it adds what it repeats of its settings
+    std::set<std::string> down_;
+
+  private:
+    plan::Observed observe() {
+        plan::Observed seen{.children = {},
+                            .now = base::WallTime(std::chrono::seconds(1'800'000'000))};
+        for (auto [key, object] : objects_) {
+            if (key.starts_with("StatefulSet/shop-pg") && !down_.contains(key.substr(12))) {
+                object["status"] = {{"replicas", 1}, {"readyReplicas", 1}, {"updatedReplicas", 1}};
+                seen.children.push_back(primaryOf(object));
+            }
+            seen.children.push_back(std::move(object));
+        }
+        const auto settings = spec_.database->sharding ? plan::moverSettings(spec_, seen) : Json();
+        for (const auto& child : seen.children) {
+            const auto pod = textAt(child, "/metadata/name");
+            Json member{{"name", pod}, {"role", "leader"}, {"state", "running"}, {"timeline", 1}};
+            if (pod == "shop-pg-0" && !mover_.is_null()) {
+                member["tags"]["shards"] = {{"id", settings["id"]}, {"held", settings["hold"]}};
+                member["tags"]["shards"].update(mover_);
+            }
+            seen.answers["database/" + pod + "/cluster"] = {
+                200, base::dumpJson({{"members", Json::array({member})}})};
+        }
+        return seen;
+    }
+
+    static Json primaryOf(const Json& set) {
+        Json out{{"kind", "Pod"}, {"metadata", set["spec"]["template"]["metadata"]}};
+        out["metadata"]["name"] = textAt(set, "/metadata/name") + "-0";
+        out["metadata"]["ownerReferences"] = Json::array({{{"uid", set["metadata"]["uid"]}}});
+        out["status"] = {{"phase", "Running"},
+                         {"podIP", "10.0.0.1"},
+                         {"conditions", Json::array({{{"type", "Ready"}, {"status", "True"}}})}};
+        return out;
+    }
+};
+
+Json placedOn(const std::vector<int>& clusters) {
+    return {{"shards", clusters}, {"routed", clusters.size()}, {"split", true}};
+}
+
+TEST_F(Sharded, ARunningApplicationGetsTheVariablesOnceThePoolersHaveTheNames) {
+    ask(R"("locale":"C")");
+    settle();
+    ask(R"("sharding":{"logicalShards":4,"clusters":2})");
+    settle();
+    EXPECT_THAT(named("StatefulSet"), ElementsAre("shop-pg", "shop-pg-s1"));
+    EXPECT_EQ(variable("Deployment/shop-web", "DATABASE_SHARD_URL"), "");
+    EXPECT_EQ(said("ShardsReady"), "CreatingShards");
+    EXPECT_THAT(told()["target"], IsEmpty());
+
+    mover_ = {{"shards", {-1, -1, -1, -1}}, {"routed", 4}};
+    settle();
+    EXPECT_EQ(
+        variable("Deployment/shop-web", "DATABASE_SHARD_URL"),
+        "postgresql://$(DATABASE_SHARD_USERNAME):$(DATABASE_SHARD_PASSWORD)@shop-pooler.ns.svc:"
+        "5432/shard_{shard}");
+    EXPECT_EQ(said("ShardsReady") + " " + said("ShardsPlaced"), "Serving AwaitingSplit");
+    EXPECT_EQ(base::at(plan_.status, "/sharding/holdsData"), nullptr);
+    EXPECT_EQ(told()["accepting"], Json::array({0, 1}));
+}
+
+TEST_F(Sharded, NoSelectorOfOneClusterTakesTheMembersOfAnother) {
+    ask(R"("backup":{},"sharding":{"logicalShards":4,"clusters":3})");
+    settle();
+    std::set<Json> selectors;
+    for (const auto& name : named("StatefulSet")) {
+        const auto& selector = objects_["StatefulSet/" + name]["spec"]["selector"]["matchLabels"];
+        for (const auto& other : named("StatefulSet")) {
+            const auto& labels =
+                objects_["StatefulSet/" + other]["spec"]["template"]["metadata"]["labels"];
+            Json merged = labels;
+            merged.update(selector);
+            EXPECT_EQ(merged == labels, name == other) << name << " and " << other;
+        }
+        selectors.insert(selector);
+    }
+    EXPECT_EQ(selectors.size(), 6U);
+    mover_ = placedOn({0, 0, 0, 0});
+    settle();
+    EXPECT_THAT(told()["accepting"], IsEmpty()) << "none has a backup";
+    EXPECT_EQ(said("ShardsPlaced"), "WaitingForCluster");
+}
+
+TEST_F(Sharded, ALostClusterNamesItsShards) {
+    ask(R"("sharding":{"logicalShards":4,"clusters":2})");
+    mover_ = placedOn({0, 0, 1, 1});
+    settle();
+    EXPECT_EQ(said("ShardsPlaced"), "Placed");
+    down_ = {"shop-pg-s1"};
+    settle();
+    EXPECT_EQ(said("DatabaseReady", "status") + said("ShardsReady", "status"), "TrueFalse");
+    EXPECT_THAT(said("ShardsReady", "message"), HasSubstr("no writes to shard_2, shard_3"));
+    down_ = {"shop-pg"};
+    settle();
+    EXPECT_THAT(said("ShardsReady", "message"), HasSubstr("no writes to shard_0, shard_1"));
+}
+
+TEST_F(Sharded, AClusterIsRemovedOnlyWhenTheMoverSaysThatItIsEmpty) {
+    ask(R"("sharding":{"logicalShards":4,"clusters":2})");
+    mover_ = placedOn({0, 0, 1, 1});
+    settle();
+    ask(R"("sharding":{"logicalShards":4,"clusters":1})");
+    spec_.lastStatus = Json::object();  // as after a restore of the resource
+    settle();
+    EXPECT_EQ(told()["target"]["shard_3"], 0);
+    mover_ = placedOn({0, 0, 0, 0});
+    settle();
+    EXPECT_THAT(named("StatefulSet"), ElementsAre("shop-pg", "shop-pg-s1")) << "it has old copies";
+    mover_.update({{"empty", {1}}, {"id", "of earlier settings"}});
+    settle();
+    EXPECT_THAT(named("StatefulSet"), ElementsAre("shop-pg", "shop-pg-s1"));
+    mover_.erase("id");
+    settle();
+    EXPECT_THAT(named("StatefulSet"), ElementsAre("shop-pg"));
+}
+
+TEST_F(Sharded, ARestoreTakesTheClustersOfItsMoment) {
+    ask(R"("restore":{"from":{"application":"old"}},"sharding":{"logicalShards":2,"clusters":2})");
+    settle();
+    EXPECT_THAT(named("StatefulSet"), ElementsAre("shop-pg"));
+    mover_ = placedOn({0, 2});
+    settle();
+    mover_ = placedOn({0, 1});
+    settle();
+    EXPECT_THAT(base::dumpJson(objects_.at("StatefulSet/shop-pg-s2")),
+                HasSubstr("old-backup2.ns.svc"));
+    EXPECT_THAT(base::dumpJson(objects_.at("StatefulSet/shop-pg-s1")),
+                testing::Not(HasSubstr("old-backup")));
+}
+
+TEST_F(Sharded, AMigrationWaitsForTheMoveAndResumesAtTheShardThatFailed) {
+    ask(R"("sharding":{"logicalShards":6,"clusters":2})", R"({"migration":{"command":["up"]}})");
+    mover_ = placedOn({-1, 0, 0, 1, 1, 1});
+    mover_["held"] = "";
+    settle();
+    EXPECT_THAT(named("Job"), IsEmpty());
+    mover_.erase("held");
+    settle();
+    const auto first = named("Job");
+    ASSERT_EQ(first.size(), 4U);
+    EXPECT_THAT(variable("Job/" + first[2], "DATABASE_URL"),
+                HasSubstr("@shop-pg-s1-rw.ns.svc:5432/shard_3"));
+    EXPECT_EQ(variable("Job/" + first[2], "DATABASE_SHARD"), "3");
+
+    for (const auto& job : first) {
+        endJob(job, job == first[2] ? "Failed" : "Complete");
+    }
+    settle();
+    EXPECT_EQ(named("Job"), first);
+    EXPECT_EQ(textAt(plan_.status, "/migration/shards"), "3/5");
+    EXPECT_THAT(said("Migrated", "message"), HasSubstr("shard_3"));
+    EXPECT_THAT(said("Migrated", "message"), HasSubstr("kubectl delete job -n ns " + first[2]));
+
+    objects_.erase("Job/" + first[2]);
+    for (const size_t count : {5U, 6U}) {
+        settle();
+        ASSERT_EQ(named("Job").size(), count);
+        EXPECT_FALSE(objects_.contains("Deployment/shop-web"));
+        for (const auto& job : named("Job")) {
+            endJob(job, "Complete");
+        }
+    }
+    settle();
+    EXPECT_THAT(named("Job"), ElementsAre(HasSubstr("shop-migration-")));
+    EXPECT_TRUE(objects_.contains("Deployment/shop-web"));
+    EXPECT_EQ(told()["hold"], "");
+}
+
+TEST_F(Sharded, AMigrationThatRunsOnceHasEveryDirectUrl) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":2})",
+        R"({"migration":{"command":["up"],"shards":"Once"}})");
+    mover_ = placedOn({-1, 1});
+    settle();
+    ASSERT_EQ(named("Job").size(), 1U);
+    const auto job = "Job/" + named("Job").front();
+    EXPECT_THAT(variable(job, "DATABASE_SHARD_0_URL"), HasSubstr("@shop-pg-rw.ns.svc:5432/app"));
+    EXPECT_THAT(variable(job, "DATABASE_SHARD_1_URL"),
+                HasSubstr("@shop-pg-s1-rw.ns.svc:5432/shard_1"));
+}
+
+TEST_F(Sharded, ADatabaseMovesOnlyWhenNoPodConnectsToItDirectly) {
+    ask(R"("databases":[{"name":"billing","cluster":1}],"sharding":{"logicalShards":2,"clusters":2})");
+    mover_ = placedOn({0, 1});
+    settle();
+    EXPECT_EQ(variable("Deployment/shop-web", "DATABASE_BILLING_URL"), "shop-database-billing");
+    objects_["Pod/old"] = objects_["Deployment/shop-web"]["spec"]["template"];
+    objects_["Pod/old"].update({{"kind", "Pod"}, {"status", {{"phase", "Running"}}}});
+    mover_.update({{"databases", {{"billing", 0}}}, {"routed", 3}});
+    settle();
+    EXPECT_EQ(variable("Deployment/shop-web", "DATABASE_BILLING_URL"),
+              "postgresql://billing:$(DATABASE_BILLING_PASSWORD)@shop-pooler.ns.svc:5432/billing");
+    EXPECT_EQ(told()["target"]["billing"], 0);
+    objects_.erase("Pod/old");
+    EXPECT_EQ(told()["target"]["billing"], 1);
+}
+
+TEST_F(Sharded, NamesTheConnectionsThatManyShardsNeed) {
+    ask(R"("sharding":{"logicalShards":48,"clusters":2})");
+    mover_ = placedOn(std::vector<int>(48, -1));
+    settle();
+    EXPECT_THAT(said("Ready", "message"), HasSubstr("`database.parameters` to at least 146"));
+}
+
+}  // namespace
