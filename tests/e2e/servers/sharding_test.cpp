@@ -164,7 +164,9 @@ class Sharding : public FaultTest {
         const auto* sleeper = "from pg_stat_activity where wait_event = 'PgSleep'";
         const auto source = "--cluster=" + std::to_string(from);
         ASSERT_TRUE(eventually(30s, "it runs", [&] {
-            return !sql(source, std::string("select 1 ") + sleeper).empty();
+            return !plugin(
+                        {"psql", "shop", source, "--", "-Atc", std::string("select 1 ") + sleeper})
+                        .out.empty();
         }));
         pinShard3(to);
         ASSERT_TRUE(eventually(120s, "the transaction is named", [&] {
