@@ -33,7 +33,7 @@ awaitsSplit() {
     settledAs AwaitingSplit
 }
 
-# Each look at the status is accompanied by the orders of five new customers.
+# Five new customers order before each poll of the status.
 placedUnderLoad() {
     for _ in 1 2 3 4 5; do
         if printf 'product=1&key=c%d-of-the-demo' $((ordered + refused)) | kube create --raw "$(shopPath /orders)" -f - >/dev/null 2>&1; then

@@ -167,8 +167,7 @@ class Move:
 
     def drop_slots(self) -> None:
         with self.source.connect_beside() as cursor, sql.superuser() as target:
-            identifier = sql.rows(target, "SELECT system_identifier::text FROM pg_control_system()")[0][0]
-            source.drop_slots(cursor, self.name, self.source.database, identifier)
+            source.drop_slots(cursor, self.name, self.source.database, source.system_identifier(target))
 
     def clean_source(self) -> None:
         self.drop_slots()

@@ -109,6 +109,10 @@ def create_slot(cursor: Any, name: str) -> None:
     sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
 
 
+def system_identifier(cursor: Any) -> str:
+    return str(sql.rows(cursor, "SELECT system_identifier::text FROM pg_control_system()")[0][0])
+
+
 def drop_slots(cursor: Any, name: str, database: str, subscriber: str) -> None:
     """subscriber: its system identifier, with which the slots of its initial copy end."""
     for _ in range(50):

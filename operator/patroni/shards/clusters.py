@@ -86,7 +86,7 @@ class Cluster:
 
 
 class Clusters:
-    """Keeps its connections, because a login costs more than a look at the records."""
+    """Keeps its connections, because a login costs more than reading the records."""
 
     def __init__(self, exclusive: bool) -> None:
         self.reachable: dict[int, Cluster] = {}

@@ -143,7 +143,7 @@ class Coordinator:
                     break
                 continue
             self._failures, self._move_problem = 0, ""
-            self._publish(last={"name": record.name, "epoch": record.epoch + 1, "cluster": target,
+            self._publish(last={"name": record.name, "cluster": target,
                                 "seconds": round(time.monotonic() - started), "pauseMilliseconds": round(attempt.pause_seconds * 1000)})
             return True
         if problems:

@@ -70,20 +70,17 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
                           MOVE):
         with target.connect(name) as cursor:
             move.drop_subscription(cursor, MOVE)
+    subscriber = source.system_identifier(target.cursor)
     # A worker that still waits for its slot would create it afterwards.
     origin.cursor.execute("SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE database = %s AND "
-                          "(slot_name = %s OR slot_name ~ %s)", (database, MOVE, f"^pg_[0-9]+_sync_[0-9]+_{identifier_of(target)}$"))
-    source.drop_slots(origin.cursor, MOVE, database, identifier_of(target))
+                          "(slot_name = %s OR slot_name ~ %s)", (database, MOVE, f"^pg_[0-9]+_sync_[0-9]+_{subscriber}$"))
+    source.drop_slots(origin.cursor, MOVE, database, subscriber)
     if sql.rows(origin.cursor, "SELECT FROM pg_database WHERE datname = %s AND datallowconn", database):
         try:
             with origin.connect(database) as cursor:
                 sql.run(cursor, "DROP PUBLICATION IF EXISTS {}", MOVE)
         except psycopg2.Error as error:
             raise Problem(f"cannot drop the publication in {database}: {source.text_of(error)}") from None
-
-
-def identifier_of(cluster: Cluster) -> str:
-    return str(cluster.value("SELECT system_identifier::text FROM pg_control_system()"))
 
 
 def note_location(first: Cluster, name: str, cluster: int) -> None:

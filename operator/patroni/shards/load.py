@@ -54,6 +54,5 @@ class Load:
         if not names:
             return {}
         with self._clusters[0].connect(APPLICATION) as cursor:
-            oids = [oid for table in tables.sharded(cursor, settings["tables"]["sharded"]) for oid in table.leaves]
-            size = sql.rows(cursor, "SELECT coalesce(sum(pg_total_relation_size(o)), 0) FROM unnest(%s::oid[]) o", oids)[0][0]
-        return dict.fromkeys(names, int(size) // settings["logicalShards"] >> 20)
+            size = tables.bytes_per_shard(cursor, tables.sharded(cursor, settings["tables"]["sharded"]), settings["logicalShards"])
+        return dict.fromkeys(names, size >> 20)

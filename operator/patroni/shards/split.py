@@ -66,10 +66,7 @@ class Split:
         return {oid: leaf for table in tables.copied(self._cursor, self._wanted) for oid, leaf in table.leaves.items()}
 
     def bytes_per_shard(self) -> int:
-        def size(oids: list[int]) -> int:
-            return int(sql.rows(self._cursor, "SELECT coalesce(sum(pg_total_relation_size(o)), 0) FROM unnest(%s::oid[]) o", oids)[0][0])
-
-        return size([oid for table in self.sharded for oid in table.leaves]) // self._count + size(list(self.copied()))
+        return tables.bytes_per_shard(self._cursor, self.sharded, self._count) + tables.total_bytes(self._cursor, self.copied())
 
     def follow_spec(self, wanted: dict[str, Any]) -> None:
         """A migration may add a table in the middle of the split. Any other change would leave rows behind."""

@@ -1,5 +1,6 @@
 """The tables of `sharding.tables` and `copiedTables`, as the database `app` has them."""
 import dataclasses
+from collections.abc import Iterable
 from typing import Any
 
 import sql
@@ -54,6 +55,14 @@ def sharded(cursor: Any, wanted: list[dict[str, str]]) -> list[Table]:
 def copied(cursor: Any, wanted: dict[str, Any]) -> list[Table]:
     found = {table.oid: table for name in (*BOOKKEEPING, *wanted["copied"]) if (table := find(cursor, name))}
     return list(found.values())
+
+
+def total_bytes(cursor: Any, oids: Iterable[int]) -> int:
+    return int(sql.rows(cursor, "SELECT coalesce(sum(pg_total_relation_size(o)), 0) FROM unnest(%s::oid[]) o", list(oids))[0][0])
+
+
+def bytes_per_shard(cursor: Any, found: list[Table], count: int) -> int:
+    return total_bytes(cursor, (oid for table in found for oid in table.leaves)) // count
 
 
 def sequences(cursor: Any, table: Table) -> list[tuple[str, str, bool, int]]:

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 
-#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/database/names.h"
@@ -25,10 +24,6 @@ constexpr std::chrono::minutes kTimeout{30};
 const Json* tagOf(const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     return primary == nullptr ? nullptr : base::at(primary->duties, "/import");
-}
-
-std::string lineAt(const Json& tag, const char* field, size_t longest) {
-    return base::oneLine(base::textAt(tag, field)).substr(0, longest);
 }
 
 bool isOfImport(const Operation& operation) {

@@ -266,6 +266,10 @@ int64_t coarseLagMiB(int64_t bytes) {
     return step;
 }
 
+std::string lineAt(const Json& tag, const char* pointer, size_t longest) {
+    return base::oneLine(base::textAt(tag, pointer)).substr(0, longest);
+}
+
 DatabaseCluster clusterFrom(const std::string& body) {
     DatabaseCluster out;
     auto answer = base::parseJson(body);

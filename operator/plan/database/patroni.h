@@ -83,6 +83,9 @@ struct DatabaseCluster {
 // 0 below 64 MiB, then in steps of four, so that the status does not change with every write.
 int64_t coarseLagMiB(int64_t bytes);
 
+// Text of a member's tag, as one line that fits the bounds of the status.
+std::string lineAt(const base::Json& tag, const char* pointer, size_t longest);
+
 // Of what GET /cluster says; no members where it is something else.
 DatabaseCluster clusterFrom(const std::string& body);
 

@@ -13,8 +13,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-const Json* membersOf(const ScalableApp& app, int64_t number, const Observed& observed) {
-    return findChild(observed, "StatefulSet", app.name + "-pg-s" + std::to_string(number));
+const Json* membersOf(const ScalableApp& cluster, const Observed& observed) {
+    return findChild(observed, "StatefulSet", databaseName(cluster));
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ ScalableApp forPlanning(const ScalableApp& app, int64_t number, const Observed& 
     if (!app.database || !app.database->restore) {
         return out;
     }
-    const auto* members = membersOf(app, number, observed);
+    const auto* members = membersOf(out, observed);
     const auto map = shardMapOf(app.lastStatus);
     const bool hadData =
         std::ranges::any_of(map, [&](const Shard& one) { return one.cluster == number; });
@@ -73,7 +73,7 @@ std::set<int64_t> furtherClusters(const ScalableApp& app, const Observed& observ
         const auto* before = clusterStatus(app.lastStatus, number);
         if ((number < app.database->sharding->clusters && !waits) ||
             (before != nullptr && !before->contains("empty")) ||
-            (map.empty() && membersOf(app, number, observed) != nullptr) ||
+            (map.empty() && membersOf(forCluster(app, number), observed) != nullptr) ||
             std::ranges::any_of(map, [&](const Shard& one) { return one.cluster == number; })) {
             out.insert(number);
         }

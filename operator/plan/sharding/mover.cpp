@@ -18,6 +18,26 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
+// Empty: none.
+std::string migrationToWaitFor(const ScalableApp& app, const Observed& observed) {
+    if (!mayRollOut(app, observed)) {
+        return migrationName(app);
+    }
+    return unfinishedMigration(observed) == nullptr ? "" : "an earlier migration";
+}
+
+// Whether a pod is still bound to one of `database.databases` without the pooler.
+bool hasDirectClients(const std::string& database, const Observed& observed) {
+    const auto url = variableOf(database, "URL");
+    return std::ranges::any_of(observed.children, [&](const Json& child) {
+        const auto& variables = base::arrayAt(child, "/spec/containers/0/env");
+        return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
+               std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
+                   return base::viewAt(variable, "/name") == url && variable.contains("valueFrom");
+               });
+    });
+}
+
 // None while the map is unknown: the fewest moves depend on where the shards are.
 Json targetsFor(const ScalableApp& app, const Observed& observed) {
     const auto map = shardMapOf(app.lastStatus);
@@ -44,24 +64,6 @@ Json tablesOf(const api::Sharding& sharding) {
 }
 
 }  // namespace
-
-std::string migrationToWaitFor(const ScalableApp& app, const Observed& observed) {
-    if (!mayRollOut(app, observed)) {
-        return migrationName(app);
-    }
-    return unfinishedMigration(observed) == nullptr ? "" : "an earlier migration";
-}
-
-bool hasDirectClients(const std::string& database, const Observed& observed) {
-    const auto url = variableOf(database, "URL");
-    return std::ranges::any_of(observed.children, [&](const Json& child) {
-        const auto& variables = base::arrayAt(child, "/spec/containers/0/env");
-        return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
-               std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
-                   return base::viewAt(variable, "/name") == url && variable.contains("valueFrom");
-               });
-    });
-}
 
 int64_t connectionsPerPooler(const api::Database& database) {
     return (maxConnections(database) - kReservedConnections) / database.pooler->replicas;

@@ -7,7 +7,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 
 #include "api/scalable_app.h"
 #include "base/json.h"
@@ -17,12 +16,6 @@ namespace plan {
 
 // The tag repeats `id` once the mover acts on these settings, and `hold` once no shard moves.
 base::Json moverSettings(const api::ScalableApp& app, const Observed& observed);
-
-// The migration that moves wait for; empty: none.
-std::string migrationToWaitFor(const api::ScalableApp& app, const Observed& observed);
-
-// Whether a pod is still bound to one of `database.databases` without the pooler.
-bool hasDirectClients(const std::string& database, const Observed& observed);
 
 // Of each cluster, for each pooler pod.
 int64_t connectionsPerPooler(const api::Database& database);

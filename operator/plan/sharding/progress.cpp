@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "api/condition.h"
-#include "base/text.h"
 #include "plan/database/observed.h"
 #include "plan/sharding/mover.h"
 
@@ -19,11 +18,6 @@ constexpr size_t kLongestName = 63;
 constexpr size_t kLongestMessage = 400;
 constexpr size_t kMostDatabases = 64;
 constexpr size_t kMostKept = 8;
-
-// A pod's answer enters the status only within the bounds of the schema.
-std::string lineAt(const Json& object, const char* pointer, size_t longest = kLongestName) {
-    return base::oneLine(base::textAt(object, pointer)).substr(0, longest);
-}
 
 std::optional<int64_t> countIn(const Json& object, const std::string& pointer) {
     const auto value = base::intAt(object, pointer);
@@ -85,14 +79,15 @@ Json statusOf(const Shard& shard, std::optional<int64_t> target) {
 
 void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
     if (const auto to = clusterIn(tag, "/move/to")) {
-        out.summary["move"] = {
-            {"name", lineAt(tag, "/move/name")}, {"to", *to}, {"step", lineAt(tag, "/move/step")}};
+        out.summary["move"] = {{"name", lineAt(tag, "/move/name", kLongestName)},
+                               {"to", *to},
+                               {"step", lineAt(tag, "/move/step", kLongestName)}};
     }
     const auto* before = base::at(app.lastStatus, "/sharding/lastMove");
     if (const auto to = clusterIn(tag, "/last/cluster")) {
         const auto seconds = countIn(tag, "/last/seconds").value_or(0);
         const auto pause = countIn(tag, "/last/pauseMilliseconds").value_or(0);
-        const Json last{{"name", lineAt(tag, "/last/name")},
+        const Json last{{"name", lineAt(tag, "/last/name", kLongestName)},
                         {"to", *to},
                         {"seconds", seconds},
                         {"pauseMilliseconds", pause}};
@@ -100,7 +95,7 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
         if (before == nullptr || *before != last) {
             out.events.push_back({.reason = "ShardMoved",
                                   .action = "Move",
-                                  .note = "sharding: " + lineAt(tag, "/last/name") +
+                                  .note = "sharding: " + lineAt(tag, "/last/name", kLongestName) +
                                           " moved to cluster " + to_string(*to) + " in " +
                                           to_string(seconds) + " s, with a pause of " +
                                           to_string(pause) + " ms"});
@@ -111,7 +106,7 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
     for (const auto& kept : base::arrayAt(tag, "/kept")) {
         if (out.summary["keptCopies"].size() < kMostKept) {
             out.summary["keptCopies"].push_back(
-                {{"name", lineAt(kept, "/name")},
+                {{"name", lineAt(kept, "/name", kLongestName)},
                  {"cluster", clusterIn(kept, "/cluster").value_or(0)},
                  {"why", lineAt(kept, "/why", kLongestMessage)}});
         }

@@ -6,7 +6,6 @@
 #include "plan/backup/backup.h"
 #include "plan/common/children.h"
 #include "plan/common/requeue.h"
-#include "plan/common/rollout.h"
 #include "plan/database/database.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
