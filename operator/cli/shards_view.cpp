@@ -10,8 +10,8 @@
 #include "base/lower_case.h"
 #include "base/text.h"
 #include "cli/table.h"
-#include "plan/sharding/map.h"
-#include "plan/sharding/progress.h"
+#include "plan/database/sharding/map.h"
+#include "plan/database/sharding/progress.h"
 
 namespace cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "cli/lookup.h"
-#include "plan/sharding/clusters.h"
+#include "plan/database/sharding/clusters.h"
 
 namespace cli {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "plan/cache/sets.h"
 #include "plan/database/names.h"
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/map.h"
 
 namespace cli::remote {
 namespace {

@@ -9,8 +9,8 @@
 #include "cli/remote/target.h"
 #include "cli/shards_view.h"
 #include "plan/database/names.h"
-#include "plan/sharding/clusters.h"
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/clusters.h"
+#include "plan/database/sharding/map.h"
 
 namespace cli::remote {
 namespace {

@@ -11,8 +11,8 @@
 #include "plan/cache/sets.h"
 #include "plan/database/bundle.h"
 #include "plan/database/names.h"
+#include "plan/database/sharding/clusters.h"
 #include "plan/queue/backlog.h"
-#include "plan/sharding/clusters.h"
 #include "reconcile/resources.h"
 
 namespace cli::remote {

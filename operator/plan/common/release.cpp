@@ -1,7 +1,10 @@
 #include "plan/common/release.h"
 
+#include <algorithm>
+
 #include "api/condition.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/diff.h"
 
 namespace plan {
@@ -31,6 +34,26 @@ bool mayRollOut(const api::ScalableApp& app, const Observed& observed) {
     }
     const auto* job = findChild(observed, "Job", migrationName(app));
     return job != nullptr && endedAs(*job, "Complete") != nullptr;
+}
+
+const Json* unfinishedMigration(const Observed& observed, const std::vector<const Json*>& except) {
+    auto isExcepted = [&](const Json& object, const char* uid) {
+        return std::ranges::any_of(except, [&](const Json* job) {
+            return base::viewAt(*job, "/metadata/uid") == base::viewAt(object, uid);
+        });
+    };
+    for (const auto* job : jobsOf(observed, kMigrationTier)) {
+        if (!isFinished(*job) && !isExcepted(*job, "/metadata/uid")) {
+            return job;
+        }
+    }
+    for (const auto* child : childrenOf(observed, kMigrationTier)) {
+        if (base::viewAt(*child, "/kind") == "Pod" && isActivePod(*child) &&
+            !isExcepted(*child, "/metadata/ownerReferences/0/uid")) {
+            return child;
+        }
+    }
+    return nullptr;
 }
 
 }  // namespace plan

@@ -25,4 +25,8 @@ const base::Json* endedAs(const base::Json& job, const char* how);
 // Nothing is to be migrated for the release, or it has been.
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 
+// A Job or a pod of a migration that has not ended, other than these Jobs and their pods; null: none.
+const base::Json* unfinishedMigration(const Observed& observed,
+                                      const std::vector<const base::Json*>& except = {});
+
 }  // namespace plan

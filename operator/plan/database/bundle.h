@@ -1,5 +1,5 @@
-// What the pooler and the backups need of the database tier: its names, and pods that run a program
-// of the bundle (operator/patroni).
+// What other tiers need of the database tier: its names, the addresses of its shards, and pods that
+// run a program of the bundle (operator/patroni).
 //
 //   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(app, observed),
 //                                    .module = "pooler.main", .settings = settings});
@@ -16,6 +16,7 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "plan/database/names.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/plan.h"
 
 namespace plan {

@@ -6,9 +6,9 @@
 #include "base/text.h"
 #include "plan/database/bundle.h"
 #include "plan/database/observed.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/diff.h"
 #include "plan/pooler/binding.h"
-#include "plan/sharding/bindings.h"
 #include "plan/stateful/secrets.h"
 
 namespace plan {

@@ -8,9 +8,9 @@
 #include "plan/database/declared.h"
 #include "plan/database/import.h"
 #include "plan/database/pods.h"
+#include "plan/database/sharding/mover.h"
 #include "plan/database/upgrade.h"
 #include "plan/pooler/binding.h"
-#include "plan/sharding/mover.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {

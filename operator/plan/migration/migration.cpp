@@ -99,14 +99,18 @@ bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& obs
 void migrateShards(const ScalableApp& app, const std::vector<ShardRun>& runs,
                    const Observed& observed, TierIntents& out) {
     int64_t room = kShardsAtOnce;
+    std::vector<const Json*> started;
     for (const auto& run : runs) {
+        if (run.job != nullptr) {
+            started.push_back(run.job);
+        }
         if (run.job != nullptr && !isToBeReplaced(app, *run.job, observed, out, run.shard)) {
             out.staying.push_back(run.job);
         }
         room -= run.hasFailed(observed) ? kShardsAtOnce : run.job != nullptr && !run.isDone();
     }
-    if (room <= 0 || std::ranges::all_of(runs, &ShardRun::job) ||
-        earlierMigration(runs, observed) != nullptr || !boundServersServe(app, observed)) {
+    if (room <= 0 || started.size() == runs.size() ||
+        unfinishedMigration(observed, started) != nullptr || !boundServersServe(app, observed)) {
         return;
     }
     for (const auto& run : runs) {

@@ -5,10 +5,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
-#include "plan/database/names.h"
-#include "plan/sharding/bindings.h"
-#include "plan/sharding/clusters.h"
-#include "plan/sharding/map.h"
+#include "plan/database/bundle.h"
 
 namespace plan {
 namespace {
@@ -18,11 +15,6 @@ using base::Json;
 
 bool isSharded(const ScalableApp& app) {
     return app.database && app.database->sharding;
-}
-
-std::string directUrl(const ScalableApp& app, const Shard& shard) {
-    return urlOf(app, databaseWriteName(forCluster(app, shard.cluster.value_or(0))),
-                 shard.inApp ? "app" : shard.name, isShard(shard.name) ? "" : shard.name);
 }
 
 void set(const std::string& name, std::string value, std::vector<api::EnvVar>& out) {
@@ -64,27 +56,6 @@ std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed
     return out;
 }
 
-const Json* earlierMigration(const std::vector<ShardRun>& runs, const Observed& observed) {
-    auto isOwn = [&](const Json& object, const char* uid) {
-        return std::ranges::any_of(runs, [&](const ShardRun& run) {
-            return run.job != nullptr &&
-                   base::viewAt(*run.job, "/metadata/uid") == base::viewAt(object, uid);
-        });
-    };
-    for (const auto* job : jobsOf(observed, kMigrationTier)) {
-        if (!isFinished(*job) && !isOwn(*job, "/metadata/uid")) {
-            return job;
-        }
-    }
-    for (const auto* child : childrenOf(observed, kMigrationTier)) {
-        if (base::viewAt(*child, "/kind") == "Pod" && isActivePod(*child) &&
-            !isOwn(*child, "/metadata/ownerReferences/0/uid")) {
-            return child;
-        }
-    }
-    return nullptr;
-}
-
 std::vector<api::EnvVar> migrationEnvironment(const ScalableApp& app,
                                               std::optional<int64_t> shard) {
     auto out = app.migration->settings.env;
@@ -93,11 +64,11 @@ std::vector<api::EnvVar> migrationEnvironment(const ScalableApp& app,
     }
     for (const auto& one : shardMapOf(app.lastStatus)) {
         if (shard && one.name == shardName(*shard)) {
-            set("DATABASE_URL", directUrl(app, one), out);
-            set("DATABASE_DIRECT_URL", directUrl(app, one), out);
+            set("DATABASE_URL", directUrlOf(app, one), out);
+            set("DATABASE_DIRECT_URL", directUrlOf(app, one), out);
             set("DATABASE_SHARD", std::to_string(*shard), out);
         } else if (isShard(one.name) ? !app.migration->forEachShard : isRouted(app, one.name)) {
-            set(variableOf(one.name, "URL"), directUrl(app, one), out);
+            set(variableOf(one.name, "URL"), directUrlOf(app, one), out);
         }
     }
     return out;

@@ -33,9 +33,6 @@ std::string shardJobName(const api::ScalableApp& app, int64_t shard);
 // Without the names that still lead to `app`. None once the release is migrated.
 std::vector<ShardRun> shardRuns(const api::ScalableApp& app, const Observed& observed);
 
-// A Job or a pod of a migration that has not ended, other than those of `runs`; null: none.
-const base::Json* earlierMigration(const std::vector<ShardRun>& runs, const Observed& observed);
-
 // `migration.env` with direct URLs, because migrations need session state. Empty `shard`: `app`.
 std::vector<api::EnvVar> migrationEnvironment(const api::ScalableApp& app,
                                               std::optional<int64_t> shard);

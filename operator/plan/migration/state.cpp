@@ -6,9 +6,9 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
 #include "plan/common/release.h"
+#include "plan/database/bundle.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
-#include "plan/sharding/map.h"
 
 namespace plan {
 namespace {
@@ -142,10 +142,6 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
 }
 
 }  // namespace
-
-const Json* unfinishedMigration(const Observed& observed) {
-    return earlierMigration({}, observed);
-}
 
 TierState migrationState(const ScalableApp& app, const Observed& observed) {
     auto name = migrationName(app);

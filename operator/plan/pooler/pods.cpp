@@ -5,7 +5,6 @@
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
-#include "plan/sharding/clusters.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -25,7 +24,7 @@ Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             {"writeHost", hostOf(app, databaseWriteName(app))},
             {"readHost", hostOf(app, databaseReadName(app))},
             // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
-            {"secondHost", hostOf(app, databaseWriteName(forCluster(app, 1)))},
+            {"secondHost", hostOf(app, writeNameOf(app, 1))},
             {"tlsNames", tlsNamesOf(app, poolerName(app))}};
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <random>
 
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/map.h"
 
 namespace {
 

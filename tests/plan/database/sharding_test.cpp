@@ -5,7 +5,7 @@
 #include <set>
 
 #include "plan/database/members.h"
-#include "plan/sharding/mover.h"
+#include "plan/database/sharding/mover.h"
 
 namespace {
 

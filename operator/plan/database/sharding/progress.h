@@ -11,7 +11,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/map.h"
 #include "plan/tier.h"
 
 namespace plan {

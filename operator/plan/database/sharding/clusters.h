@@ -13,7 +13,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/plan.h"
+#include "plan/tier.h"
 
 namespace plan {
 
@@ -25,6 +25,10 @@ api::ScalableApp forCluster(api::ScalableApp app, int64_t number);
 
 // As forCluster(), and with `restore` only if the cluster had data at the restored moment.
 api::ScalableApp forPlanning(const api::ScalableApp& app, int64_t number, const Observed& observed);
+
+// What each further cluster consists of: the database tier and the backup tier.
+const Tier& tierOfMembers();
+const Tier& tierOfBackups();
 
 // Those of the spec, and those that are not known to be empty.
 std::set<int64_t> furtherClusters(const api::ScalableApp& app, const Observed& observed);

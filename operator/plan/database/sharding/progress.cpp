@@ -1,10 +1,10 @@
-#include "plan/sharding/progress.h"
+#include "plan/database/sharding/progress.h"
 
 #include <algorithm>
 
 #include "api/condition.h"
 #include "plan/database/observed.h"
-#include "plan/sharding/mover.h"
+#include "plan/database/sharding/mover.h"
 
 namespace plan {
 namespace {

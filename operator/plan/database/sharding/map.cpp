@@ -1,4 +1,4 @@
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/map.h"
 
 #include <algorithm>
 #include <tuple>

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "api/scalable_app.h"
+#include "plan/database/sharding/map.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -21,6 +22,12 @@ std::string variableOf(const std::string& name, const std::string& part);
 // `owner`: one of `database.databases`; empty: the application's own login.
 std::string urlOf(const api::ScalableApp& app, const std::string& service,
                   const std::string& database, const std::string& owner);
+
+// The Service that leads to the primary of a cluster.
+std::string writeNameOf(const api::ScalableApp& app, int64_t cluster);
+
+// Without the pooler, so it changes when the shard moves.
+std::string directUrlOf(const api::ScalableApp& app, const Shard& shard);
 
 // A running application gets the variables only when every pooler has the names.
 bool shardsAreBound(const api::ScalableApp& app);

@@ -1,11 +1,12 @@
-#include "plan/sharding/bindings.h"
+#include "plan/database/sharding/bindings.h"
 
 #include <algorithm>
 #include <cctype>
 
 #include "plan/database/names.h"
+#include "plan/database/sharding/clusters.h"
+#include "plan/database/sharding/map.h"
 #include "plan/pooler/binding.h"
-#include "plan/sharding/map.h"
 
 namespace plan {
 
@@ -24,6 +25,15 @@ std::string urlOf(const ScalableApp& app, const std::string& service, const std:
     return "postgresql://" + user + ":$(" +
            variableOf(owner.empty() ? "shard" : owner, "PASSWORD") + ")@" + hostOf(app, service) +
            ":" + std::to_string(kPostgresPort) + "/" + database;
+}
+
+std::string writeNameOf(const ScalableApp& app, int64_t cluster) {
+    return databaseWriteName(forCluster(app, cluster));
+}
+
+std::string directUrlOf(const ScalableApp& app, const Shard& shard) {
+    return urlOf(app, writeNameOf(app, shard.cluster.value_or(0)), shard.inApp ? "app" : shard.name,
+                 isShard(shard.name) ? "" : shard.name);
 }
 
 bool shardsAreBound(const ScalableApp& app) {

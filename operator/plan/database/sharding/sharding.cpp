@@ -1,18 +1,16 @@
-#include "plan/sharding/sharding.h"
+#include "plan/database/sharding/sharding.h"
 
 #include <algorithm>
 #include <iterator>
 
-#include "plan/backup/backup.h"
 #include "plan/common/children.h"
 #include "plan/common/requeue.h"
-#include "plan/database/database.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
-#include "plan/sharding/bindings.h"
-#include "plan/sharding/clusters.h"
-#include "plan/sharding/progress.h"
-#include "plan/sharding/state.h"
+#include "plan/database/sharding/bindings.h"
+#include "plan/database/sharding/clusters.h"
+#include "plan/database/sharding/progress.h"
+#include "plan/database/sharding/state.h"
 
 namespace plan {
 namespace {
@@ -20,12 +18,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 using Series = std::map<std::string, double>;
-
-// What each cluster consists of.
-const std::vector<Tier>& parts() {
-    static const std::vector<Tier> kParts{databaseTier(), backupTier()};
-    return kParts;
-}
 
 bool wanted(const ScalableApp& app) {
     return app.database && app.database->sharding;
@@ -60,7 +52,7 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     cluster.name = app.name;
     auto& number = cluster.database.emplace().cluster;
     for (number = 1; number < api::kMostClusters; ++number) {
-        append(parts().front().lingering(cluster, observed), out);
+        append(tierOfMembers().lingering(cluster, observed), out);
     }
     return out;
 }
@@ -70,9 +62,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.staying = lingering(app, observed);
     for (const int64_t number : furtherClusters(app, observed)) {
         const auto cluster = forPlanning(app, number, observed);
-        for (const auto& part : parts()) {
-            if (part.wanted(cluster)) {
-                add(part.intents(cluster, observed), out);
+        for (const auto* part : {&tierOfMembers(), &tierOfBackups()}) {
+            if (part->wanted(cluster)) {
+                add(part->intents(cluster, observed), out);
             }
         }
     }
@@ -84,9 +76,9 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     auto out = databasePolls(app, observed);
     for (const int64_t number : furtherClusters(app, observed)) {
         const auto cluster = forCluster(app, number);
-        for (const auto& part : parts()) {
-            if (part.wanted(cluster)) {
-                append(part.polls(cluster, observed), out);
+        for (const auto* part : {&tierOfMembers(), &tierOfBackups()}) {
+            if (part->wanted(cluster)) {
+                append(part->polls(cluster, observed), out);
             }
         }
     }

@@ -1,16 +1,15 @@
-#include "plan/sharding/state.h"
+#include "plan/database/sharding/state.h"
 
 #include <algorithm>
 
 #include "api/condition.h"
-#include "plan/backup/state.h"
 #include "plan/common/requeue.h"
 #include "plan/database/sets.h"
+#include "plan/database/sharding/bindings.h"
+#include "plan/database/sharding/clusters.h"
+#include "plan/database/sharding/mover.h"
+#include "plan/database/sharding/progress.h"
 #include "plan/database/state.h"
-#include "plan/sharding/bindings.h"
-#include "plan/sharding/clusters.h"
-#include "plan/sharding/mover.h"
-#include "plan/sharding/progress.h"
 
 namespace plan {
 namespace {
@@ -52,7 +51,7 @@ void followTiming(const TierState& part, TierState& out) {
 }
 
 Json reportBackups(const ScalableApp& cluster, const Observed& observed, TierState& out) {
-    auto state = backupState(cluster, observed);
+    auto state = tierOfBackups().state(cluster, observed);
     join(kShardsBackedUp, clusterOf(cluster),
          {.type = "",
           .value = state.serving,

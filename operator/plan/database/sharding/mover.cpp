@@ -1,16 +1,15 @@
-#include "plan/sharding/mover.h"
+#include "plan/database/sharding/mover.h"
 
 #include <algorithm>
 
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
 #include "plan/database/bundle.h"
+#include "plan/database/sharding/bindings.h"
+#include "plan/database/sharding/clusters.h"
+#include "plan/database/sharding/map.h"
 #include "plan/diff.h"
-#include "plan/migration/state.h"
 #include "plan/pooler/binding.h"
-#include "plan/sharding/bindings.h"
-#include "plan/sharding/clusters.h"
-#include "plan/sharding/map.h"
 
 namespace plan {
 namespace {

@@ -1,11 +1,12 @@
-#include "plan/sharding/clusters.h"
+#include "plan/database/sharding/clusters.h"
 
 #include <algorithm>
 
+#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/database/names.h"
 #include "plan/database/pods.h"
-#include "plan/sharding/map.h"
+#include "plan/database/sharding/map.h"
 
 namespace plan {
 namespace {
@@ -17,7 +18,19 @@ const Json* membersOf(const ScalableApp& cluster, const Observed& observed) {
     return findChild(observed, "StatefulSet", databaseName(cluster));
 }
 
+const Tier& tierNamed(std::string_view name) {
+    return *std::ranges::find_if(tiers(), [&](const Tier& tier) { return tier.name == name; });
+}
+
 }  // namespace
+
+const Tier& tierOfMembers() {
+    return tierNamed(kDatabaseTier);
+}
+
+const Tier& tierOfBackups() {
+    return tierNamed(kBackupTier);
+}
 
 const Json* clusterStatus(const Json& status, int64_t number) {
     for (const auto& item : base::arrayAt(status, "/sharding/clusters")) {
