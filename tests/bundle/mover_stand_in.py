@@ -24,9 +24,9 @@ def replace(path: str, dies: bool) -> None:
     owner = pkgutil.resolve_name(owner_path)
     function = getattr(owner, name)
 
-    def replacement(*arguments: Any) -> None:
+    def replacement(*arguments: Any, **options: Any) -> None:
         if dies:
-            function(*arguments)
+            function(*arguments, **options)
             os._exit(9)
 
     setattr(owner, name, replacement)
