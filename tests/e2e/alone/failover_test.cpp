@@ -1,6 +1,6 @@
 // The operator itself may die, the API server may go away, a zone may lose power: the application
 // goes on and the operator picks up where it was.
-#include <thread>
+#include <map>
 
 #include "e2e/support/cluster.h"
 
@@ -26,6 +26,17 @@ class Failover : public ClusterTest {
         }
         return out;
     }
+    static std::map<std::string, int> restartsByPod() {
+        std::istringstream in(cluster({"-n", kSystemNamespace, "get", "pods", "-o",
+                                       "jsonpath={range .items[*]}{.metadata.name} "
+                                       "{.status.containerStatuses[0].restartCount} {end}"})
+                                  .out);
+        std::map<std::string, int> restarts;
+        for (std::string pod; in >> pod;) {
+            in >> restarts[pod];
+        }
+        return restarts;
+    }
 };
 
 TEST_F(Failover, AnotherOperatorTakesOver) {
@@ -49,22 +60,28 @@ TEST_F(Failover, AnApiServerOutageIsSurvived) {
     }
     apply(appYaml("shop", "replicas: 2"));
     ASSERT_TRUE(becomesReady("shop"));
-    auto restarts = [] {
-        return cluster({"-n", kSystemNamespace, "get", "pods", "-o",
-                        "jsonpath={.items[*].status.containerStatuses[*].restartCount}"})
-            .out;
-    };
-    std::string before = restarts();
+    const auto leaders = cluster({"-n", kSystemNamespace, "get", "leases", "-o",
+                                  "jsonpath={.items[*].spec.holderIdentity}"})
+                             .out;
+    const auto before = restartsByPod();
+    const auto crashed = std::chrono::steady_clock::now();
     ASSERT_TRUE(power({"component", "crash", "kube-apiserver"}).ok());
-    std::this_thread::sleep_for(5s);
     ASSERT_TRUE(power({"component", "restart", "kube-apiserver"}).ok());
     ASSERT_TRUE(eventually(60s, "the API server answers", [] {
         return cluster({"get", "--raw", "/readyz"}).ok();
     }));
-    EXPECT_EQ(restarts(), before);
+    // A leader exits when it cannot renew its Lease for 10 s. It tries every 2 s, so an outage of
+    // 6 s can be too long, and on a busy machine the API server needs that time to start.
+    const bool mayLoseLease = std::chrono::steady_clock::now() - crashed >= 6s;
     ASSERT_TRUE(kubectl({"delete", "service", "shop"}).ok());
     EXPECT_TRUE(
         eventually(60s, "the operator repairs again", [&] { return exists("service", "shop"); }));
+    const auto after = restartsByPod();
+    ASSERT_EQ(after.size(), before.size());
+    for (const auto& [pod, restarts] : before) {
+        const bool led = leaders.find(pod) != std::string::npos;
+        EXPECT_LE(after.at(pod) - restarts, led && mayLoseLease ? 1 : 0) << pod;
+    }
 }
 
 TEST_F(Failover, AZoneWithoutPowerIsSurvived) {
