@@ -1,5 +1,5 @@
-"""The mover of shards, as a duty of cluster 0's primary. The operator says where each shard belongs (operator/plan/database/sharding), and this
-moves one at a time. It remembers nothing that matters: after any failure it starts from the clusters' records."""
+"""The mover of shards, as a duty of cluster 0's primary. The operator says where each shard belongs (operator/plan/database/sharding),
+and this moves one at a time. It remembers nothing that matters: after any failure it starts from the clusters' records."""
 import logging
 import time
 from collections.abc import Callable
