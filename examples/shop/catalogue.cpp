@@ -1,23 +1,13 @@
 #include "shop/catalogue.h"
 
+#include "shop/caching/cache_aside.h"
+
 namespace shop {
 namespace {
 
 constexpr const char* kKey = "shop:products";
 
 }  // namespace
-
-std::optional<CataloguePage> Catalogue::kept() const {
-    if (sources_.cache == nullptr) {
-        return std::nullopt;
-    }
-    const auto replies = sources_.cache->run({{"GET", kKey}, {"TTL", kKey}});
-    if (!replies || !replies->front().text) {
-        return std::nullopt;
-    }
-    return CataloguePage{
-        .products = *replies->front().text, .from = "cache", .freshAfter = replies->back().number};
-}
 
 std::optional<CataloguePage> Catalogue::read(Database* from) const {
     if (from == nullptr) {
@@ -37,19 +27,20 @@ std::optional<CataloguePage> Catalogue::page() const {
     if (sources_.database == nullptr) {
         return CataloguePage{.products = std::string(firstProducts()), .from = "program"};
     }
-    if (auto page = kept()) {
-        return page;
+    std::string from = "cache";
+    const auto found = cacheAside(sources_.cache, kKey, sources_.keep, [&] {
+        auto page = read(sources_.replica);
+        // A replica is lost, or has no tables yet: only the primary can make them.
+        if (!page) {
+            page = read(sources_.database);
+        }
+        from = page ? page->from : "";
+        return page ? std::optional(page->products) : std::nullopt;
+    });
+    if (!found) {
+        return std::nullopt;
     }
-    auto page = read(sources_.replica);
-    // A replica is lost, or has no tables yet: only the primary can make them.
-    if (!page) {
-        page = read(sources_.database);
-    }
-    if (page && sources_.cache != nullptr) {
-        sources_.cache->run(
-            {{"SET", kKey, page->products, "EX", std::to_string(sources_.keep.count())}});
-    }
-    return page;
+    return CataloguePage{.products = found->value, .from = from, .freshAfter = found->secondsLeft};
 }
 
 }  // namespace shop

@@ -39,7 +39,6 @@ class Catalogue {
     std::optional<CataloguePage> page() const;
 
   private:
-    std::optional<CataloguePage> kept() const;
     std::optional<CataloguePage> read(Database* from) const;
 
     const Sources sources_;

@@ -29,6 +29,8 @@ CREATE TABLE IF NOT EXISTS outbox (
     free_at timestamptz NOT NULL DEFAULT now()
 );
 CREATE TABLE IF NOT EXISTS sales (key text PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS wishes (key text PRIMARY KEY, product int NOT NULL);
+CREATE TABLE IF NOT EXISTS counters (name text PRIMARY KEY, count bigint NOT NULL);
 INSERT INTO products (id, name, cents)
     SELECT id, name, cents FROM json_to_recordset(')") +
            std::string(firstProducts()) + R"(') AS first(id int, name text, cents int)

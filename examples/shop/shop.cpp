@@ -4,6 +4,7 @@
 
 #include "shop/json.h"
 #include "shop/query.h"
+#include "shop/responses.h"
 
 namespace shop {
 namespace {
@@ -11,15 +12,6 @@ namespace {
 constexpr Number kProduct{.name = "product", .fallback = 0, .most = 1000000};
 constexpr Number kQuantity{.name = "quantity", .fallback = 1, .most = 100};
 constexpr std::size_t kLongestName = 100;
-
-Response json(std::string body) {
-    return {.type = "application/json", .body = std::move(body)};
-}
-
-Response problem(unsigned status, const std::string& text) {
-    return {
-        .status = status, .type = "application/json", .body = "{\"error\":" + quoted(text) + "}\n"};
-}
 
 Response withoutDatabase() {
     return problem(501, "There is no database: set DATABASE_URL to take orders.");
@@ -69,6 +61,7 @@ Shop::Shop(const Options& options, const std::string& hostname)
     }
     if (!stores.database.empty()) {
         database_ = std::make_unique<Database>(stores.database);
+        showcase_ = std::make_unique<Showcase>(*database_, cache_.get(), options.cacheTtl);
         orders_ = std::make_unique<Orders>(*database_, hostname, stores.shard, stores.shards);
         outbox_ = std::make_unique<Outbox>(
             *orders_, Outbox::Options{.queue = stores.queue, .handling = options.handling});
@@ -96,7 +89,18 @@ std::vector<Route> Shop::routes() {
             .slow = true,
             .answer = [this, answer](const Request& request) { return signedBy(answer(request)); }};
     };
+    const auto shown = [&](const char* path, Method method, auto answer) {
+        return route(path, method, [this, answer](const Request& request) {
+            return showcase_ ? answer(*showcase_, request) : withoutDatabase();
+        });
+    };
     return {
+        shown("/bestseller", Method::Get, [](Showcase& of, auto&) { return of.bestseller(); }),
+        shown("/wish", Method::Get, [](Showcase& of, auto& request) { return of.wish(request); }),
+        shown("/wish", Method::Post,
+              [](Showcase& of, auto& request) { return of.setWish(request); }),
+        shown("/views", Method::Get, [](Showcase& of, auto&) { return of.views(); }),
+        shown("/views", Method::Post, [](Showcase& of, auto&) { return of.addView(); }),
         route("/visit", Method::Get, [this](auto& request) { return visit(request); }),
         route("/products", Method::Get, [this](auto&) { return products(); }),
         route("/orders", Method::Get, [this](auto& request) { return order(request); }),

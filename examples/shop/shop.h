@@ -17,6 +17,7 @@
 #include "shop/orders.h"
 #include "shop/outbox.h"
 #include "shop/routes.h"
+#include "shop/showcase.h"
 #include "shop/stores/redis.h"
 #include "shop/visits.h"
 
@@ -43,6 +44,7 @@ class Shop {
     std::unique_ptr<Redis> cache_;
     std::unique_ptr<Redis> sessions_;
     std::unique_ptr<Catalogue> catalogue_;
+    std::unique_ptr<Showcase> showcase_;
     std::unique_ptr<Visits> visits_;
     std::unique_ptr<Orders> orders_;
     std::unique_ptr<Outbox> outbox_;

@@ -9,7 +9,7 @@ add_dependencies(shop_test_support shop)
 sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_test.cpp LINK shop_test_support sa_shop)
 
 # One test for ctest, not one each: PostgreSQL, Redis and RabbitMQ are started once for all of them.
-add_executable(shop_stores_test shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp)
+add_executable(shop_stores_test caching_test.cpp shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp)
 target_link_libraries(shop_stores_test PRIVATE shop_test_support sa_shop PkgConfig::RABBITMQ GTest::gtest GTest::gtest_main)
 add_test(NAME unit.ShopWithItsStores COMMAND shop_stores_test)
 set_tests_properties(unit.ShopWithItsStores PROPERTIES LABELS unit TIMEOUT 300 COST 100

@@ -1,0 +1,42 @@
+// The shop's bestseller, wishes and view counter, which each use one pattern of caching/.
+//
+//   shop::Showcase showcase(database, redis, 300s);
+//   shop::Response response = showcase.bestseller();
+//
+// Thread safety: any thread.
+#pragma once
+
+#include <chrono>
+
+#include "shop/caching/local_cache.h"
+#include "shop/caching/refresh_ahead.h"
+#include "shop/caching/write_behind.h"
+#include "shop/database.h"
+#include "shop/routes.h"
+
+namespace shop {
+
+class Showcase {
+  public:
+    // `cache` may be null.
+    Showcase(Database& database, Redis* cache, std::chrono::seconds ttl);
+
+    Response bestseller();
+    Response wish(const Request& request);
+    Response setWish(const Request& request);
+    Response views();
+    Response addView();
+
+  private:
+    std::optional<std::string> valueOf(const std::string& query,
+                                       const std::vector<std::string>& values = {});
+
+    Database& database_;
+    Redis* cache_;
+    const std::chrono::seconds ttl_;
+    LocalCache local_{std::chrono::seconds(1)};
+    RefreshAhead bestseller_;
+    WriteBehind views_;
+};
+
+}  // namespace shop
