@@ -25,6 +25,19 @@ TEST(ObjectSeries, WritesWhatThePrometheusLibraryWrites) {
     }
 }
 
+TEST(ObjectSeries, AReplacementRemovesTheOtherSeriesOfThatMetricAndObject) {
+    runtime::ObjectSeries series;
+    series.define("size", "gauge", "Help");
+    series.replace({"ns", "a"}, {"size", "shard"}, {{"old", 1}, {"kept", 2}});
+    series.replace({"ns", "b"}, {"size", "shard"}, {{"other", 3}});
+    series.replace({"ns", "a"}, {"size", "shard"}, {{"kept", 4}});
+    std::string page;
+    series.appendTo(page);
+    EXPECT_THAT(page, testing::AllOf(testing::HasSubstr("shard=\"kept\"} 4"),
+                                     testing::HasSubstr("shard=\"other\"} 3"),
+                                     testing::Not(testing::HasSubstr("old"))));
+}
+
 TEST(ObjectSeries, SeriesOfAMetricStandTogetherAndRemovedOnesAreGone) {
     runtime::ObjectSeries series;
     for (const char* metric : {"open", "ready", "stalled"}) {

@@ -2,10 +2,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 
 #include "plan/database/members.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/database/sharding/sharding.h"
 
 namespace {
 
@@ -159,6 +161,19 @@ TEST_F(Sharded, NoSelectorOfOneClusterTakesTheMembersOfAnother) {
     settle();
     EXPECT_THAT(told()["accepting"], IsEmpty()) << "none has a backup";
     EXPECT_EQ(said("ShardsPlaced"), "WaitingForCluster");
+}
+
+TEST_F(Sharded, AMetricHasTheClusterOfEachShard) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":2})");
+    mover_ = placedOn({0, 1});
+    settle();
+    const auto metrics = plan::shardingTier().statusMetrics;
+    const auto found = std::ranges::find_if(metrics, [](const plan::StatusMetric& one) {
+        return std::string(one.name) == "scalableapp_shard_cluster";
+    });
+    ASSERT_NE(found, metrics.end());
+    EXPECT_THAT(found->values(plan_.status),
+                ElementsAre(testing::Pair("shard_0", 0), testing::Pair("shard_1", 1)));
 }
 
 TEST_F(Sharded, ALostClusterNamesItsShards) {
