@@ -78,6 +78,10 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
+            - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
+              message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
+            - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !(has(self.database.sharding) || has(self.database.__import__) || has(self.database.restore) || has(self.database.upgradeTo))"
+              message: "a second region may not be combined with `sharding`, `import`, `restore` or `upgradeTo` of `database`: remove that field, or keep one entry in `geo.regions`"
             - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
@@ -2168,10 +2172,17 @@ spec:
                     - rule: "size(self) == 0 || self.exists(provider, !has(provider.weight) || provider.weight > 0)"
                       message: "at least one of `providers` must have a `weight` above 0: otherwise none would receive traffic"
               geo:
-                description: "Role of this cluster among several that run the same application. Used only for exports; the clusters do not communicate."
+                description: "Role of this cluster among several that run the same application. Without `regions`, it is used only for exports, and the clusters do not communicate."
                 type: object
                 required:
                 - region
+                x-kubernetes-validations:
+                - rule: "has(self.regions) ? has(self.primary) && self.regions.exists(one, one.name == self.region) && self.regions.exists(one, one.name == self.primary.region) : !has(self.primary)"
+                  message: "`regions` needs `primary`, and must list both `region` and `primary.region`"
+                - rule: "!has(self.regions) || size(self.regions) < 2 || (self.regions[0].database != self.regions[1].database && self.regions[0].web != self.regions[1].web)"
+                  message: "each of `regions` needs its own `database` and `web`"
+                - rule: "!has(self.regions) || size(self.regions) < 2 || !has(self.regions[0].continents) || !has(self.regions[1].continents) || !self.regions[0].continents.exists(one, one in self.regions[1].continents)"
+                  message: "a continent may only be in one of `regions`: remove it from the other"
                 properties:
                   role:
                     description: "`Active` receives its share of the traffic. `Standby` receives none while an active cluster is serving."
@@ -2195,6 +2206,164 @@ spec:
                     - None
                     - DNSEndpoint
                     default: DNSEndpoint
+                  regions:
+                    description: "The regions that share the database. One writes, and the other follows it asynchronously. Adding this field replaces the database's members one at a time."
+                    type: array
+                    minItems: 1
+                    maxItems: 2
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - database
+                      - web
+                      properties:
+                        name:
+                          description: Name of the region.
+                          type: string
+                          minLength: 1
+                          maxLength: 63
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
+                            message: "`name` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
+                        database:
+                          description: "Where the other region reaches this one's `service`: HOST:PORT."
+                          type: string
+                          minLength: 1
+                          maxLength: 260
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$')"
+                            message: "`database` must be a lower-case host name or an IPv4 address, and a port, such as db.east.example.com:5432"
+                        web:
+                          description: URL to which the other region forwards requests. A host name must be fully qualified.
+                          type: string
+                          minLength: 1
+                          maxLength: 268
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^https?://[a-z0-9]([-.a-z0-9]*[a-z0-9])?(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')"
+                            message: "`web` must be a lower-case URL without a path, such as https://east.example.com"
+                        continents:
+                          description: "Continents whose visitors `export dns` sends to this region."
+                          type: array
+                          minItems: 0
+                          maxItems: 7
+                          x-kubernetes-list-type: set
+                          items:
+                            type: string
+                            enum:
+                            - AF
+                            - AN
+                            - AS
+                            - EU
+                            - NA
+                            - OC
+                            - SA
+                    x-kubernetes-list-map-keys:
+                    - name
+                  primary:
+                    description: "Which of `regions` takes writes."
+                    type: object
+                    required:
+                    - region
+                    x-kubernetes-validations:
+                    - rule: "(!has(self.forceTerm) || self.forceTerm <= self.term) && (!has(self.discardTerm) || self.discardTerm <= self.term)"
+                      message: "`forceTerm` and `discardTerm` must not be greater than `term`"
+                    - rule: "self.term > oldSelf.term || (self.term == oldSelf.term && self.region == oldSelf.region)"
+                      message: "`term` may only rise, and must rise when `region` changes: to go back, name the former region with a higher term"
+                    properties:
+                      region:
+                        description: The region that takes writes.
+                        type: string
+                        minLength: 1
+                        maxLength: 63
+                      term:
+                        description: "Raise it with every change of `region`. The higher term wins over an older manifest."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 1000000000
+                        default: 1
+                      forceTerm:
+                        description: "If equal to `term`, `region` takes over without a handover, and lacks the writes that it has not received."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 1000000000
+                      discardTerm:
+                        description: "If equal to `term`, a fenced region discards the rows that only it has, and follows again."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 1000000000
+                  service:
+                    description: "How the database's write Service is exposed to the other region."
+                    type: object
+                    minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "(self.type == 'LoadBalancer') == (has(self.sourceRanges) && size(self.sourceRanges) > 0)"
+                      message: "`type: LoadBalancer` needs `sourceRanges`, and no other type may have them: the database must not be open to everyone"
+                    - rule: "self.type != 'ClusterIP' || !has(self.nodePort)"
+                      message: "`nodePort` needs the `type` NodePort or LoadBalancer"
+                    properties:
+                      type:
+                        description: "Type of the Service. `ClusterIP` is for a network that connects the clusters."
+                        type: string
+                        enum:
+                        - ClusterIP
+                        - NodePort
+                        - LoadBalancer
+                        default: ClusterIP
+                      sourceRanges:
+                        description: "CIDRs of the other region, which a `LoadBalancer` admits."
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: string
+                          minLength: 0
+                          maxLength: 43
+                      nodePort:
+                        description: Port on the nodes. Defaults to a free one.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65535
+                      annotations:
+                        description: Annotations of the Service.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/')"
+                                message: "annotations of `scalableapp.dev/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                  forward:
+                    description: "Which requests a region that follows forwards to the primary region. `Writes` is all but GET and HEAD, and those with a Cookie or Authorization header."
+                    type: string
+                    enum:
+                    - Writes
+                    - All
+                    default: Writes
               database:
                 description: "PostgreSQL with replication and automatic failover. The application's pods receive its address and credentials as DATABASE_URL and DATABASE_RO_URL, and under /bindings/database."
                 type: object
@@ -6132,6 +6301,7 @@ spec:
                           - Primary
                           - SynchronousStandby
                           - Standby
+                          - StandbyLeader
                         state:
                           description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
                           type: string
@@ -6642,6 +6812,7 @@ spec:
                                     - Primary
                                     - SynchronousStandby
                                     - Standby
+                                    - StandbyLeader
                                   state:
                                     description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
                                     type: string
@@ -6848,6 +7019,55 @@ spec:
                     description: "The broker that leads the first of `queues`; absent while none does."
                     type: string
                     maxLength: 253
+              geo:
+                description: "This region's part in `geo.regions`, as its database reports it."
+                type: object
+                properties:
+                  state:
+                    description: "`Primary`, `Following`, `HandingOver`, `Fenced` or `CannotFollow`."
+                    type: string
+                    maxLength: 64
+                  primary:
+                    description: The primary region in force, which may be newer than that of the spec.
+                    type: string
+                    maxLength: 63
+                  term:
+                    description: The term in force.
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  forcedTerm:
+                    description: The last term that began without a handover.
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  writable:
+                    description: Whether this region takes writes, and so runs migrations, workers, jobs and backups.
+                    type: boolean
+                  peerWrites:
+                    description: Whether the other region answers, and takes writes.
+                    type: boolean
+                  behindBytes:
+                    description: "WAL that the standby region lacked when both last answered. 0 while it catches up every 20 s; a power of two while it changes."
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  lastCaughtUp:
+                    description: When the standby region last had every write. Absent while it is in sync.
+                    type: string
+                    maxLength: 64
+                  drainingSince:
+                    description: When jobs were stopped for a handover.
+                    type: string
+                    maxLength: 64
+                  migrated:
+                    description: "The spec's migration, once this region's database has its result."
+                    type: string
+                    maxLength: 63
+                  peerPurge:
+                    description: "Digest of the other region's `cdn.purgeToken`."
+                    type: string
+                    maxLength: 64
               sets:
                 description: The replicated sets of the database, the cache and the queue.
                 type: array
@@ -7077,6 +7297,8 @@ spec:
           message: "`database.upgradeTo` may only be added when the further clusters are gone: wait until `status.sharding.clusters` has one entry"
         - rule: "!has(self.spec.database) || has(self.spec.database.sharding) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.holdsData)"
           message: "`database.sharding` may not be removed while shards hold data: put it back, with `clusters: 1` to use a single cluster"
+        - rule: "!has(oldSelf.spec.geo) || !has(oldSelf.spec.geo.regions) || (has(self.spec.geo) && has(self.spec.geo.regions) && self.spec.geo.region == oldSelf.spec.geo.region)"
+          message: "`geo.regions` may not be removed, and `geo.region` may not change with it: to leave the other region, remove only its entry"
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
           message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are derived from it"
         - rule: "!has(self.spec.jobs) || self.spec.jobs.all(job, size(self.metadata.name) + size(job.name) <= 47)"

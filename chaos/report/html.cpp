@@ -166,7 +166,7 @@ std::string comparison(const base::Json& document) {
 }
 
 std::string phases(const base::Json& document) {
-    if (base::at(document, "/measurements") == nullptr) {
+    if (base::at(document, "/measurements/during") == nullptr) {
         return "";
     }
     std::string out =
@@ -206,10 +206,12 @@ std::string ledger(const base::Json& document, const char* pointer, const char* 
         return number ? std::to_string(*number) : "not known";
     };
     row("longest time without an acknowledgement", seconds(*all, "/longestGapMilliseconds"));
-    row("due from the fault on", count("/writes"));
-    row("of them without an acknowledgement in time", count("/failed"));
-    row("median time to an acknowledgement", milliseconds(*all, "/p50Microseconds"));
-    row("99 %", milliseconds(*all, "/p99Microseconds"));
+    if (base::textAt(document, "/fault") != "RegionDrill") {
+        row("due from the fault on", count("/writes"));
+        row("of them without an acknowledgement in time", count("/failed"));
+        row("median time to an acknowledgement", milliseconds(*all, "/p50Microseconds"));
+        row("99 %", milliseconds(*all, "/p99Microseconds"));
+    }
     row("acknowledged in the whole run", count("/acknowledged"));
     row("of them lost", count("/lost"));
     if (base::intAt(*all, "/doubled").value_or(0) > 0) {

@@ -85,7 +85,7 @@ serviceMonitor:
 admission:             # prevents privilege escalation through ScalableApps and experiments (Kubernetes 1.30 and later)
   enabled: true
   podTemplatePatch: true # false: reject applications that use podTemplatePatch
-  annotations: []      # names, or prefixes ending in /, allowed in `loadBalancer.annotations`; empty: any
+  annotations: []      # names, or prefixes ending in /, allowed in the annotations of `loadBalancer` and `geo.service`; empty: any
   hosts: Any           # Listed: allow only the hosts in the namespace's scalableapp.dev/hosts annotation
   nodeFaults: Rights   # Labelled: node faults and OperatorKill only in namespaces labelled scalableapp.dev/node-faults=allowed
 

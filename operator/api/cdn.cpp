@@ -259,27 +259,4 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
         });
 }
 
-void readGeo(Fields& spec, std::optional<Geo>& out) {
-    spec.object(
-        "geo",
-        "Role of this cluster among several that run the same application. Used only for exports; "
-        "the clusters do not communicate.",
-        [&](Fields& from) {
-            auto& geo = out.emplace();
-            from.oneOf("role", geo.role,
-                       {{"Active", GeoRole::Active}, {"Standby", GeoRole::Standby}},
-                       "`Active` receives its share of the traffic. `Standby` receives none while "
-                       "an active cluster is serving.");
-            from.requiredText("region", geo.region, {1, 63}, "name the region of this cluster",
-                              "Region of this cluster. Must be unique among the clusters.");
-            from.rule(isLowerName(geo.region, "-"),
-                      "`region` must consist of lower-case letters, digits or '-', and begin and "
-                      "end with a letter or digit",
-                      {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", "region"});
-            from.oneOf("dns", geo.dns, {{"None", false}, {"DNSEndpoint", true}},
-                       "Export format of the cluster's DNS record. `DNSEndpoint` is the "
-                       "ExternalDNS resource.");
-        });
-}
-
 }  // namespace api

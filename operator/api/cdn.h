@@ -80,16 +80,6 @@ struct Cdn {
     bool operator==(const Cdn&) const = default;
 };
 
-enum class GeoRole { Active, Standby };
-
-struct Geo {
-    GeoRole role = GeoRole::Active;
-    std::string region;
-    bool dns = true;  // whether its records are exported
-    bool operator==(const Geo&) const = default;
-};
-
 void readCdn(Fields& spec, std::optional<Cdn>& out);
-void readGeo(Fields& spec, std::optional<Geo>& out);
 
 }  // namespace api

@@ -193,6 +193,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
+    checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     spec.rule(out.hasLoadBalancerTier() || !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
@@ -235,6 +236,7 @@ void readRoot(Fields& root, ScalableApp& out) {
                 [&](Fields& spec) { readSpec(spec, out); });
     protectUnfinishedImport(root);
     protectShards(root);
+    protectRegions(root);
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
     root.serverRule(kLongJobNames, {"!has(self.spec.jobs) || self.spec.jobs.all(job, "
                                     "size(self.metadata.name) + size(job.name) <= 47)"});

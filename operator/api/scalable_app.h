@@ -21,6 +21,7 @@
 #include "api/condition.h"
 #include "api/containers.h"
 #include "api/database.h"
+#include "api/geo.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
 #include "api/tasks.h"

@@ -93,20 +93,23 @@ chaos::Swept takeEverythingBack(const ChaosCluster& cluster) {
 
 }  // namespace
 
+std::string reportAs(const Json& document, const std::string& format) {
+    if (format == "html") {
+        return chaos::report::html(document);
+    }
+    if (format == "junit") {
+        return chaos::report::junit({document});
+    }
+    return format == "text" ? chaos::report::text(document) : render(document, format);
+}
+
 int reportRun(const ChaosCluster& cluster, const std::string& name, const std::string& format) {
     kube::ObjectKey key{cluster.namespace_, name};
     auto got = cluster.client.get(kChaosRuns, key, {});
     if (!got) {
         return refuseChaos("ChaosRun " + key.str(), got.error());
     }
-    auto document = chaos::report::document((*got)->json());
-    if (format == "html") {
-        std::cout << chaos::report::html(document);
-    } else if (format == "junit") {
-        std::cout << chaos::report::junit({document});
-    } else {
-        std::cout << (format == "text" ? chaos::report::text(document) : render(document, format));
-    }
+    std::cout << reportAs(chaos::report::document((*got)->json()), format);
     return kOk;
 }
 

@@ -15,6 +15,7 @@
 namespace cli {
 
 // `format`: text | json | yaml | junit, of one run also html.
+std::string reportAs(const base::Json& document, const std::string& format);
 int reportRun(const ChaosCluster& cluster, const std::string& name, const std::string& format);
 int reportSeries(const ChaosCluster& cluster, const std::string& experiment,
                  const std::string& format);

@@ -30,6 +30,11 @@ bool isCloudFront(const std::string& target) {
     return target.ends_with(".cloudfront.net");
 }
 
+// Whether its records hold addresses, so that another record of the same name may not be a CNAME.
+bool givesAddresses(const std::string& target) {
+    return isAddress(target) || target.ends_with(".amazonaws.com");
+}
+
 Json recordOf(const std::string& name, const std::string& target) {
     return {{"dnsName", name},
             {"recordType", recordTypeOf(target)},
@@ -38,16 +43,20 @@ Json recordOf(const std::string& name, const std::string& target) {
 }
 
 // One of several records of the same name.
-Json weightedRecord(const std::string& name, const std::string& target,
-                    const std::string& identifier, int64_t weight, const Properties& more) {
+Json recordInSet(const std::string& name, const std::string& target, const std::string& identifier,
+                 const Properties& properties) {
     Json out = recordOf(name, target);
     out["setIdentifier"] = identifier;
-    out["providerSpecific"] =
-        Json::array({{{"name", "aws/weight"}, {"value", std::to_string(weight)}}});
-    for (const auto& [property, value] : more) {
+    for (const auto& [property, value] : properties) {
         out["providerSpecific"].push_back({{"name", property}, {"value", value}});
     }
     return out;
+}
+
+Json weightedRecord(const std::string& name, const std::string& target,
+                    const std::string& identifier, int64_t weight, Properties more) {
+    more.emplace(more.begin(), "aws/weight", std::to_string(weight));
+    return recordInSet(name, target, identifier, more);
 }
 
 // Route 53 takes addresses or CNAMEs under one name, never both.
@@ -102,6 +111,47 @@ void addRegion(Json& records, std::vector<std::string>& notes, const api::Geo& g
     }
 }
 
+// Route 53 answers with the visitor's continent if its record is healthy, and otherwise with the
+// default, which leads to any healthy region.
+void addContinents(Json& records, std::vector<std::string>& notes, const api::Geo& geo,
+                   const ExportNames& names) {
+    const std::string host = records.empty() ? names.host : names.origin;
+    const std::string any = "any-region." + host;
+    const bool active = geo.role == api::GeoRole::Active;
+    Properties checked;
+    if (!names.healthCheck.empty()) {
+        checked = {{"aws/health-check-id", names.healthCheck}};
+    }
+    records.push_back(
+        weightedRecord(any, names.target, geo.region, active ? kWholeWeight : 0, checked));
+    for (const auto& region : geo.regions) {
+        if (region.name != geo.region || !active) {
+            continue;
+        }
+        for (const auto& continent : region.continents) {
+            Properties place = checked;
+            place.emplace_back("aws/geolocation-continent-code", continent);
+            records.push_back(recordInSet(host, names.target, geo.region + "-" + continent, place));
+        }
+    }
+    // A name has one default, and ExternalDNS lets one cluster own a record.
+    if (geo.regions.front().name == geo.region) {
+        records.push_back(
+            recordInSet(host, any, "default",
+                        {{"aws/geolocation-country-code", "*"},
+                         {"alias", givesAddresses(names.target) ? "true" : "false"}}));
+    }
+    for (auto& note : applying(
+             {{names.healthCheck.empty(),
+               "failover: without a health check, visitors stay with this region when it is down: "
+               "make one in Route 53 and give its ID with --health-check"},
+              {!isAddress(names.target),
+               "regions: give both of them a host name as --target, or both an address: Route 53 "
+               "takes no CNAME beside an address"}})) {
+        notes.push_back(std::move(note));
+    }
+}
+
 }  // namespace
 
 base::Result<DnsExport> exportDns(const api::ScalableApp& app, const ExportNames& names) {
@@ -129,7 +179,7 @@ base::Result<DnsExport> exportDns(const api::ScalableApp& app, const ExportNames
                 "this region's record needs a target: give the address or host name "
                 "of this cluster with --target");
         }
-        addRegion(records, notes, *app.geo, names);
+        (app.geo->regions.empty() ? addRegion : addContinents)(records, notes, *app.geo, names);
     }
     if (records.empty()) {
         return base::fail("ScalableApp \"" + app.name +

@@ -18,6 +18,7 @@
 #include "cli/pause_command.h"
 #include "cli/plan_command.h"
 #include "cli/purge_command.h"
+#include "cli/regions/verbs.h"
 #include "cli/remote/remote_verbs.h"
 #include "cli/restart_command.h"
 #include "cli/restore_command.h"
@@ -261,6 +262,7 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declarePurge(app, line);
     declareSwitchover(app, line);
     remote::declareRemoteVerbs(app, line);
+    regions::declareRegionVerbs(app, line);
     declareRestore(app, line);
     declareImport(app, line);
     declareExport(app, line);

@@ -228,7 +228,7 @@ spec:
                         required: [name]
                         properties:
                           name: {description: "Name of the member's pod.", type: string, maxLength: 253}
-                          role: {description: "Role of the member.", type: string, enum: [Primary, SynchronousStandby, Standby]}
+                          role: {description: "Role of the member.", type: string, enum: [Primary, SynchronousStandby, Standby, StandbyLeader]}
                           state: {description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby.", type: string, maxLength: 64}
                           zone: {description: "Zone of the member, if pods have a zone label.", type: string, maxLength: 63}
                           login: {description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted.", type: string, maxLength: 64}
@@ -386,6 +386,21 @@ spec:
                     ready: {<<: *pods, description: "Number of ready brokers."}
                     summary: {description: "Ready and desired brokers, for display.", type: string, maxLength: 32}
                     primary: {description: "The broker that leads the first of `queues`; absent while none does.", type: string, maxLength: 253}
+                geo:
+                  description: "This region's part in `geo.regions`, as its database reports it."
+                  type: object
+                  properties:
+                    state: {description: "`Primary`, `Following`, `HandingOver`, `Fenced` or `CannotFollow`.", type: string, maxLength: 64}
+                    primary: {description: "The primary region in force, which may be newer than that of the spec.", type: string, maxLength: 63}
+                    term: {<<: *count, description: "The term in force."}
+                    forcedTerm: {<<: *count, description: "The last term that began without a handover."}
+                    writable: {description: "Whether this region takes writes, and so runs migrations, workers, jobs and backups.", type: boolean}
+                    peerWrites: {description: "Whether the other region answers, and takes writes.", type: boolean}
+                    behindBytes: {<<: *count, description: "WAL that the standby region lacked when both last answered. 0 while it catches up every 20 s; a power of two while it changes."}
+                    lastCaughtUp: {description: "When the standby region last had every write. Absent while it is in sync.", type: string, maxLength: 64}
+                    drainingSince: {description: "When jobs were stopped for a handover.", type: string, maxLength: 64}
+                    migrated: {description: "The spec's migration, once this region's database has its result.", type: string, maxLength: 63}
+                    peerPurge: {description: "Digest of the other region's `cdn.purgeToken`.", type: string, maxLength: 64}
                 sets:
                   description: "The replicated sets of the database, the cache and the queue."
                   type: array

@@ -10,6 +10,7 @@ import standby
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
 LOGIN_EVERY_SECONDS = 10
+LEADER_ROLES = ("primary", "standby_leader")  # the second is that of a region which follows another
 # A clone that is outrun by the primary's WAL must not be repeated without a pause.
 CLONE_EVERY_SECONDS = 300
 
@@ -42,11 +43,11 @@ class Agent:
                 self.progress = standby.Progress()  # a new clone has to catch up too
             return
         timeline, position, _, _, replayed = server.timeline_wal_position()  # cached for this cycle
-        if timeline:
+        if timeline or server.role == "standby_leader":
             self.progress.promoted()
             return
         leader = None if cluster.is_unlocked() or ha.is_leader() else cluster.leader.member
-        runs = leader is not None and leader.state == "running" and leader.data.get("role") == "primary"
+        runs = leader is not None and leader.state == "running" and leader.data.get("role") in LEADER_ROLES
         self.progress.update(time.monotonic(), position, replayed or 0, leader.lsn if leader and runs else None)
 
     def check_login(self, now: float) -> None:
@@ -73,7 +74,7 @@ class Agent:
 
     def check(self, ha: Any, now: float) -> None:
         server = ha.state_handler
-        if server.state == "running" and server.role == "primary" and not server.bootstrapping:
+        if server.state == "running" and server.role in LEADER_ROLES and not server.bootstrapping:
             self.check_login(now)
             return
         self._login, self._last_login = CHECKING, None

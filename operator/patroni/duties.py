@@ -94,7 +94,7 @@ class Duties:
         self._tags["backupServer"] = settings.get("backupServer")
 
     def measure_disk(self, ha: Any, settings: dict[str, Any]) -> None:
-        self._tags["usedMiB"] = settings.get("reportDiskUsage") and is_primary(ha) and used_mib(self._data)
+        self._tags["usedMiB"] = settings.get("reportDiskUsage") and ha.is_leader() and used_mib(self._data)
 
     def ensure_objects(self, ha: Any, settings: dict[str, Any]) -> None:
         wanted = settings.get("objects")

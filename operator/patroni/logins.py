@@ -12,6 +12,7 @@ import os
 import re
 from typing import Any
 
+import psycopg2
 from psycopg2 import errors
 
 import paths
@@ -40,7 +41,8 @@ def read(mount: str) -> Binding:
 
 
 def poolers_password() -> str:
-    return hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
+    """Also computed by operator/cli/regions/secrets.cpp, for the other region."""
+    return paths.secret("regions", "pooler") or hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
 
 
 def report_applied(binding: Binding) -> None:
@@ -106,6 +108,24 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
             sql.run(cursor, "ALTER ROLE {} PASSWORD NULL", user)
             logger.info("removed the password of %s, which the Secret no longer has", user)
     return True
+
+
+def guard(postgresql: Any) -> None:
+    """postgresql: Patroni's class. It promotes only a member whose timeline it knows, and asks for that as the replication user.
+    Data that has another password for that user would never get the primary that brings it in line."""
+    ask = postgresql.get_replica_timeline
+
+    def timeline(server: Any) -> Any:
+        if (found := ask(server)) is not None:
+            return found
+        with contextlib.suppress(psycopg2.Error), sql.superuser() as cursor:
+            for verifier, recorded in sql.rows(cursor, "SELECT rolpassword, greatest(timeline_id, min_recovery_end_timeline) FROM "
+                                                       "pg_authid, pg_control_checkpoint(), pg_control_recovery() "
+                                                       "WHERE rolname = 'replicator'"):
+                return None if matches(verifier, os.environ["REPLICATION_PASSWORD"]) else recorded
+        return None
+
+    postgresql.get_replica_timeline = timeline
 
 
 class Follower:

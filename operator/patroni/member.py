@@ -38,13 +38,13 @@ def check_version(data):
                "from there, another version needs `database.upgradeTo`")
 
 
-def publish_tags(ha, volume, tags, checks, duties):
+def publish_tags(ha, volume, tags, checks, duties, region):
     """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
     configured = ha.get_effective_tags
 
     def with_ours(self):
         full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), **tags, **checks.tags(), **duties.tags(),
+        return {**configured(self), **tags, **checks.tags(), **duties.tags(), **({"region": region.tag} if region and region.tag else {}),
                 **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)), **({"diskFull": True} if full else {})}
 
     ha.get_effective_tags = with_ours
@@ -79,11 +79,24 @@ def own_certificates(names: list[str]) -> Any:
     return own
 
 
+def join_regions(volume: str, data: str, checks: Any) -> Any:
+    """None without `geo.regions`, whose optional Secret is mounted as a folder in every region."""
+    if not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
+        return None
+    from regions import hooks
+    from regions.member import Member
+
+    member = Member(volume, checks)
+    hooks.install(member, data)
+    return member
+
+
 def prepare(file):
     # Not at the top: each start of PostgreSQL imports this file again.
     import agent
     import duties
     import image_support
+    import logins
     from backup import restore
     from pooler import member as poolers
     from patroni.api import RestApiHandler
@@ -112,6 +125,7 @@ def prepare(file):
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))
     handover.guard(Ha)
+    logins.guard(Postgresql)
     avoid_huge_pages(Bootstrap)
     tags = {}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
@@ -124,7 +138,8 @@ def prepare(file):
     poolers.install(RestApiHandler, settings["kubernetes"]["namespace"], duties.settings_of)
     own_duties = duties.Duties(data, own, serves_tls, settings["kubernetes"]["namespace"])
     own_duties.install(Ha, RestApiHandler)
-    publish_tags(Ha, volume, tags, agent.install(Ha, RestApiHandler), own_duties)
+    checks = agent.install(Ha, RestApiHandler)
+    publish_tags(Ha, volume, tags, checks, own_duties, join_regions(volume, data, checks))
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

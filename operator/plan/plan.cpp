@@ -7,6 +7,7 @@
 #include "plan/common/load_count.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
+#include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/stateful/kept_template.h"
@@ -262,7 +263,9 @@ class Planner {
 
 }  // namespace
 
-std::vector<PodRequest> pollsOf(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observed) {
+    const auto limited = limitedToRegion(whole);
+    const auto& app = limited ? *limited : whole;
     auto out = reachabilityPolls(app, observed);
     for (const auto& tier : tiers()) {
         if (tier.polls == nullptr || !tier.wanted(app)) {
@@ -277,10 +280,12 @@ std::vector<PodRequest> pollsOf(const ScalableApp& app, const Observed& observed
 }
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
-    return Planner(app, observed).plan();
+    const auto limited = limitedToRegion(app);
+    return Planner(limited ? *limited : app, observed).plan();
 }
 
-Objects objectsOf(const ScalableApp& app) {
+Objects objectsOf(const ScalableApp& whole) {
+    const auto app = limitedToRegion(whole).value_or(whole);
     Objects out;
     for (const auto& tier : tiers()) {
         if (!tier.wanted(app)) {

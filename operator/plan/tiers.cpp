@@ -3,6 +3,7 @@
 #include "plan/cdn/cdn.h"
 #include "plan/database/database.h"
 #include "plan/database/external.h"
+#include "plan/database/regions/regions.h"
 #include "plan/database/sharding/sharding.h"
 #include "plan/exposure/exposure.h"
 #include "plan/jobs/jobs.h"
@@ -20,13 +21,14 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(),     externalDatabaseTier(),
-        poolerTier(),       shardingTier(),
-        cacheTier(),        queueTier(),
-        migrationTier(),    webTier(),
-        workersTier(),      jobsTier(),
-        loadBalancerTier(), cdnTier(),
-        exposureTier(),     backupTier(),
+        databaseTier(), externalDatabaseTier(),
+        regionsTier(),  poolerTier(),
+        shardingTier(), cacheTier(),
+        queueTier(),    migrationTier(),
+        webTier(),      workersTier(),
+        jobsTier(),     loadBalancerTier(),
+        cdnTier(),      exposureTier(),
+        backupTier(),
     };
     return kTiers;
 }

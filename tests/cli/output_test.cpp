@@ -208,7 +208,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"chaos accept", {"experiment"}},
         {"chaos abort", {"run"}}};
     // These pass a program's output on, or need a server: remote_verbs_test.cpp and
-    // the tests in e2e/servers read their JSON.
+    // the tests in e2e/servers and e2e/regions read their JSON.
     const std::set<std::string> elsewhere{"run",
                                           "psql",
                                           "redis-cli",
@@ -223,6 +223,13 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
                                           "rotate",
                                           "import cutover",
                                           "import cancel",
+                                          "region secret",
+                                          "region status",
+                                          "region diff",
+                                          "region switchover",
+                                          "region failover",
+                                          "region rejoin",
+                                          "region drill",
                                           "shards check",
                                           "shards split",
                                           "shards discard",

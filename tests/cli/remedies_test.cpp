@@ -145,7 +145,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "Imported",
                              "Cancelled",
                              "Placed",
-                             "ShardMoved"}) {
+                             "ShardMoved",
+                             "PrimaryRegionChanged"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

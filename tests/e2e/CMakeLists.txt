@@ -55,6 +55,14 @@ set_source_files_properties(
 target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
+add_library(e2e_two_regions STATIC regions/two_regions.cpp)
+target_link_libraries(e2e_two_regions PUBLIC e2e_support)
+target_compile_definitions(e2e_two_regions PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                                                   E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
+sa_test(e2e_regions LABEL e2e SOURCES regions/regions_test.cpp LINK e2e_two_regions PROPERTIES ${one_at_a_time})
+sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp LINK e2e_two_regions PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE)
+target_compile_definitions(e2e_region_faults PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
+
 # A run's probe that gets no processor proves nothing, so none runs beside servers that start. They follow the
 # servers at once, while other tests are left to run beside them.
 sa_test(e2e_chaos LABEL e2e SOURCES shared/chaos_test.cpp LINK e2e_support PROPERTIES TIMEOUT 420 COST 150 RESOURCE_LOCK servers)

@@ -35,6 +35,14 @@ Json settingOf(const char* name, const char* value) {
     return Json::array({{{"name", name}, {"value", value}}});
 }
 
+Json regionOf(const std::string& name) {
+    return {{"name", name}, {"database", name + ":5432"}, {"web", "http://" + name}};
+}
+
+Json regionsWith(const std::string& peer) {
+    return Json::array({regionOf(peer), regionOf("a")});
+}
+
 // Good values where those made from type and bounds break a rule of the schema.
 const std::map<std::string, std::array<Json, 2>>& samples() {
     static const Json kBackup{{"name", "backup"}, {"host", "backup.example"}};
@@ -74,6 +82,11 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"queue.parameters[].name", {"heartbeat", "channel_max"}},
         {"queue.parameters[].value", {"10", "20"}},
         {"geo.dns", {"DNSEndpoint", "None"}},
+        {"geo.regions", {regionsWith("b"), regionsWith("c")}},
+        {"geo.regions[].name", {"b", "c"}},
+        {"geo.regions[].database", {"b:5432", "c:5432"}},
+        {"geo.regions[].web", {"http://b", "https://c"}},
+        {"geo.service.sourceRanges", {Json::array({"10.0.0.0/8"}), Json::array({"10.0.0.0/9"})}},
         {"cdn.providers[].domain", {"a.example", "b.example"}},
         {"loadBalancer.algorithm", {"RoundRobin", "LeastConnections"}},
         {"resilience.bulkhead.maxConcurrentRequests", {10, 20}},
@@ -123,6 +136,7 @@ const std::map<std::string, Json>& companions() {
     static const Json kVolumes{
         {"volumes", Json::array({{{"name", "a"}, {"emptyDir", Json::object()}},
                                  {{"name", "b"}, {"emptyDir", Json::object()}}})}};
+    static const Json kFollowing{{"regions", regionsWith("b")}, {"primary", {{"region", "b"}}}};
     static const Json kChecked{{"port", 9000}};
     static const std::map<std::string, Json> kCompanions{
         {"cache.storage", {{"purpose", "Session"}}},
@@ -134,6 +148,15 @@ const std::map<std::string, Json>& companions() {
         {"database.restore.from.s3", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.encryptionSecretName", {{"s3", {{"bucket", "a"}, {"path", "a"}}}}},
         {"deletionPolicy", {{"database", Json::object()}}},
+        {"geo", {{"database", Json::object()}, {"loadBalancer", {{"algorithm", "RoundRobin"}}}}},
+        {"geo.forward", kFollowing},
+        {"geo.primary", kFollowing},
+        {"geo.primary.discardTerm", {{"term", 2}}},
+        {"geo.primary.forceTerm", {{"term", 2}}},
+        {"geo.regions", {{"primary", {{"region", "a"}}}}},
+        {"geo.service", kFollowing},
+        {"geo.service.nodePort", {{"type", "NodePort"}}},
+        {"geo.service.sourceRanges", {{"type", "LoadBalancer"}}},
         {"workers", {{"queue", kQueues}, {"cache", Json::object()}}},
         {"workers[].scaling", {{"queue", "a"}}},
         {"workers[].health.path", kChecked},
@@ -168,6 +191,7 @@ const std::map<std::string, Json>& companions() {
 const std::map<std::string, Json>& neighbours() {
     static const std::map<std::string, Json> kNeighbours{
         {"zones", {{"name", "other"}}},
+        {"geo.regions", regionOf("a")},
         {"cdn.providers", {{"name", "other"}, {"type", "Fastly"}, {"domain", "o.example"}}}};
     return kNeighbours;
 }
@@ -178,6 +202,9 @@ bool isRequiredByRule(const std::string& path) {
                                               "database.restore.from.application",
                                               "database.restore.from.encryptionSecretName",
                                               "database.restore.from.s3",
+                                              "geo.primary",
+                                              "geo.regions",
+                                              "geo.service.sourceRanges",
                                               "loadBalancer.host",
                                               "web.env[].value",
                                               "web.env[].valueFrom.configMapKeyRef",
@@ -324,7 +351,7 @@ class Walk {
 }  // namespace
 
 bool isOfDataTier(const SpecField& field) {
-    for (const char* clause : {"database", "cache", "queue", "workers", "deletionPolicy"}) {
+    for (const char* clause : {"database", "cache", "queue", "workers", "deletionPolicy", "geo"}) {
         if (field.path.starts_with(clause)) {
             return true;
         }
@@ -342,6 +369,8 @@ bool countsWithAnswersOnly(const SpecField& field) {
         }
     }
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
+           // The walk changes the other region's entry, which counts only there.
+           field.path == "geo.regions[].web" || field.path == "geo.regions[].continents" ||
            field.path == kRestart || field.path == "workers[].queue" ||
            field.path == "database.upgradeTo" || field.path == "database.storage.maxSizeGiB" ||
            field.path == "database.storage.growAtPercent" ||
@@ -358,7 +387,7 @@ bool isOfRunningJob(const SpecField& field) {
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
            !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
-           !field.path.starts_with("cdn.providers") && !field.path.starts_with("geo");
+           !field.path.starts_with("cdn.providers");
 }
 
 Json specSchema(const std::string& folder) {

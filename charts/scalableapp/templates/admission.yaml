@@ -75,6 +75,10 @@ spec:
         object.spec.?loadBalancer.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
         note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
       message: "`loadBalancer.annotations` may only have {{ join ", " . }} (chart value admission.annotations)"
+    - expression: >-
+        object.spec.?geo.?service.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
+        note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
+      message: "`geo.service.annotations` may only have {{ join ", " . }} (chart value admission.annotations)"
     {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -61,6 +61,14 @@ spec:
             summary: A cluster of shards of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is not backed up
             description: "Its backups, its WAL archive or its rehearsals fail."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppShardBackupBroken") | nindent 12 }}
+        - alert: ScalableAppRegionsOutOfSync
+          expr: max by (namespace, name) (scalableapp_regions_in_sync) == 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: The standby region of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not follow
+            description: "A failover would lose the writes since it last caught up."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppRegionsOutOfSync") | nindent 12 }}
         - alert: ScalableAppArchiveBroken
           expr: max by (namespace, name) (scalableapp_archive_healthy) == 0
           for: 5m

@@ -1,6 +1,7 @@
 #include "cli/remote/client_commands.h"
 
 #include "plan/cache/sets.h"
+#include "plan/common/region.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
 
@@ -60,6 +61,7 @@ int psqlCommand(const Globals& globals, const ClientFlags& flags) {
         }
         auto script = [&](const Endpoint&) {
             return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
+                   (plan::writesHere(target.app) ? "" : "PGTARGETSESSIONATTRS=any; ") +
                    (shard == nullptr || shard->inApp ? "" : "PGDATABASE=" + name + "; ") +
                    R"(exec psql "$@")";
         };

@@ -199,6 +199,13 @@ int rotateCommand(const Globals& globals, const RotateFlags& flags) {
                                 " that the operator runs",
                             kFailed);
         }
+        if (api::peerOf(target.app.geo) != nullptr &&
+            (flags.tier.empty() || flags.tier == "database")) {
+            return complain(
+                "the database's passwords are shared with the other region, whose logins would "
+                "fail: use --tier cache or --tier queue",
+                kFailed);
+        }
         const Rotation rotation(target, secrets, std::chrono::seconds(flags.timeoutSeconds));
         if (auto why = rotation.check(); !why.empty()) {
             return failWith({.message = why});

@@ -64,6 +64,9 @@ class Repository:
             members = http_api.call(self.settings["members"], "/cluster")["members"]
         except OSError:
             return {}
+        # A region that follows archives no WAL, so it needs a full backup as soon as it is the primary.
+        if any(member["role"] == "standby_leader" for member in members):
+            self.full_requested, self.requested = True, time.time()
         return next((member for member in members if member["role"] == "leader" and member["state"] == "running"), {})
 
     def prepare_stanza(self) -> None:

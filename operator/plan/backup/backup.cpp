@@ -4,9 +4,11 @@
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
 #include "plan/backup/state.h"
+#include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/polls.h"
+#include "plan/common/region.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
@@ -20,7 +22,18 @@ using base::Json;
 constexpr std::chrono::seconds kPollEvery{15};
 
 bool wanted(const ScalableApp& app) {
-    return app.database && app.database->backup;
+    return app.database && app.database->backup && writesHere(app);
+}
+
+// A region that follows takes no backups, and keeps those that it has.
+std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+    if (!app.database || !app.database->backup) {
+        return {};
+    }
+    auto out = childrenOf(observed, kBackupTier);
+    std::erase_if(out,
+                  [](const Json* child) { return base::viewAt(*child, "/kind") == "CronJob"; });
+    return out;
 }
 
 Json serviceOf(const ScalableApp& app) {
@@ -95,6 +108,7 @@ Tier backupTier() {
             .wanted = wanted,
             .intents = intents,
             .state = backupState,
+            .lingering = lingering,
             .polls = polls,
             .conditionMetrics =
                 {{kBackupCondition, "scalableapp_backup_current",

@@ -7,6 +7,7 @@
 #include "plan/cdn/groups.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/region.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_resources.h"
@@ -165,7 +166,7 @@ Epoch epochOf(const ScalableApp& app, const Observed& observed) {
     Epoch out{.value = "", .settled = observed.assumeServing || content.settled()};
     std::string before = out.settled ? "" : contentBefore(observed);
     out.value = (before.empty() ? content.digest() : before) + "-" +
-                digestOf({{"purge", app.cdn ? app.cdn->purgeToken : ""}});
+                digestOf({{"purge", (app.cdn ? app.cdn->purgeToken : "") + purgeOfRegions(app)}});
     return out;
 }
 

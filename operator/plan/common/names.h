@@ -13,6 +13,9 @@
 
 namespace plan {
 
+inline constexpr const char* kBalancerTier = "loadBalancer";
+inline constexpr const char* kJobsTier = "jobs";
+
 // Wherever children are made or found by their tier, "TIER/SET" stands for those of one set.
 std::string tierIn(const std::string& tier);
 std::string setIn(const std::string& tier);  // empty: the whole tier

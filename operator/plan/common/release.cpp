@@ -5,6 +5,7 @@
 #include "api/condition.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/region.h"
 #include "plan/diff.h"
 
 namespace plan {
@@ -28,12 +29,19 @@ const Json* endedAs(const Json& job, const char* how) {
     return nullptr;
 }
 
-bool mayRollOut(const api::ScalableApp& app, const Observed& observed) {
-    if (!app.migration || observed.assumeServing) {
-        return true;
-    }
+bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
     const auto* job = findChild(observed, "Job", migrationName(app));
     return job != nullptr && endedAs(*job, "Complete") != nullptr;
+}
+
+bool migrationHasArrived(const api::ScalableApp& app) {
+    const auto arrived = base::viewAt(app.lastStatus, "/geo/migrated");
+    return !arrived.empty() && arrived == migrationName(app);
+}
+
+bool mayRollOut(const api::ScalableApp& app, const Observed& observed) {
+    return !app.migration || observed.assumeServing || migrationHasArrived(app) ||
+           (writesHere(app) && isMigratedHere(app, observed));
 }
 
 const Json* unfinishedMigration(const Observed& observed, const std::vector<const Json*>& except) {

@@ -22,6 +22,12 @@ std::string migrationName(const api::ScalableApp& app);
 // `how`: "Complete" or "Failed". Null: it has not.
 const base::Json* endedAs(const base::Json& job, const char* how);
 
+// The release's Job has completed in this cluster.
+bool isMigratedHere(const api::ScalableApp& app, const Observed& observed);
+
+// This region's database has the result of the release's migration, wherever that ran.
+bool migrationHasArrived(const api::ScalableApp& app);
+
 // Nothing is to be migrated for the release, or it has been.
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 

@@ -37,6 +37,11 @@ void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
 // The application's CA, and the user's certificate if there is one.
 std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);
 
+// Optional: the region that created the database has these passwords as its own.
+inline SecretMount regionsMount(const api::ScalableApp& app) {
+    return {.name = "regions", .secret = regionsSecretName(app), .optional = true};
+}
+
 // The names by which clients may address this Service.
 std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
 

@@ -114,6 +114,15 @@ std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseClus
         {kTooManyConnections,
          "PostgreSQL refuses new connections; use smaller connection pools, or "
          "raise `max_connections` in `database.parameters`"}};
+    if (cluster.follows && primary->login == "LoginFailed") {
+        return Cause{.reason = primary->login,
+                     .subject = "",
+                     .detail = secret +
+                               " has another password than the primary region: apply the output "
+                               "of `kubectl scalableapp region secret " +
+                               app.name + "` from there",
+                     .since = ""};
+    }
     auto found = details.find(primary->login);
     if (found == details.end()) {
         return std::nullopt;
@@ -156,7 +165,10 @@ std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseC
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now) {
     const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
-    if (cluster.hasLeader() || ready == nullptr || ready->status != api::kFalse ||
+    const bool regionObjects = std::ranges::any_of(cluster.members, [](const auto& member) {
+        return base::boolAt(member.duties, "/region/writable") == false;
+    });
+    if (cluster.hasLeader() || regionObjects || ready == nullptr || ready->status != api::kFalse ||
         !hadTimeToConnect(ready->lastTransitionTime, now)) {
         return std::nullopt;
     }

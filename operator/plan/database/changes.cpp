@@ -65,7 +65,8 @@ std::optional<PodRequest> restart(const ScalableApp& app, const Observed& observ
                                   const DatabaseCluster& cluster) {
     const DatabaseMember* next = nullptr;
     for (const auto& member : cluster.members) {
-        if (member.restartPending &&
+        // A region that follows keeps a higher limit until the primary region has the lower one.
+        if (member.restartPending && !(cluster.follows && member.onlyLowersLimits) &&
             (next == nullptr || restartTurnOf(cluster, member) < restartTurnOf(cluster, *next))) {
             next = &member;
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/common/children.h"
+#include "plan/common/region.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
@@ -100,16 +101,28 @@ void changeSettings(const ScalableApp& app, const Observed& observed,
     }
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
-    TierIntents out;
+std::vector<SecretIntent> secretsOf(const ScalableApp& app, const Observed& observed) {
+    std::vector<SecretIntent> out;
     for (const auto& secret : {databaseName(app), databaseBindingName(app)}) {
         if (secretMayBeMissing(observed, "StatefulSet", databaseName(app), secret)) {
-            out.secrets = databaseSecrets(app);
+            out = databaseSecrets(app);
         }
     }
     for (auto& secret : declaredSecrets(app, observed)) {
-        out.secrets.push_back(std::move(secret));
+        out.push_back(std::move(secret));
     }
+    // A region that follows has the primary's roles, whose passwords its operator cannot derive.
+    if (!writesHere(app)) {
+        std::erase_if(out, [&](const SecretIntent& secret) {
+            return base::viewAt(secret.object, "/metadata/name") != databaseSecretName(app);
+        });
+    }
+    return out;
+}
+
+TierIntents intents(const ScalableApp& app, const Observed& observed) {
+    TierIntents out;
+    out.secrets = secretsOf(app, observed);
     const auto set = databaseSet(app);
     const auto view = observeSet(set, observed);
     const auto cluster = databaseCluster(app, observed);

@@ -190,7 +190,8 @@ void reportDeclared(const ScalableApp& app, const DatabaseCluster& cluster, Tier
         }
     }
     const auto* result = resultOf(app, cluster);
-    if (result != nullptr && !result->contains("reason") && !result->contains("needPassword")) {
+    if (cluster.follows ||
+        (result != nullptr && !result->contains("reason") && !result->contains("needPassword"))) {
         return;
     }
     out.preparing = true;

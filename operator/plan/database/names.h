@@ -75,6 +75,11 @@ inline std::string databaseCaName(const api::ScalableApp& app) {
     return databaseSecretName(app) + "-ca";
 }
 
+// The Secret with the passwords that a region shares with the one that created the database.
+inline std::string regionsSecretName(const api::ScalableApp& app) {
+    return app.name + "-regions";
+}
+
 inline std::string hostOf(const api::ScalableApp& app, const std::string& service) {
     return service + "." + app.namespace_ + ".svc";
 }

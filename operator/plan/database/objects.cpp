@@ -89,6 +89,27 @@ Json rememberingService(const ScalableApp& app, const std::string& name,
     return out;
 }
 
+// Without a selector: Patroni says whom it leads to. The other region uses it too, because a Service
+// that selects by label could lead to a former primary.
+Json writeService(const ScalableApp& app) {
+    Json out = serviceOf(app, databaseWriteName(app), Json::object());
+    if (!app.geo || api::peerOf(app.geo) == nullptr) {
+        return out;
+    }
+    const auto& exposed = app.geo->service;
+    out["spec"]["type"] = exposed.type;
+    if (!exposed.sourceRanges.empty()) {
+        out["spec"]["loadBalancerSourceRanges"] = exposed.sourceRanges;
+    }
+    if (exposed.nodePort) {
+        out["spec"]["ports"][0]["nodePort"] = *exposed.nodePort;
+    }
+    for (const auto& annotation : exposed.annotations) {
+        out["metadata"]["annotations"][annotation.name] = annotation.value;
+    }
+    return out;
+}
+
 // Standbys, as long as one is ready: reading goes on at the primary otherwise.
 Json readSelector(const ScalableApp& app, const Observed& observed) {
     Json out = selectorFor(app, memberTier(app));
@@ -117,8 +138,7 @@ std::vector<Json> databaseServices(const ScalableApp& app, const Observed& obser
                       {{"clusterIP", "None"},
                        {"publishNotReadyAddresses", true},
                        {"selector", selectorFor(app, memberTier(app))}}),
-            // Without a selector: Patroni says whom it leads to.
-            serviceOf(app, scope, Json::object()),
+            writeService(app),
             serviceOf(app, databaseReadName(app), {{"selector", readSelector(app, observed)}}),
             serviceOf(app, scope + "-failover", {{"clusterIP", "None"}}),
             rememberingService(app, scope + "-config", claims),
@@ -156,6 +176,12 @@ Json databasePolicy(const ScalableApp& app, const Observed& observed) {
     if (app.database->backup) {
         ports.further.push_back({.ports = {kPatroniPort, kPgBackRestPort},
                                  .from = podsWith(selectorFor(app, backupTierOf(app)))});
+    }
+    if (api::peerOf(app.geo) != nullptr) {
+        // From anywhere, because a node replaces the other region's address with its own.
+        ports.further.push_back({.ports = {kPostgresPort}});
+        ports.further.push_back(
+            {.ports = {kPatroniPort}, .from = podsWith(selectorFor(app, kBalancerTier))});
     }
     return closedTo(app, databaseName(app), memberTier(app), ports,
                     observed.environment.operatorNamespace);

@@ -17,6 +17,7 @@ using base::Json;
 
 constexpr int64_t kMostFailoverLagBytes = 1 << 20;
 constexpr size_t kLongestMessage = 160;
+constexpr const char* kRegionClaim = "scalableapp.region";  // written by the members themselves
 
 std::string megabytes(int64_t count) {
     return std::to_string(count) + "MB";
@@ -81,7 +82,7 @@ Json initdbOptions(const std::string& locale) {
 Json dutiesOf(const Json& member) {
     Json out = Json::object();
     for (const char* name : {"tls", "archive", "objects", "restored", "usedMiB", "import", "major",
-                             "keptMajor", "shards", "shardLoad"}) {
+                             "keptMajor", "shards", "shardLoad", "region"}) {
         if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
             out[name] = *tag;
         }
@@ -135,6 +136,25 @@ std::optional<DivergedWal> divergedWalOf(const Json& member) {
                        .bytes = count("/bytes"),
                        .keptBytes = count("/keptBytes"),
                        .commits = base::intAt(*tag, "/commits").value_or(-1)};
+}
+
+void readStandbyCluster(DatabaseCluster& cluster) {
+    auto& members = cluster.members;
+    cluster.follows =
+        std::ranges::find(members, "standby_leader", &DatabaseMember::role) != members.end();
+    if (!cluster.follows) {
+        return;
+    }
+    for (auto& member : members) {
+        if (member.role == "standby_leader") {
+            member.role = "leader";
+            if (member.state == "streaming" || member.state == "in archive recovery") {
+                member.state = "running";
+            }
+        } else if (member.streams()) {
+            member.role = "sync_standby";
+        }
+    }
 }
 
 }  // namespace
@@ -224,7 +244,7 @@ Json settingsPatch(const Json& present, const Json& wanted) {
     const auto* there = base::at(present, parameters);
     if (asked != nullptr && there != nullptr) {
         for (const auto& [name, value] : there->items()) {
-            if (!asked->contains(name)) {
+            if (!asked->contains(name) && name != kRegionClaim) {
                 out["postgresql"]["parameters"][name] = nullptr;
             }
         }
@@ -299,6 +319,7 @@ DatabaseCluster clusterFrom(const std::string& body) {
             added.state = "running";
         }
     }
+    readStandbyCluster(out);
     return out;
 }
 

@@ -70,6 +70,9 @@ struct DatabaseMember {
 
 struct DatabaseCluster {
     std::vector<DatabaseMember> members;
+    // Its leader is a standby of another region, or of nobody. It still counts as the primary here,
+    // and every standby that streams as one that may take over.
+    bool follows = false;
 
     // Null: there is none, or it does not run.
     const DatabaseMember* primary() const;

@@ -142,6 +142,9 @@ std::vector<SecretMount> secretMounts(const ScalableApp& app) {
     for (auto& mount : memberBackupMounts(app)) {
         out.push_back(std::move(mount));
     }
+    if (api::hasRegions(app.geo)) {
+        out.push_back(regionsMount(app));
+    }
     if (const auto& import = app.database->import) {
         const auto& own = import->replicationSecretName;
         out.push_back(

@@ -8,6 +8,7 @@
 #include "plan/database/declared.h"
 #include "plan/database/import.h"
 #include "plan/database/pods.h"
+#include "plan/database/regions/settings.h"
 #include "plan/database/sharding/mover.h"
 #include "plan/database/upgrade.h"
 #include "plan/pooler/binding.h"
@@ -162,7 +163,11 @@ Json firstSettings(const ScalableApp& app) {
     }
     Json origin{{kCreated, created}};
     origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
-    Json out = settingsOf(app, origin, Json::object(), asksForOnlyTls(*app.database));
+    Json duties = Json::object();
+    if (api::hasRegions(app.geo) && clusterOf(app) == 0) {
+        duties["regions"] = firstRegionSettings(app);
+    }
+    Json out = settingsOf(app, origin, std::move(duties), asksForOnlyTls(*app.database));
     out[kCreated] = created;
     return out;
 }
@@ -185,6 +190,9 @@ Json wantedSettings(const ScalableApp& app, const Observed& observed,
         duties["sharding"] = moverSettings(app, observed);
         duties["sharding"]["createdSharded"] =
             base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false);
+    }
+    if (api::hasRegions(app.geo) && clusterOf(app) == 0) {
+        duties["regions"] = regionSettings(app, observed);
     }
     if (const int64_t major = confirmedMajor(app, cluster, observed); major > 0) {
         duties["confirmedMajor"] = major;

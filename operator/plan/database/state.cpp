@@ -5,6 +5,7 @@
 #include "api/condition.h"
 #include "api/labels.h"
 #include "plan/common/children.h"
+#include "plan/common/region.h"
 #include "plan/common/rollout.h"
 #include "plan/database/causes.h"
 #include "plan/database/declared.h"
@@ -56,7 +57,8 @@ Database look(const ScalableApp& app, const Observed& observed) {
     out.silent = silentMembers(app, observed);
     const auto* primary = out.cluster.primary();
     out.settings = primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
-    out.commitsWait = commitsWait(out.settings.value_or(patroniSettings(*app.database)));
+    out.commitsWait =
+        !out.cluster.follows && commitsWait(out.settings.value_or(patroniSettings(*app.database)));
     return out;
 }
 
@@ -80,7 +82,7 @@ std::string zoneOf(const Json* pod) {
 
 bool takesWrites(const ScalableApp& app, const Database& database) {
     return database.cluster.primary() != nullptr &&
-           (durabilityOf(*app.database) != Durability::Synchronous ||
+           (durabilityOf(*app.database) != Durability::Synchronous || database.cluster.follows ||
             synchronousStandby(database) != nullptr);
 }
 
@@ -164,8 +166,11 @@ std::string standbysOf(const ScalableApp& app, const Database& database) {
 
 std::string progressOf(const ScalableApp& app, const Database& database) {
     const auto* primary = database.cluster.primary();
-    std::string out = countOf(database.ready, database.members) + ", " +
-                      (primary == nullptr ? "no primary" : "primary " + primary->name);
+    std::string out =
+        countOf(database.ready, database.members) + ", " +
+        (primary == nullptr
+             ? "no primary"
+             : (database.cluster.follows ? "standby leader " : "primary ") + primary->name);
     if (app.database->replicas > 0) {
         out += ", " + standbysOf(app, database);
     }
@@ -189,7 +194,8 @@ ExtraCondition replication(const ScalableApp& app, const Database& database) {
     if (const auto* standby = database.cluster.synchronous()) {
         out.message += "; " + standby->name +
                        (database.commitsWait ? " has every acknowledged write" : " may take over");
-    } else if (durabilityOf(*app.database) == Durability::Synchronous) {
+    } else if (durabilityOf(*app.database) == Durability::Synchronous &&
+               !database.cluster.follows) {
         out.message += "; writes wait for one";
     }
     if (database.cluster.members.empty()) {
@@ -201,11 +207,12 @@ ExtraCondition replication(const ScalableApp& app, const Database& database) {
 }
 
 Json memberStatus(const Database& database, const DatabaseMember& member) {
-    Json out{{"name", member.name},
-             {"role", member.role == "leader"                                 ? "Primary"
-                      : member.role == "sync_standby" && database.commitsWait ? "SynchronousStandby"
-                                                                              : "Standby"},
-             {"state", member.state.substr(0, kLongestState)}};
+    Json out{
+        {"name", member.name},
+        {"role", member.role == "leader" ? (database.cluster.follows ? "StandbyLeader" : "Primary")
+                 : member.role == "sync_standby" && database.commitsWait ? "SynchronousStandby"
+                                                                         : "Standby"},
+        {"state", member.state.substr(0, kLongestState)}};
     if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
         out["zone"] = zone;
     }
@@ -260,7 +267,7 @@ void followTimeline(const ScalableApp& app, const Database& database, TierState&
     if (now > 0) {
         out.summary["timeline"] = now;
     }
-    if (before > 0 && now > before) {
+    if (before > 0 && now > before && !database.cluster.follows) {
         out.events.push_back({.reason = "PrimaryPromoted",
                               .action = "Observe",
                               .note = "database: " + primary->name + " was promoted (timeline " +
@@ -398,7 +405,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
     const auto progress = operationOf(app, view, database.cluster, upgrade, observed);
     report(progress, observed.now, out);
-    if (!out.settled || progress.running()) {
+    if (!out.settled || progress.running() || changesRegions(app)) {
         out.pollEvery = kPollSoon;
     }
     return out;

@@ -2,11 +2,10 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include "plan/common/names.h"
 #include "plan/tier.h"
 
 namespace plan {
-
-inline constexpr const char* kJobsTier = "jobs";
 
 Tier jobsTier();
 

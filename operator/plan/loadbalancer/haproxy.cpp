@@ -267,7 +267,8 @@ std::string addressRules(AddressFrom from) {
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
     std::string out = "frontend public\n" + bindOf(kBalancerPort) + kStrictHeaderNames +
-                      addressRules(model.addressFrom);
+                      addressRules(model.addressFrom) +
+                      (model.forwarding ? forwardingRules(*model.forwarding) : "");
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));
@@ -284,15 +285,16 @@ std::string frontendSection(const HaproxyModel& model) {
                "    http-after-response del-header " + kDegradedHeader + "\n";
     }
     std::string backends = backendRules(model);
+    const std::string toPeer = model.forwarding ? kForwardingRoute : "";
     if (!waitsToRetry(resilience)) {
-        return out + zoneRules(model) + backends + "\n";
+        return out + zoneRules(model) + toPeer + backends + "\n";
     }
     std::string zones = zoneRules(model);
     if (!zones.empty()) {
         // Who takes the hop has his turn behind it.
         out += "    http-request allow unless { stopping }\n" + zones;
     }
-    return out + hopRules() + backends + "\n" +
+    return out + toPeer + hopRules() + backends + "\n" +
            retryHop(*resilience.retry, requestSeconds(model), zones + backends);
 }
 
@@ -416,6 +418,9 @@ std::string haproxyConfig(const HaproxyModel& model) {
     } else {
         backends.emplace_back("web");
         out += backendSection(model, "web", model.pools);
+    }
+    if (model.forwarding) {
+        out += forwardingBackends(*model.forwarding);
     }
     return out + adminSection(model, backends);
 }

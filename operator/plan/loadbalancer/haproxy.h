@@ -27,6 +27,7 @@
 
 #include "api/traffic.h"
 #include "plan/common/limits.h"
+#include "plan/loadbalancer/haproxy_regions.h"
 
 namespace plan {
 
@@ -59,6 +60,7 @@ struct HaproxyModel {
     api::Resilience resilience = {};
     int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
     AddressFrom addressFrom = AddressFrom::Connection;
+    std::optional<Forwarding> forwarding = {};
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

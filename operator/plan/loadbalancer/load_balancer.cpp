@@ -135,7 +135,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, AddressF
                        .balancers = app.loadBalancer.replicas,
                        .resilience = app.resilience,
                        .idleSeconds = idleSeconds(app),
-                       .addressFrom = address};
+                       .addressFrom = address,
+                       .forwarding = forwardingOf(app)};
     for (const auto& [zone, most] : served) {
         model.pools.push_back(poolOf(app, zone, most));
     }

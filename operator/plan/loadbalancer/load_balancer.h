@@ -17,11 +17,10 @@
 
 #include <optional>
 
+#include "plan/common/names.h"
 #include "plan/tier.h"
 
 namespace plan {
-
-inline constexpr const char* kBalancerTier = "loadBalancer";
 
 Tier loadBalancerTier();
 

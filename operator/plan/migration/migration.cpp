@@ -7,6 +7,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
+#include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
@@ -130,6 +131,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.staying = completed(observed);
     for (const auto* running : underWay(app, observed)) {
         out.staying.push_back(running);
+    }
+    if (!writesHere(app) || isDraining(app) || migrationHasArrived(app)) {
+        return out;
     }
     const auto runs = shardRuns(app, observed);
     migrateShards(app, runs, observed, out);

@@ -5,6 +5,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/database/bundle.h"
 #include "plan/migration/retry.h"
@@ -128,7 +129,15 @@ bool tellOfShards(const ScalableApp& app, const Observed& observed, TierState& o
 }
 
 void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& out) {
-    if (const auto* job = findChild(observed, "Job", migrationName(app))) {
+    if (migrationHasArrived(app)) {
+        out.serving = true;
+        out.settled = true;
+        out.progress = "done for " + app.web.image;
+        out.summary.erase("lastLogLines");
+    } else if (!writesHere(app)) {
+        out.doing = "WaitingForPrimaryRegion";
+        out.progress = "waits for the primary region to migrate for " + app.web.image;
+    } else if (const auto* job = findChild(observed, "Job", migrationName(app))) {
         tellProgress(app, *job, observed, out);
     } else if (const auto* earlier = unfinishedMigration(observed)) {
         out.doing = "WaitingForEarlierMigration";

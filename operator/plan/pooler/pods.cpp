@@ -47,6 +47,9 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     const Json settings = settingsOf(app, pooler);
     auto secrets = certificateMounts(app);
     secrets.push_back({.name = "pooler", .secret = poolerName(app)});
+    if (api::hasRegions(app.geo)) {
+        secrets.push_back(regionsMount(app));
+    }
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
                                .image = bundleImage(app, observed),
                                .container = "pgbouncer",
@@ -77,6 +80,9 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     inputs["settings"] = {pooler.mode, pooler.maxClientConnections, pooler.poolSize,
                           settings["tlsRequired"]};
     inputs["certificate"] = app.database->tls ? app.database->tls->secretName : "";
+    if (api::hasRegions(app.geo)) {
+        inputs["regions"] = true;
+    }
     const auto* running = findChild(observed, "Deployment", poolerName(app));
     return withKeptTemplate(std::move(out), running, inputs);
 }

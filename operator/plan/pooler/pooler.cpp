@@ -5,6 +5,7 @@
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
+#include "plan/common/region.h"
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
@@ -57,7 +58,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     const auto& pooler = *app.database->pooler;
     const auto name = poolerName(app);
     TierIntents out;
-    if (secretMayBeMissing(observed, "Deployment", name, name)) {
+    if (writesHere(app) && secretMayBeMissing(observed, "Deployment", name, name)) {
         out.secrets.push_back(loginSecret(app, {.secret = name,
                                                 .tier = kPoolerTier,
                                                 .host = hostOf(app, name),

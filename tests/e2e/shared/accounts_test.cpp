@@ -233,6 +233,10 @@ TEST_F(Accounts, OfGitOpsPassOnlyWhatTheClusterAllows) {
     EXPECT_TRUE(has(refusal("gitops", open(", annotations: [{name: nginx.ingress.kubernetes.io/"
                                            "server-snippet, value: a}]")),
                     "may only have cert-manager.io/"));
+    EXPECT_TRUE(has(refusal("gitops", appYaml("shop", "replicas: 1") +
+                                          "  geo: {region: a, service: {annotations: [{name: a/b, "
+                                          "value: c}]}}\n"),
+                    "`geo.service.annotations` may only have"));
     EXPECT_TRUE(has(refusal("gitops", appYaml("shop",
                                               "replicas: 1, overrides: {podTemplatePatch: "
                                               "{spec: {hostNetwork: true}}}")),

@@ -1,5 +1,5 @@
 sa_test(database_test SOURCES backup_test.cpp causes_test.cpp database_test.cpp members.cpp pods_test.cpp pooler_test.cpp safety_test.cpp
-                              import_test.cpp placement_test.cpp settings_test.cpp sharding_test.cpp switchover_test.cpp upgrade_test.cpp LINK sa_plan)
+                              import_test.cpp placement_test.cpp regions_test.cpp settings_test.cpp sharding_test.cpp switchover_test.cpp upgrade_test.cpp LINK sa_plan)
 add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/operator/patroni)
 set_tests_properties(unit.DatabaseMembers.OneOfThemMakesTheFirstData PROPERTIES LABELS unit TIMEOUT 60)
@@ -9,10 +9,11 @@ add_test(NAME unit.DatabaseMembers.StartOnWhatACrashLeft COMMAND python3 -B ${CM
 add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/handover_test.py)
 add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
 add_test(NAME unit.DatabaseMembers.CheckTheirLoginAndTheirProgress COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_test.py)
+add_test(NAME unit.DatabaseMembers.AgreeOnThePrimaryRegion COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/regions_test.py)
 add_test(NAME unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_switch_test.py)
 set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne
                      unit.DatabaseMembers.StartOnWhatACrashLeft unit.DatabaseMembers.HandOverOnlyToACompleteStandby
                      unit.DatabaseMembers.SaveTheirWalPastAFork unit.DatabaseMembers.CheckTheirLoginAndTheirProgress
-                     unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled
+                     unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
                      PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)

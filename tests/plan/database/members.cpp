@@ -53,7 +53,7 @@ Json pod(size_t number, const Member& member) {
     Json out{{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata(podName(number))}};
     auto& labels = out["metadata"]["labels"];
     labels["controller-revision-hash"] = member.condition.outdated ? "old" : "new";
-    labels["scalableapp.dev/role"] = member.role == "leader" ? "primary" : "replica";
+    labels["scalableapp.dev/role"] = member.role.ends_with("leader") ? "primary" : "replica";
     labels["topology.kubernetes.io/zone"] = "z" + std::to_string(number + 1);
     out["metadata"]["ownerReferences"] = owner("StatefulSet", "shop-pg-uid");
     out["spec"] = {{"nodeName", "node" + std::to_string(number)}};

@@ -1,0 +1,73 @@
+// `spec.geo`: this cluster's region, and the second region that has a copy of the database.
+//
+//   if (const api::Region* peer = api::peerOf(app.geo)) { ... peer->database ... }
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/database.h"
+#include "api/fields.h"
+#include "api/pod_fields.h"
+#include "api/traffic.h"
+
+namespace api {
+
+enum class GeoRole { Active, Standby };
+
+struct Region {
+    std::string name;
+    std::string database;  // "host:port"
+    std::string web;       // "https://host" or "http://host:port"
+    std::vector<std::string> continents;
+    bool operator==(const Region&) const = default;
+};
+
+struct PrimaryRegion {
+    std::string region;
+    int64_t term = 1;
+    std::optional<int64_t> forceTerm;
+    std::optional<int64_t> discardTerm;
+    bool operator==(const PrimaryRegion&) const = default;
+};
+
+struct RegionService {
+    std::string type = "ClusterIP";
+    std::vector<std::string> sourceRanges;
+    std::optional<int64_t> nodePort;
+    std::vector<NameValue> annotations;
+    bool operator==(const RegionService&) const = default;
+};
+
+struct Geo {
+    GeoRole role = GeoRole::Active;
+    std::string region;
+    bool dns = true;  // whether its records are exported
+    std::vector<Region> regions = {};
+    PrimaryRegion primary = {};  // only with `regions`
+    RegionService service = {};
+    bool forwardsAll = false;
+    bool operator==(const Geo&) const = default;
+};
+
+inline bool hasRegions(const std::optional<Geo>& geo) {
+    return geo && !geo->regions.empty();
+}
+
+// The other region; null: there is none.
+const Region* peerOf(const std::optional<Geo>& geo);
+
+void readGeo(Fields& spec, std::optional<Geo>& out);
+
+// What regions need of the rest of the spec.
+void checkWithRegions(Fields& spec, const std::optional<Geo>& geo,
+                      const std::optional<Database>& database, const LoadBalancer& loadBalancer);
+
+// Rules about changes, on the root because they also apply when `geo` is removed.
+void protectRegions(Fields& root);
+
+}  // namespace api

@@ -1,0 +1,116 @@
+#include "cli/regions/drill_report.h"
+
+#include <algorithm>
+
+#include "chaos/verdict/expectations.h"
+
+namespace cli::regions {
+namespace {
+
+// A drill changes the writing region twice: there and back.
+constexpr size_t kHandovers = 2;
+
+struct Gaps {
+    int64_t longest = 0;
+    std::vector<int64_t> atChanges;  // of the region that writes
+    int64_t twoPrimaries = 0;
+};
+
+Gaps gapsOf(const Drill& drill) {
+    std::vector<std::pair<int64_t, size_t>> all;
+    for (size_t region = 0; region < drill.acknowledged.size(); ++region) {
+        for (const auto& [record, time] : drill.acknowledged.at(region)) {
+            all.emplace_back(time, region);
+        }
+    }
+    std::ranges::sort(all);
+    Gaps out;
+    for (size_t i = 1; i < all.size(); ++i) {
+        const int64_t gap = all[i].first - all[i - 1].first;
+        out.longest = std::max(out.longest, gap);
+        if (all[i].second != all[i - 1].second) {
+            out.atChanges.push_back(gap);
+        }
+    }
+    // While both write, their records alternate. The two longest changes are the handovers.
+    auto changes = out.atChanges;
+    std::ranges::sort(changes, std::greater<>());
+    for (size_t i = kHandovers; i < changes.size(); ++i) {
+        out.twoPrimaries += std::max<int64_t>(changes[i], 1);
+    }
+    return out;
+}
+
+std::string inSeconds(int64_t milliseconds) {
+    return chaos::verdict::fixed(static_cast<double>(milliseconds) / 1000, 1) + " s";
+}
+
+base::Json writesOf(const Drill& drill, const Gaps& gaps) {
+    int64_t acknowledged = 0;
+    int64_t lost = 0;
+    for (size_t region = 0; region < drill.acknowledged.size(); ++region) {
+        for (const auto& [record, time] : drill.acknowledged.at(region)) {
+            ++acknowledged;
+            lost += drill.stored && !drill.stored->contains({region, record}) ? 1 : 0;
+        }
+    }
+    base::Json out{{"longestGapMilliseconds", gaps.longest}, {"acknowledged", acknowledged}};
+    if (drill.stored) {
+        out["lost"] = lost;
+    }
+    return out;
+}
+
+}  // namespace
+
+base::Json drillReport(const Drill& drill) {
+    const auto gaps = gapsOf(drill);
+    const auto writes = writesOf(drill, gaps);
+    const int64_t lost = writes.value("lost", int64_t{0});
+    auto judged = [](const char* what, bool holds, const std::string& figure) {
+        return what + std::string(holds ? " holds: " : " is broken: ") + figure;
+    };
+    std::string verdict =
+        drill.failure.empty() && lost == 0 && gaps.twoPrimaries == 0 ? "Resilient" : "Failed";
+    auto reasons = base::Json::array(
+        {judged("handover and return", drill.failure.empty(),
+                drill.failure.empty() ? "RTO " + inSeconds(gaps.longest) : drill.failure),
+         judged("one primary region", gaps.twoPrimaries == 0,
+                inSeconds(gaps.twoPrimaries) + " with two")});
+    if (drill.stored) {
+        reasons.push_back(judged("no acknowledged write lost", lost == 0,
+                                 "RPO " + std::to_string(lost) + " of " +
+                                     base::dumpJson(writes["acknowledged"]) + " writes"));
+    }
+    if (verdict == "Resilient" &&
+        (!drill.problem.empty() || !drill.stored || gaps.atChanges.size() < kHandovers)) {
+        verdict = "Inconclusive";
+        reasons = base::Json::array(
+            {drill.problem.empty() ? "the ledger did not write in both regions" : drill.problem});
+    }
+    base::Json out{
+        {"schema", "scalableapp.dev/chaos-report/v1"},
+        {"namespace", drill.namespace_},
+        {"name", drill.app + "-drill"},
+        {"app", drill.app},
+        {"fault", "RegionDrill"},
+        {"phase", "Done"},
+        {"verdict", verdict},
+        {"reason", verdict == "Resilient" ? "AllHold"
+                   : verdict == "Failed"  ? "ExpectationBroken"
+                                          : "LedgerFailed"},
+        {"reasons", std::move(reasons)},
+        {"spec", {{"app", drill.app}}},
+        {"startedAt", base::formatMicroTime(drill.startedAt)},
+        {"measurements", {{"writes", writes}, {"twoPrimariesMilliseconds", gaps.twoPrimaries}}},
+        {"timeline", base::Json::array()}};
+    if (gaps.atChanges.size() <= kHandovers) {
+        out["measurements"]["handoverMilliseconds"] = gaps.atChanges;
+    }
+    for (const auto& [time, what] : drill.timeline) {
+        out["timeline"].push_back({{"time", base::formatMicroTime(time)}, {"what", what}});
+    }
+    return out;
+}
+
+}  // namespace cli::regions

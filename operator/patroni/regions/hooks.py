@@ -1,0 +1,195 @@
+"""Changes to Patroni that a second region needs. Without them, a region that returns becomes a second primary, a standby with the
+name of a local member confirms its synchronous commits, and a region rewinds to whatever answers at the other's address."""
+import logging
+import os
+import threading
+import time
+from typing import Any
+
+import psycopg2
+
+import diverged_wal
+import paths
+import standby
+from regions import decision, servers, state
+from regions.member import Member
+from regions.state import Mode
+
+# A copy that is outrun by the primary's WAL must not be repeated without a pause.
+COPY_EVERY_SECONDS = 300
+
+logger = logging.getLogger(__name__)
+
+
+def use_shared_passwords() -> None:
+    """Roles are replicated, so every region needs the passwords of the one that created the database."""
+    for key in ("replication", "rewind"):
+        if password := paths.secret("regions", key):
+            os.environ[f"{key.upper()}_PASSWORD"] = os.environ[f"PATRONI_{key.upper()}_PASSWORD"] = password
+
+
+def is_other_region(source: Any) -> bool:
+    """Patroni also wraps a local leader as a RemoteMember, but under that member's name."""
+    return source is not None and str(source.name).startswith("remote_member:")
+
+
+def secure_link(remote_class: Any, config_class: Any) -> None:
+    address, conninfo = remote_class.conn_kwargs, config_class.primary_conninfo_params
+
+    def with_tls(source: Any, auth: Any = None) -> dict[str, Any]:
+        found = address(source, auth)
+        return {**found, **servers.TO_PEER} if found and is_other_region(source) else dict(found)
+
+    def with_own_name(config: Any, source: Any) -> Any:
+        found = conninfo(config, source)
+        return {**found, "application_name": state.SLOT} if found and is_other_region(source) else found
+
+    remote_class.conn_kwargs, config_class.primary_conninfo_params = with_tls, with_own_name
+
+
+def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
+    check = rewind_class._check_timeline_and_lsn
+
+    def check_if_allowed(rewind: Any, source: Any) -> None:
+        """Returning without a result makes Patroni ask again in its next cycle."""
+        if is_other_region(source):
+            view = member.view
+            if not view or not view.peer or not view.claim or view.peer.standby:
+                return
+            _, timeline, position = rewind._get_local_timeline_lsn()
+            if timeline is None or position is None:
+                return
+            history = diverged_wal.local_history(os.path.join(data, "pg_wal"), timeline)
+            lost = state.bytes_past_fork(history, position, view.peer.history)
+            if lost > decision.HARMLESS_REWIND_BYTES and view.wish.discard_term != view.claim.term:
+                return
+            if state.reuses_timeline(history, view.peer.history):
+                return
+        check(rewind, source)
+
+    rewind_class._check_timeline_and_lsn = check_if_allowed
+
+
+def keep_lock_in_handover(ha_class: Any) -> None:
+    """Without a WAL archive, Patroni would pass the lock to a standby, whose WAL may end before the primary's."""
+    is_possible = ha_class.is_failover_possible
+
+    def unless_handing_over(ha: Any, *arguments: Any, **options: Any) -> bool:
+        return ha._async_executor.scheduled_action != "demoting to a standby cluster" and bool(is_possible(ha, *arguments, **options))
+
+    ha_class.is_failover_possible = unless_handing_over
+
+
+def copy_from_peer(ha: Any, member: Member) -> Any:
+    def copy() -> Any:
+        member.copying = True
+        try:
+            ha.state_handler.stop("immediate", stop_timeout=ha.patroni.config["retry_timeout"])
+            return ha.clone(ha.get_remote_member(), "from the other region")
+        finally:
+            member.copying = False
+
+    return ha._async_executor.try_run_async("copying the database from the other region", copy)
+
+
+def guard_bootstrap(ha_class: Any, member: Member) -> None:
+    bootstrap = ha_class.bootstrap
+
+    def bootstrap_if_allowed(ha: Any) -> Any:
+        if state.wish_in(ha.patroni.config.dynamic_configuration) is None or not ha.cluster.is_unlocked():
+            return bootstrap(ha)
+        view, step = member.view, member.step
+        if view is None or step is None:
+            return "asking the other region"
+        follows = ha.is_standby_cluster() and view.mode is Mode.FOLLOWS and view.peer and not view.peer.standby and not step.problem
+        if ha.cluster.initialize and follows and view.system:  # Patroni would wait for a leader with data
+            return copy_from_peer(ha, member) or "copying the database from the other region"
+        if ha.cluster.initialize is not None or follows or (view.mode is Mode.WRITES and decision.may_initialize(view)):
+            return bootstrap(ha)
+        return step.problem.message if step.problem else "waiting for the other region"
+
+    ha_class.bootstrap = bootstrap_if_allowed
+
+
+def needs_copy(ha: Any, member: Member) -> bool:
+    view, step = member.view, member.step
+    if not view or not step or not view.peer or not view.claim or view.peer.standby or {view.mode, step.mode} != {Mode.FOLLOWS}:
+        return False
+    own = view.own or servers.ask_own()
+    if own is None or not own.standby:
+        return False
+    if state.reuses_timeline(own.history, view.peer.history):
+        return view.wish.discard_term == view.claim.term
+    behind = view.lag_seconds is None or view.lag_seconds > decision.IN_SYNC_SECONDS
+    return bool(view.own and behind and not view.own_bytes and standby.waits_for_wal(ha.state_handler) and standby.wal_is_removed(
+        {**servers.login(view.wish.host, view.wish.port), **servers.TO_PEER}, own.history[-1][0], own.position))
+
+
+def copy_if_needed(ha: Any, member: Member) -> bool:
+    """The leader copies from the other region, and the others from it once it follows again."""
+    if ha.cluster is None or ha.cluster.is_unlocked() or not needs_copy(ha, member):
+        return False
+    if ha.is_leader():
+        return not copy_from_peer(ha, member)
+    return bool(ha.cluster.leader.member.tags.get("region", {}).get("inSync")) and not ha.reinitialize(from_leader=True)
+
+
+def run(ha: Any, member: Member) -> None:
+    next_copy = 0.0
+    while True:
+        pause = 1.0
+        try:
+            pause = member.follow(ha)
+            if time.monotonic() >= next_copy and copy_if_needed(ha, member):
+                logger.warning("this member cannot follow the primary region any more: copying the database again")
+                next_copy = time.monotonic() + COPY_EVERY_SECONDS
+        except psycopg2.Error as error:  # the server is stopping or starting
+            logger.debug("regions: %r", error)
+        except Exception:
+            logger.exception("could not follow the other region")
+        # A standby that has just become the leader must not sleep on.
+        led, until = ha.is_leader(), time.monotonic() + pause
+        while time.monotonic() < until and ha.is_leader() == led:
+            time.sleep(0.1)
+
+
+def serve_routes(api_class: Any, member: Member) -> None:
+    """The load balancers' health checks: they forward to the other region what no member takes here."""
+    def answer(request: Any, modes: tuple[Mode, ...]) -> None:
+        patroni = request.server.patroni
+        takes = state.mode_in(patroni.config.dynamic_configuration) in modes and not member.refusal
+        request._write_status_code_only(200 if takes and patroni.postgresql.role != "uninitialized" else 503)
+
+    api_class.do_GET_writes = lambda request: answer(request, (Mode.WRITES,))
+    api_class.do_GET_reads = lambda request: answer(request, (Mode.WRITES, Mode.FOLLOWS))
+
+
+def install(member: Member, data: str) -> None:
+    from patroni.api import RestApiHandler
+    from patroni.dcs import RemoteMember
+    from patroni.ha import Ha
+    from patroni.postgresql import Postgresql
+    from patroni.postgresql.config import ConfigHandler
+    from patroni.postgresql.rewind import Rewind
+
+    use_shared_passwords()
+    secure_link(RemoteMember, ConfigHandler)
+    guard_rewind(Rewind, member, data)
+    guard_bootstrap(Ha, member)
+    keep_lock_in_handover(Ha)
+    serve_routes(RestApiHandler, member)
+    initialize = Ha.__init__
+
+    def initialize_and_start(ha: Any, patroni: Any) -> None:
+        def pre_promote(_: Any) -> bool:
+            try:
+                return member.may_promote(ha)
+            except Exception:
+                logger.exception("could not check whether this region may write")
+                return False
+
+        initialize(ha, patroni)
+        Postgresql._pre_promote = pre_promote
+        threading.Thread(target=run, args=(ha, member), name="regions", daemon=True).start()
+
+    Ha.__init__ = initialize_and_start

@@ -1,0 +1,58 @@
+"""How far the standby region is behind, by the positions of both regions. A standby that cannot follow looks healthy to Patroni,
+which compares it only with its own leader."""
+import collections
+import math
+import time
+from typing import Any
+
+from regions import state
+from regions.decision import IN_SYNC_SECONDS, Problem
+
+MOST_SAMPLES = 3600
+
+
+class Lag:
+    def __init__(self, now: float) -> None:
+        self._began = now
+        self._samples: collections.deque[tuple[float, int]] = collections.deque()  # positions that the standby has yet to reach
+        self._caught_up: float | None = None
+        self._behind_bytes: int | None = None
+        self._measured = now
+        self._wall_clock = time.time() - now
+
+    def update(self, now: float, primary: state.Server, standby: state.Server) -> None:
+        self._measured, self._behind_bytes = now, max(0, primary.position - standby.position)
+        if state.bytes_past_fork(standby.history, standby.position, primary.history):
+            self._behind_bytes = None
+            return
+        if len(self._samples) == MOST_SAMPLES:
+            self._samples.pop()
+        self._samples.append((now, primary.position))
+        while self._samples and self._samples[0][1] <= standby.position:
+            self._caught_up = self._samples.popleft()[0]
+
+    def seconds(self, now: float) -> float | None:
+        return None if self._caught_up is None else now - self._caught_up
+
+    def in_sync(self, now: float) -> bool:
+        return self._caught_up is not None and now - self._caught_up <= IN_SYNC_SECONDS
+
+    def problem(self, now: float, standby: str) -> Problem | None:
+        if self.in_sync(now):
+            return None
+        if now - self._began <= IN_SYNC_SECONDS:
+            return Problem("CatchingUp", f"waiting for {standby} to catch up")
+        return Problem("RegionBehind", f"{standby} has not caught up for over {IN_SYNC_SECONDS} s")
+
+    def tag(self, now: float) -> dict[str, Any]:
+        """A tag is an annotation, so it must not change with every write: the bytes are exact only once they stand still."""
+        if self.in_sync(now):
+            return {"inSync": True, "behindBytes": 0}
+        out: dict[str, Any] = {}
+        if behind := self._behind_bytes:
+            out["behindBytes"] = behind if now - self._measured > IN_SYNC_SECONDS else 1 << math.floor(math.log2(behind))
+        elif behind == 0:
+            out["behindBytes"] = 0
+        if self._caught_up is not None:
+            out["lastCaughtUp"] = int(self._wall_clock + self._caught_up)
+        return out

@@ -1,0 +1,74 @@
+"""Asks a server for its position and its region's claim. A replication connection answers both, and works when the application
+has used up max_connections."""
+import contextlib
+import os
+import re
+import select
+import time
+from typing import Any
+
+import psycopg2
+from psycopg2 import errors, extensions
+
+import diverged_wal
+from regions import state
+from regions.decision import Problem
+
+SECONDS = 3
+# With channel binding, the shared password also proves the server's identity. The regions share no CA and renew no certificate.
+TO_PEER = {"sslmode": "require", "channel_binding": "require"}
+
+
+def wait(connection: Any, deadline: float) -> None:
+    while (step := connection.poll()) != extensions.POLL_OK:
+        sockets = ([connection], []) if step == extensions.POLL_READ else ([], [connection])
+        if not any(select.select(*sockets, [], max(0.0, deadline - time.monotonic()))):
+            raise psycopg2.OperationalError("timeout")
+
+
+def login(host: str, port: int) -> dict[str, Any]:
+    return {"host": host, "port": port, "user": "replicator", "password": os.environ["REPLICATION_PASSWORD"]}
+
+
+def ask(address: dict[str, Any]) -> state.Server:
+    deadline = time.monotonic() + SECONDS
+    with contextlib.closing(psycopg2.connect(replication="true", application_name="scalableapp-check", async_=True, **address)) as server:
+        def row(command: str) -> Any:
+            cursor = server.cursor()
+            cursor.execute(command)
+            wait(server, deadline)
+            return cursor.fetchone()
+
+        wait(server, deadline)
+        try:
+            claim = state.parse_claim(row("SHOW " + state.CLAIM)[0])
+        except errors.UndefinedObject:
+            claim = None
+        system, timeline, position, _ = row("IDENTIFY_SYSTEM")
+        history = row(f"TIMELINE_HISTORY {int(timeline)}")[1] if int(timeline) > 1 else ""
+        high, low = position.split("/")
+        return state.Server(system=system, history=diverged_wal.parse_history(history, int(timeline)),
+                            position=int(high, 16) << 32 | int(low, 16), standby=server.get_parameter_status("in_hot_standby") == "on",
+                            major=server.server_version // 10000, claim=claim)
+
+
+def ask_own() -> state.Server | None:
+    try:
+        return ask({**login("127.0.0.1", 5432), "sslmode": "disable"})
+    except psycopg2.Error:
+        return None
+
+
+def ask_peer(wish: state.Wish) -> state.Server | Problem:
+    """No text of an error leaves the member: it has addresses that change, and so would the status."""
+    silent = Problem("PeerUnreachable", f"{wish.peer} does not answer at {wish.host}:{wish.port}")
+    if not wish.peer:
+        return silent
+    try:
+        return ask({**login(wish.host, wish.port), **TO_PEER})
+    except psycopg2.Error as error:
+        if re.search("password authentication failed|pg_hba.conf", str(error)):
+            return Problem("PeerRefusesLogin", f"{wish.peer} refuses this region's replication password")
+        if re.search("does not support SSL|channel binding", str(error)):
+            return Problem("PeerNotPrepared", f"{wish.peer} offers no TLS with channel binding at {wish.host}:{wish.port}")
+        return silent

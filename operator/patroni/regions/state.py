@@ -1,0 +1,117 @@
+"""What a region knows: what its manifest asks for, what it claims, and what the servers of both regions answer."""
+import dataclasses
+import enum
+import json
+from typing import Any
+
+import diverged_wal
+
+# A PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
+CLAIM = "scalableapp.region"
+SLOT = "scalableapp_region"  # also the other region's application_name
+# A standby cannot replay with lower values than the primary has. With Patroni's defaults.
+LIMITS = {"max_connections": 100, "max_locks_per_transaction": 64, "max_prepared_transactions": 0, "max_worker_processes": 8}
+
+
+class Mode(enum.Enum):
+    WRITES = enum.auto()
+    FOLLOWS = enum.auto()
+    DETACHED = enum.auto()  # a standby of nobody: read-only, and nothing can rewind it
+
+
+@dataclasses.dataclass(frozen=True)
+class Wish:
+    """From the manifest (operator/plan/database/regions/settings.cpp)."""
+    name: str
+    primary: str
+    term: int
+    peer: str = ""  # empty: this is the only region
+    host: str = ""
+    port: int = 0
+    force_term: int = 0
+    discard_term: int = 0
+    drained: bool = False  # the operator has stopped the jobs for a handover
+    purge: str = ""
+    release: str = ""
+    migrated: bool = False
+
+
+@dataclasses.dataclass(frozen=True)
+class Claim:
+    """Which region is the primary, in a term that only rises."""
+    name: str
+    primary: str
+    term: int
+    alone: bool = False  # the other region has not acknowledged this term, so a promotion cannot ask it
+    forced: int = 0  # the last term that began without a handover
+    end: int | None = None  # where this region's WAL ended after it stopped writing for this term
+    purge: str = ""
+    unfit: str = ""  # why this standby must not take over
+    limits: dict[str, int] = dataclasses.field(default_factory=dict)
+
+
+@dataclasses.dataclass(frozen=True)
+class Server:
+    system: str
+    history: diverged_wal.History
+    position: int  # of the WAL on its disk
+    standby: bool
+    major: int
+    claim: Claim | None
+
+
+def from_fields(kind: Any, values: dict[str, Any]) -> Any:
+    """Ignores the fields of a later version."""
+    return kind(**{field.name: values[field.name] for field in dataclasses.fields(kind) if field.name in values})
+
+
+def parse_claim(text: str | None) -> Claim | None:
+    try:
+        claim: Claim = from_fields(Claim, json.loads(text or ""))
+    except (ValueError, TypeError):
+        return None
+    return claim
+
+
+def parameters_in(config: dict[str, Any]) -> dict[str, Any]:
+    return dict(config.get("postgresql", {}).get("parameters", {}))
+
+
+def wish_in(config: dict[str, Any]) -> Wish | None:
+    """config: Patroni's dynamic configuration."""
+    values = json.loads(config.get("scalableapp") or "{}").get("regions")
+    return from_fields(Wish, values) if values else None
+
+
+def mode_in(config: dict[str, Any]) -> Mode:
+    standby = config.get("standby_cluster")
+    return Mode.WRITES if not standby else Mode.FOLLOWS if standby.get("host") else Mode.DETACHED
+
+
+def limits_in(config: dict[str, Any]) -> dict[str, int]:
+    parameters = parameters_in(config)
+    return {name: int(value) if (value := str(parameters.get(name, ""))).isdigit() else usual for name, usual in LIMITS.items()}
+
+
+def configured(config: dict[str, Any], wish: Wish, claim: Claim, mode: Mode) -> dict[str, Any]:
+    """The operator never writes these keys."""
+    out = {name: value for name, value in config.items() if name not in ("standby_cluster", "slots")}
+    out["postgresql"] = {**config["postgresql"], "parameters": {**parameters_in(config), CLAIM: json.dumps(dataclasses.asdict(claim))}}
+    if mode is Mode.FOLLOWS:
+        out["standby_cluster"] = {"host": wish.host, "port": wish.port, "primary_slot_name": SLOT, "create_replica_methods": ["basebackup"]}
+    elif mode is Mode.DETACHED:
+        out["standby_cluster"] = {"restore_command": "false"}
+    if wish.peer and (mode is not Mode.FOLLOWS or claim.primary == wish.name):
+        out["slots"] = {SLOT: {"type": "physical"}}
+    return out
+
+
+def bytes_past_fork(history: diverged_wal.History, position: int, other: diverged_wal.History) -> int:
+    """The WAL of a server that the other one does not have and never will."""
+    return max(0, position - diverged_wal.find_fork(history, other)[1])
+
+
+def reuses_timeline(history: diverged_wal.History, other: diverged_wal.History) -> bool:
+    """Both regions promoted a member and chose the same number. Patroni and pg_rewind then take the two timelines for one."""
+    common = diverged_wal.find_fork(history, other)[0]
+    return bool({number for number, _ in history if number > common} & {number for number, _ in other})

@@ -1,0 +1,34 @@
+// What tiers need to know of `geo.regions`: whether this region writes. That follows the database
+// as the last status reported it, because a manifest may be older than a failover.
+//
+//   if (!plan::writesHere(app)) { ... no migration starts ... }
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "api/scalable_app.h"
+
+namespace plan {
+
+// Also true without `geo.regions`.
+bool writesHere(const api::ScalableApp& app);
+
+// A handover waits for what runs, so nothing new may start.
+bool isDraining(const api::ScalableApp& app);
+
+// A handover is asked for or under way.
+bool changesRegions(const api::ScalableApp& app);
+
+// The application without the workers and jobs that may not run in this region now. A CronJob is
+// removed and not suspended, because it would make up for a run that the other region has done.
+// Empty: nothing has to be left out.
+std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app);
+
+// Changes when the other region is purged, and when a forced failover may have lost cached rows.
+// Empty without `geo.regions`.
+std::string purgeOfRegions(const api::ScalableApp& app);
+
+}  // namespace plan

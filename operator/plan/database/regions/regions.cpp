@@ -1,0 +1,247 @@
+#include "plan/database/regions/regions.h"
+
+#include <algorithm>
+
+#include "plan/common/requeue.h"
+#include "plan/database/observed.h"
+#include "plan/database/regions/settings.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+using namespace std::chrono_literals;
+
+constexpr const char* kTier = "geo";
+constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestName = 63;
+
+// The reasons of operator/patroni/regions.
+const std::vector<Remedy>& remedies() {
+    static const std::vector<Remedy> kAll{
+        {"PeerUnreachable",
+         "check the other region, its `geo.service` and its address in `geo.regions`; if the "
+         "primary region is lost: kubectl scalableapp region failover $APP -n $NS"},
+        {"PeerRefusesLogin",
+         "in the region that follows, apply the primary region's output of `kubectl scalableapp "
+         "region secret $APP`, then: kubectl scalableapp restart $APP --tier database"},
+        {"PeerNotPrepared", "apply the manifest with `geo.regions` in the other region too"},
+        {"PeerFenced", "in the other region: kubectl scalableapp region rejoin $APP"},
+        {"WrongPeer", "correct `geo.regions[].database`"},
+        {"ForeignData",
+         "correct `geo.regions[].database`, or delete the application and its PVCs in the region "
+         "whose data is not needed"},
+        {"VersionMismatch", "use the primary region's `database.image`"},
+        {"LimitTooLow", "use the primary region's `database.parameters`"},
+        {"RegionBehind",
+         "check the link, and the standby region's log: kubectl logs -c postgres -l "
+         "scalableapp.dev/app=$APP,scalableapp.dev/role=primary"},
+        {"NoPrimaryRegion",
+         "in the region that has the data: kubectl scalableapp region failover $APP"},
+        {"AwaitingHandover", "apply the same `geo.primary` in the primary region"},
+        {"HandoverRefused",
+         "wait until it can, or name this region in a higher `geo.primary.term`"},
+        {"ForceRefused", "apply the same `geo.primary` in the other region, or stop that region"},
+        {"PromotionRefused",
+         "reconnect the regions; if the other one has not taken over: kubectl scalableapp region "
+         "failover $APP -n $NS"},
+        {"TwoPrimaries",
+         "in the region whose data counts: kubectl scalableapp region failover $APP"},
+        {"Fenced",
+         "save the rows that you need, then: kubectl scalableapp region rejoin $APP -n $NS"}};
+    return kAll;
+}
+
+// The leader's. Without one, any member says why.
+Json regionTag(const DatabaseCluster& cluster) {
+    for (const auto& member : cluster.members) {
+        if ((member.role == "leader" || !cluster.hasLeader()) && member.duties.contains("region")) {
+            return member.duties.at("region");
+        }
+    }
+    return nullptr;
+}
+
+// What the tag lacks stays: a new leader does not know what the last one saw.
+Json summaryOf(const ScalableApp& app, const Json& tag) {
+    Json out = app.lastStatus.value(kTier, Json::object());
+    auto text = [&](const char* field, const char* pointer) {
+        if (base::stringAt(tag, pointer)) {
+            out[field] = lineAt(tag, pointer, kLongestName);
+        }
+    };
+    auto count = [&](const char* field, const char* pointer) {
+        if (const auto value = base::intAt(tag, pointer)) {
+            out[field] = std::max<int64_t>(*value, 0);
+        }
+    };
+    text("state", "/state");
+    text("primary", "/primary");
+    text("migrated", "/release");
+    text("peerPurge", "/peerPurge");
+    count("term", "/term");
+    count("forcedTerm", "/forced");
+    if (out.value("term", 0) != base::intAt(app.lastStatus, "/geo/term")) {
+        out.erase("behindBytes");
+        out.erase("lastCaughtUp");
+    }
+    count("behindBytes", "/behindBytes");
+    for (const std::string field : {"writable", "peerWrites"}) {
+        if (const auto value = base::boolAt(tag, "/" + field)) {
+            out[field] = *value;
+        }
+    }
+    if (base::boolAt(tag, "/inSync") == true) {
+        out.erase("lastCaughtUp");
+    } else if (const auto seconds = base::intAt(tag, "/lastCaughtUp")) {
+        out["lastCaughtUp"] = base::formatTime(base::WallTime(
+            std::chrono::seconds(std::clamp<int64_t>(*seconds, 0, INT32_MAX * int64_t{2}))));
+    }
+    for (const char* field : {"migrated", "peerPurge"}) {
+        if (out.value(field, "").empty()) {
+            out.erase(field);
+        }
+    }
+    return out;
+}
+
+std::optional<Cause> causeIn(const Json& tag, const Json& summary) {
+    const auto reason = textAt(tag, "/reason");
+    if (std::ranges::none_of(remedies(), [&](const Remedy& one) { return reason == one.reason; })) {
+        return std::nullopt;
+    }
+    Cause out{.reason = reason,
+              .subject = "",
+              .detail = lineAt(tag, "/message", kLongestMessage),
+              .since = ""};
+    for (const char* lasting : {"Fenced", "ForeignData", "TwoPrimaries", "PromotionRefused"}) {
+        out.needsHelp = out.needsHelp || reason == lasting;
+    }
+    if (summary.contains("lastCaughtUp")) {
+        out.detail += "; last caught up at " + textAt(summary, "/lastCaughtUp");
+    }
+    return out;
+}
+
+// Jobs stop only when the handover can go ahead, or a refused one would stop them for good.
+void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& observed,
+                 TierState& out) {
+    const bool drains = geo.primary.region != geo.region && out.serving &&
+                        geo.primary.term > out.summary.value("term", 0) &&
+                        out.summary.value("writable", false) &&
+                        app.management == api::Management::Manage;
+    if (!drains) {
+        out.summary.erase("drainingSince");
+        return;
+    }
+    if (!out.summary.contains("drainingSince")) {
+        out.summary["drainingSince"] = base::formatTime(observed.now);
+    }
+    const auto waits = undrained(app, observed);
+    out.summary["state"] = "HandingOver";
+    out.progress =
+        "handing over to " + geo.primary.region + (waits.empty() ? "" : ", waiting for " + waits);
+    if (const auto deadline = drainDeadline(app); deadline && observed.now < *deadline) {
+        sooner(out.requeueAfter, untilAfter(*deadline, observed.now));
+    }
+}
+
+std::string progressOf(const api::Geo& geo, const Json& tag, const Json& summary) {
+    if (tag.is_null()) {
+        return "waiting for the database's members";
+    }
+    if (!summary.contains("term")) {
+        return lineAt(tag, "/message", kLongestMessage);
+    }
+    const auto primary = textAt(summary, "/primary");
+    const int64_t term = summary.value("term", int64_t{0});
+    std::string out = textAt(summary, "/state") == "HandingOver" ? "handing over to " + primary
+                      : primary == geo.region ? geo.region + " is the primary region"
+                                              : geo.region + " follows " + primary;
+    out += " in term " + std::to_string(term);
+    if (tag.contains("message")) {
+        out += ", " + lineAt(tag, "/message", kLongestMessage);
+    }
+    if (term > geo.primary.term || (term == geo.primary.term && primary != geo.primary.region)) {
+        out += ", which is newer than `geo.primary`";
+    }
+    return out;
+}
+
+void announceChange(const ScalableApp& app, TierState& out) {
+    const auto before = base::intAt(app.lastStatus, "/geo/term");
+    const int64_t term = out.summary.value("term", int64_t{0});
+    if (before && term > *before) {
+        const bool forced = out.summary.value("forcedTerm", int64_t{0}) == term;
+        out.events.push_back({.warning = forced,
+                              .reason = "PrimaryRegionChanged",
+                              .action = "Observe",
+                              .note = textAt(out.summary, "/primary") +
+                                      " is the primary region in term " + std::to_string(term) +
+                                      (forced ? ", without a handover" : "")});
+    }
+    // The other tiers read the status that this plan writes.
+    for (const std::string field :
+         {"writable", "drainingSince", "migrated", "peerPurge", "forcedTerm", "term"}) {
+        const auto* last = base::at(app.lastStatus, "/geo/" + field);
+        if (!base::sameJson(last == nullptr ? Json() : *last, out.summary.value(field, Json()))) {
+            sooner(out.requeueAfter, 100ms);
+        }
+    }
+}
+
+TierState state(const ScalableApp& app, const Observed& observed) {
+    const auto geo = app.geo.value_or(api::Geo{});
+    const bool hasPeer = api::peerOf(app.geo) != nullptr;
+    const Json tag = regionTag(databaseCluster(app, observed));
+    TierState out;
+    out.summary = summaryOf(app, tag);
+    out.cause = causeIn(tag, out.summary);
+    out.progress = progressOf(geo, tag, out.summary);
+    const auto name = textAt(tag, "/state");
+    out.serving =
+        !out.cause && (base::boolAt(tag, "/inSync") == true || (!hasPeer && name == "Primary"));
+    followDrain(app, geo, observed, out);
+    const bool inForce = geo.primary.term <= out.summary.value("term", int64_t{0});
+    const bool copying = textAt(tag, "/reason") == "Copying";
+    // The primary region serves without the other one, so it stays Ready.
+    out.settled = inForce && !copying && (name == "Primary" || name == "Following") &&
+                  textAt(tag, "/reason") != "TwoPrimaries";
+    out.doing = tag.is_null()                       ? "WaitingForPrimary"
+                : copying                           ? "Copying"
+                : !inForce || name == "HandingOver" ? "HandingOver"
+                                                    : "CatchingUp";
+    announceChange(app, out);
+    return out;
+}
+
+std::map<std::string, double> numberAt(const Json& status, const char* pointer) {
+    const auto value = base::intAt(status, pointer);
+    return value ? std::map<std::string, double>{{"", static_cast<double>(*value)}}
+                 : std::map<std::string, double>{};
+}
+
+}  // namespace
+
+Tier regionsTier() {
+    return {.name = kTier,
+            .condition = kRegionsCondition,
+            .field = "geo.regions",
+            .wanted = [](const ScalableApp& app) { return api::hasRegions(app.geo); },
+            .intents = [](const ScalableApp&, const Observed&) { return TierIntents{}; },
+            .state = state,
+            .polls = drainPolls,
+            .conditionMetrics = {{kRegionsCondition, "scalableapp_regions_in_sync",
+                                  "1 while the standby region keeps up with the primary region."}},
+            .statusMetrics =
+                {{"scalableapp_region_term", "The term of the primary region in force.", "",
+                  [](const Json& status) { return numberAt(status, "/geo/term"); }},
+                 {"scalableapp_region_behind_bytes",
+                  "WAL that the standby region lacked when both regions last answered.", "",
+                  [](const Json& status) { return numberAt(status, "/geo/behindBytes"); }}},
+            .remedies = remedies()};
+}
+
+}  // namespace plan

@@ -1,0 +1,107 @@
+#include "plan/database/regions/settings.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/diff.h"
+#include "plan/queue/backlog.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// A queue under load may never be empty.
+constexpr std::chrono::seconds kLongestDrain{60};
+constexpr size_t kPurgeDigits = 16;
+
+std::vector<std::string> queuesWithWorkers(const ScalableApp& app) {
+    std::vector<std::string> out;
+    for (const auto& worker : app.workers) {
+        if (!worker.queue.empty()) {
+            out.push_back(nameInBroker(app, worker.queue));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Json firstRegionSettings(const ScalableApp& app) {
+    const auto geo = app.geo.value_or(api::Geo{});
+    Json out{{"name", geo.region},
+             {"primary", geo.primary.region},
+             {"term", geo.primary.term},
+             {"force_term", geo.primary.forceTerm.value_or(0)},
+             {"discard_term", geo.primary.discardTerm.value_or(0)}};
+    if (const auto* peer = api::peerOf(app.geo)) {
+        const size_t colon = peer->database.rfind(':');
+        out["peer"] = peer->name;
+        out["host"] = peer->database.substr(0, colon);
+        out["port"] = std::strtoll(peer->database.substr(colon + 1).c_str(), nullptr, 10);
+    }
+    return out;
+}
+
+Json regionSettings(const ScalableApp& app, const Observed& observed) {
+    Json out = firstRegionSettings(app);
+    if (drainDeadline(app) && undrained(app, observed).empty()) {
+        out["drained"] = true;
+    }
+    if (app.cdn && !app.cdn->purgeToken.empty()) {
+        out["purge"] = intentHash({{"purge", app.cdn->purgeToken}}).substr(0, kPurgeDigits);
+    }
+    if (app.migration) {
+        out["release"] = migrationName(app);
+        out["migrated"] = isMigratedHere(app, observed);
+    }
+    return out;
+}
+
+std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
+    base::WallTime since;
+    return base::parseTime(base::textAt(app.lastStatus, "/geo/drainingSince"), since)
+               ? std::optional(since + kLongestDrain)
+               : std::nullopt;
+}
+
+std::string undrained(const ScalableApp& app, const Observed& observed) {
+    // Without a deadline: a migration that is cut off can leave half a schema.
+    if (const auto* migration = unfinishedMigration(observed)) {
+        return "the migration " + base::textAt(*migration, "/metadata/name");
+    }
+    if (const auto deadline = drainDeadline(app); deadline && observed.now >= *deadline) {
+        return "";
+    }
+    for (const auto* run : jobsOf(observed, kJobsTier)) {
+        if (isUnderWay(*run, observed)) {
+            return "the Job " + base::textAt(*run, "/metadata/name");
+        }
+    }
+    for (const auto& queue : queuesWithWorkers(app)) {
+        if (backlogOf(observed, queue) != 0) {
+            return "the queue " + queue;
+        }
+    }
+    return "";
+}
+
+std::vector<PodRequest> drainPolls(const ScalableApp& app, const Observed& observed) {
+    const auto queues = queuesWithWorkers(app);
+    if (!drainDeadline(app) || queues.empty()) {
+        return {};
+    }
+    return backlogPolls(observed, std::chrono::seconds(1), [queues](const PodAnswer& answer) {
+        std::string out;
+        for (const auto& queue : queues) {
+            out += backlogIn(answer, queue) == 0 ? "empty," : ",";
+        }
+        return out;
+    });
+}
+
+}  // namespace plan

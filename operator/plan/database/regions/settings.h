@@ -1,0 +1,33 @@
+// What the members are told about `geo.regions`. They decide by themselves which region writes
+// (operator/patroni/regions), and the operator only says when a handover may begin.
+//
+//   duties["regions"] = plan::regionSettings(app, observed);
+//
+// Thread safety: pure functions. All require `geo.regions`.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/plan.h"
+
+namespace plan {
+
+// Only what a new database needs, because it is part of the pod template.
+base::Json firstRegionSettings(const api::ScalableApp& app);
+
+base::Json regionSettings(const api::ScalableApp& app, const Observed& observed);
+
+// When a handover stops waiting for jobs and queues. Empty: none is being prepared.
+std::optional<base::WallTime> drainDeadline(const api::ScalableApp& app);
+
+// What a handover still waits for, in words; empty: nothing.
+std::string undrained(const api::ScalableApp& app, const Observed& observed);
+
+std::vector<PodRequest> drainPolls(const api::ScalableApp& app, const Observed& observed);
+
+}  // namespace plan

@@ -1,0 +1,42 @@
+#include "plan/loadbalancer/haproxy_regions.h"
+
+#include "plan/common/filled.h"
+#include "plan/common/region.h"
+#include "plan/database/bundle.h"
+#include "plan/loadbalancer/embedded.h"
+
+namespace plan {
+
+std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
+    const auto* peer = api::peerOf(app.geo);
+    if (!app.geo || peer == nullptr ||
+        (writesHere(app) && base::at(app.lastStatus, "/geo/term") == nullptr)) {
+        return std::nullopt;
+    }
+    return Forwarding{.region = app.geo->region,
+                      .peer = peer->web,
+                      .members = hostOf(app, databaseName(app)) +
+                                 ".cluster.local:" + std::to_string(kPatroniPort),
+                      .all = app.geo->forwardsAll};
+}
+
+std::string forwardingRules(const Forwarding& forwarding) {
+    return filled(withoutComments(kLoadbalancerForwardCfg),
+                  {{"region", forwarding.region},
+                   {"readers", forwarding.all ? "region.writes" : "region.reads"}});
+}
+
+std::string forwardingBackends(const Forwarding& forwarding) {
+    const bool tls = forwarding.peer.starts_with("https:");
+    const auto address = forwarding.peer.substr(forwarding.peer.find("//") + 2);
+    const auto host = address.substr(0, address.find(':'));
+    return filled(withoutComments(kLoadbalancerRegionsCfg),
+                  {{"members", forwarding.members},
+                   {"peer", address != host ? address : host + (tls ? ":443" : ":80")},
+                   {"tls", tls ? " ssl verify required ca-file @system-ca sni str(" + host +
+                                     ") check-sni " + host + " verifyhost " + host
+                               : ""}}) +
+           "\n";
+}
+
+}  // namespace plan

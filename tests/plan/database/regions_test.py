@@ -1,0 +1,230 @@
+"""What a region decides, step by step, and that no order of faults and commits lets both regions write without a force."""
+import dataclasses
+import math
+import random
+import unittest
+from dataclasses import replace
+from typing import Any
+
+from diverged_wal import OPEN_END
+from regions import lag, state
+from regions.decision import Problem, Step, View, decide, may_initialize, promotion_refusal
+from regions.state import Claim, Mode, Server, Wish
+
+SILENT = Problem("PeerUnreachable", "")
+
+
+@dataclasses.dataclass
+class Region:
+    """Patroni and PostgreSQL of one region. `records` stands for its WAL."""
+    wish: Wish
+    claim: Claim | None
+    mode: Mode
+    writes: bool = False
+    system: str = "1"
+    history: list[tuple[int, int]] = dataclasses.field(default_factory=lambda: [(1, OPEN_END)])
+    records: list[int] = dataclasses.field(default_factory=list)
+    limits: dict[str, int] = dataclasses.field(default_factory=dict)
+    major: int = 17
+
+    def server(self) -> Server:
+        return Server(self.system, list(self.history), len(self.records), not self.writes, self.major, self.claim)
+
+    def view(self, answer: Server | Problem) -> View:
+        close = isinstance(answer, Server) and answer.position == len(self.records)
+        return View(self.wish, self.claim, self.mode, self.system, self.major, self.limits, self.server(), answer, 0 if close else None)
+
+    def step(self, answer: Server | Problem) -> Step:
+        step = decide(self.view(answer))
+        self.claim, self.mode = step.claim, step.mode
+        return step
+
+    def apply(self, answer: Server | Problem) -> None:
+        if self.mode is not Mode.WRITES:
+            self.writes = False
+        elif not self.writes and not promotion_refusal(self.view(answer), math.inf):
+            self.history[-1:] = [(self.history[-1][0], len(self.records)), (self.history[-1][0] + 1, OPEN_END)]
+            self.writes = True
+
+    def receive(self, peer: "Region") -> None:
+        if self.mode is Mode.FOLLOWS and not self.writes and (peer.writes or peer.records[:len(self.records)] == self.records):
+            self.history, self.records = list(peer.history), list(peer.records)
+
+    def ask_for(self, **fields: Any) -> None:
+        self.wish = replace(self.wish, **fields)
+
+
+def pair() -> tuple[Region, Region]:
+    return (Region(Wish("east", "east", 1, "west", drained=True), Claim("east", "east", 1), Mode.WRITES, True, records=[0]),
+            Region(Wish("west", "east", 1, "east", drained=True), Claim("west", "east", 1), Mode.FOLLOWS, records=[0]))
+
+
+def settle(*regions: Region) -> list[str]:
+    """Returns each region's reason."""
+    reasons = {}
+    for _ in range(8):
+        for one, other in (regions, regions[::-1]):
+            problem = one.step(other.server()).problem
+            one.apply(other.server())
+            one.receive(other)
+            reasons[one.wish.name] = problem.reason if problem else ""
+    return [reasons[one.wish.name] for one in regions]
+
+
+def forced_west() -> tuple[Region, Region]:
+    east, west = pair()
+    east.records.append(1)
+    west.ask_for(primary="west", term=2, force_term=2)
+    west.step(SILENT)
+    west.apply(SILENT)
+    west.records.append(2)
+    return east, west
+
+
+class Handover(unittest.TestCase):
+    def test_needs_only_the_primary_regions_manifest(self) -> None:
+        east, west = pair()
+        west.ask_for(primary="west", term=2)
+        self.assertEqual((settle(east, west), east.writes), (["", "AwaitingHandover"], True))
+        east, west = pair()
+        east.ask_for(primary="west", term=2)
+        self.assertEqual((settle(east, west), east.mode, west.writes), (["", ""], Mode.FOLLOWS, True))
+
+    def test_is_refused_while_the_other_region_cannot_take_over(self) -> None:
+        for spoil in ({"records": []}, {"system": "2"}, {"major": 16}, {"claim": Claim("west", "east", 1, unfit="why")}):
+            east, west = pair()
+            east.ask_for(primary="west", term=2)
+            for answer in (replace(west, **spoil).server(), SILENT):
+                step = east.step(answer)
+                self.assertEqual((step.mode, step.problem and step.problem.reason), (Mode.WRITES, "HandoverRefused"), spoil)
+
+    def test_waits_for_the_jobs(self) -> None:
+        east, west = pair()
+        east.ask_for(primary="west", term=2, drained=False)
+        self.assertEqual((settle(east, west), east.writes), (["", ""], True))
+
+    def test_can_be_taken_back(self) -> None:
+        east, west = pair()
+        east.ask_for(primary="west", term=2)
+        east.step(west.server())
+        east.apply(SILENT)
+        east.ask_for(primary="east", term=3)
+        self.assertEqual((settle(east, west), east.writes, west.mode), (["", ""], True, Mode.FOLLOWS))
+
+    def test_no_order_of_events_loses_a_write_or_has_two_primaries(self) -> None:
+        handovers = 0
+        for seed in range(300):
+            chance, regions, acknowledged = random.Random(seed), pair(), [0]
+            answers: list[Server | Problem] = [SILENT, SILENT]  # each may be old by the time that it is used
+            commit = {"primary": "east", "term": 1}
+            for _ in range(400):
+                index = chance.randrange(2)
+                one, other = regions[index], regions[1 - index]
+                event = chance.choices(("ask", "cut", "step", "apply", "receive", "write", "commit", "sync", "crash"),
+                                       (20, 3, 20, 20, 20, 6, 1, 4, 1))[0]
+                if event in ("ask", "cut"):
+                    answers[index] = other.server() if event == "ask" else SILENT
+                elif event == "step":
+                    one.step(answers[index])
+                elif event == "apply":
+                    one.apply(other.server())
+                elif event == "receive":
+                    one.receive(other)
+                elif event == "write" and one.writes:
+                    acknowledged.append(len(acknowledged))
+                    one.records.append(acknowledged[-1])
+                elif event == "commit":
+                    commit = {"primary": chance.choice(("east", "west")), "term": int(str(commit["term"])) + 1}
+                elif event == "sync":
+                    one.ask_for(**commit)
+                elif event == "crash":
+                    one.writes = False
+                self.assertFalse(one.writes and other.writes, seed)
+                if one.writes:
+                    self.assertEqual(one.records, acknowledged, seed)
+            for one in regions:
+                one.ask_for(**commit)
+            settle(*regions)
+            settle(*regions)
+            self.assertEqual([one.wish.name for one in regions if one.writes], [commit["primary"]], seed)
+            handovers += regions[1].writes
+        self.assertGreater(handovers, 50)
+
+
+class Failover(unittest.TestCase):
+    def test_silence_alone_promotes_nobody(self) -> None:
+        _, west = pair()
+        west.ask_for(primary="west", term=2)
+        self.assertEqual(west.step(SILENT).mode, Mode.FOLLOWS)
+
+    def test_is_refused_while_the_primary_region_answers(self) -> None:
+        east, west = pair()
+        west.ask_for(primary="west", term=2, force_term=2)
+        self.assertEqual((settle(east, west), west.writes), (["", "ForceRefused"], False))
+
+    def test_the_old_region_is_fenced_and_keeps_its_rows_until_it_is_told(self) -> None:
+        east, west = forced_west()
+        self.assertEqual((settle(east, west), east.writes, east.records), (["Fenced", "PeerFenced"], False, [0, 1]))
+        east.ask_for(discard_term=1)
+        self.assertEqual(settle(east, west)[0], "Fenced")
+        east.ask_for(primary="west", term=2, discard_term=2)
+        self.assertEqual((settle(east, west), east.records), (["", ""], [0, 2]))
+
+    def test_a_region_that_returns_does_not_promote_on_missing_evidence(self) -> None:
+        east, west = forced_west()
+        self.assertIn("does not confirm", promotion_refusal(east.view(SILENT), 31))
+        self.assertIn("term 2", promotion_refusal(east.view(west.server()), 0))
+        self.assertEqual(promotion_refusal(east.view(SILENT), 12), "")  # a failover inside the region
+        self.assertEqual(promotion_refusal(west.view(SILENT), math.inf), "")
+
+    def test_a_later_manifest_does_not_let_the_old_region_fence_the_new(self) -> None:
+        east, west = forced_west()
+        east.ask_for(primary="east", term=3)
+        east.step(SILENT)
+        self.assertEqual((settle(east, west)[0], west.writes), ("Fenced", True))
+
+    def test_a_follower_is_not_rewound_far(self) -> None:
+        east, west = pair()
+        restored = replace(east.server(), history=[(1, 1), (2, OPEN_END)])
+        for position, mode in ((1 << 20, Mode.FOLLOWS), (32 << 20, Mode.DETACHED)):
+            self.assertEqual(decide(replace(west.view(restored), own=replace(west.server(), position=position))).mode, mode)
+
+    def test_timelines_of_the_same_number_are_told_apart(self) -> None:
+        self.assertTrue(state.reuses_timeline([(1, 5), (2, OPEN_END)], [(1, 4), (2, 9), (3, OPEN_END)]))
+        self.assertFalse(state.reuses_timeline([(1, 4), (2, OPEN_END)], [(1, 4), (2, 9), (3, OPEN_END)]))
+
+
+class FirstStart(unittest.TestCase):
+    def test_data_of_its_own_is_never_overwritten(self) -> None:
+        east, west = pair()
+        west = replace(west, claim=None, mode=Mode.WRITES, writes=True, system="2")
+        self.assertEqual((settle(east, west), west.mode), (["ForeignData"] * 2, Mode.WRITES))
+
+    def test_a_rebuilt_region_copies_instead_of_starting_empty(self) -> None:
+        east, west = forced_west()
+        east = replace(east, claim=None, system="", writes=False)
+        self.assertTrue(may_initialize(east.view(SILENT)))
+        for answer in (west.server(), Problem("PeerRefusesLogin", "")):
+            self.assertFalse(may_initialize(east.view(answer)))
+        self.assertEqual(east.step(west.server())[:2], (Claim("east", "west", 2, forced=2), Mode.FOLLOWS))
+
+    def test_a_region_that_could_not_replay_does_not_begin(self) -> None:
+        east, west = pair()
+        east.claim = Claim("east", "east", 1, limits={"max_connections": 200})
+        for spoil, reason in (({"limits": {"max_connections": 100}}, "LimitTooLow"), ({"major": 16}, "VersionMismatch")):
+            step = replace(west, claim=None, mode=Mode.WRITES, system="", **spoil).step(east.server())
+            self.assertEqual((step.claim, step.problem and step.problem.reason), (None, reason))
+
+
+class Behind(unittest.TestCase):
+    def test_a_busy_standby_is_in_sync_and_a_stuck_one_is_not(self) -> None:
+        east, west = (one.server() for one in pair())
+        measured = lag.Lag(0)
+        for second in range(1, 100):
+            measured.update(second, replace(east, position=second * 100), replace(west, position=min(second - 2, 50) * 100))
+            self.assertEqual(measured.in_sync(second), 3 <= second <= 70, second)
+        self.assertEqual((measured.tag(99)["behindBytes"], measured.tag(130)["behindBytes"]), (4096, 4900))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,95 @@
+// Which requests a real HAProxy forwards to the other region, as its database's members answer.
+#include <unistd.h>
+
+#include <atomic>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "plan/balancing.h"
+
+namespace plan_test {
+namespace {
+
+class BalancingOfRegions : public Balancing {
+  protected:
+    plan::HaproxyModel forwarding(plan::HaproxyModel model, bool all = false) const {
+        model.forwarding =
+            plan::Forwarding{.region = "west",
+                             .peer = "http://127.0.0.1:" + std::to_string(east_->port()),
+                             .members = "127.0.0.1:" + std::to_string(member_.port()),
+                             .all = all};
+        return model;
+    }
+
+    // Who answers a GET, a POST, a GET with a cookie, and a POST that was forwarded already.
+    static bool routesBecome(const Balancer& balancer, const std::string& expected) {
+        return soon([&] {
+            std::string found;
+            for (const auto& request : std::vector<support::Ask>{
+                     {},
+                     {.method = "POST"},
+                     {.headers = "Cookie: a=b\r\n"},
+                     {.method = "POST", .headers = "X-Scalableapp-Forwarded: east\r\n"}}) {
+                found += ask(balancer.port(), request).body + " ";
+            }
+            return found == expected;
+        });
+    }
+
+    std::atomic<bool> writes_ = true;
+    std::atomic<bool> reads_ = true;
+    std::unique_ptr<Pod> east_ = std::make_unique<Pod>("east");
+    support::HttpStub member_{
+        [this](const support::StubRequest& request, support::StubReply& reply) {
+            reply.send((request.target == "/writes" ? writes_ : reads_) ? 200 : 503, "");
+        }};
+};
+
+TEST_F(BalancingOfRegions, FollowsTheDatabaseWithoutANewConfiguration) {
+    auto retrying = withBreaker(model());
+    retrying.resilience.retry.emplace();
+    const Balancer balancer(forwarding(retrying), {{"web", pods(1)}});
+    EXPECT_TRUE(routesBecome(balancer, "p1 p1 p1 p1 "));
+    writes_ = false;
+    EXPECT_TRUE(routesBecome(balancer, "p1 east east p1 "));
+    EXPECT_EQ(east_->requests().back().header("x-scalableapp-forwarded"), "west");
+    reads_ = false;
+    EXPECT_TRUE(routesBecome(balancer, "east east east p1 "));
+    east_.reset();
+    EXPECT_TRUE(routesBecome(balancer, "p1 p1 p1 p1 "));
+}
+
+TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {
+    writes_ = false;
+    const Balancer balancer(forwarding(model(), true), {{"web", pods(1)}});
+    EXPECT_TRUE(routesBecome(balancer, "east east east p1 "));
+}
+
+TEST_F(BalancingOfRegions, ForwardsByTlsOnlyToACertificateOfThatName) {
+    writes_ = false;
+    const support::Authority authority("ca");
+    const auto file = std::filesystem::temp_directory_path() / ("ca-" + std::to_string(getpid()));
+    std::ofstream(file) << authority.pem();
+    setenv("TEST_CA_FILE", file.c_str(), 1);
+    for (const std::string name : {"localhost", "other"}) {
+        const support::HttpStub east(
+            [](const support::StubRequest&, support::StubReply& reply) { reply.send(200, "east"); },
+            support::StubTls{.identity = authority.issue({.commonName = name, .names = {name}}),
+                             .clientAuthority = ""});
+        auto secure = model();
+        secure.forwarding =
+            plan::Forwarding{.region = "west",
+                             .peer = "https://localhost:" + std::to_string(east.port()),
+                             .members = "127.0.0.1:" + std::to_string(member_.port())};
+        const Balancer balancer(secure, {{"web", pods(1)}});
+        EXPECT_TRUE(
+            routesBecome(balancer, name == "localhost" ? "p1 east east p1 " : "p1 p1 p1 p1 "));
+        EXPECT_EQ(east.requests().empty(), name == "other");
+        EXPECT_EQ(haproxyRefuses(plan::haproxyConfig(secure)), "");
+    }
+    std::filesystem::remove(file);
+}
+
+}  // namespace
+}  // namespace plan_test
