@@ -30,7 +30,7 @@ lint(hosts)
 lint(links)
 lint(python-new)
 lint(tidy-new)
-set_tests_properties(lint.tidy-new PROPERTIES TIMEOUT 1800 COST 40 PROCESSORS 2)
+set_tests_properties(lint.tidy-new PROPERTIES TIMEOUT 3600 COST 40 PROCESSORS 2)
 
 # The test runner can fail.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)

@@ -336,6 +336,7 @@ TEST_F(RegionFaults, DataOfAnotherOriginIsNeverOverwritten) {
     ASSERT_TRUE(reports(west_, "Following"));
 
     // East goes on alone.
+    ASSERT_TRUE(in(west_, {"delete", "scalableapp", "shop"}).ok());
     auto single = manifest(east_, small);
     single["spec"]["geo"]["regions"].erase(1);
     apply(base::dumpJson(single));
