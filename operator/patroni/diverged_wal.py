@@ -31,10 +31,15 @@ class Segment(NamedTuple):
     end: int  # of the part that was written
 
 
+def position_of(lsn: str) -> int:
+    high, low = lsn.split("/")
+    return int(high, 16) << 32 | int(low, 16)
+
+
 def parse_history(text: str, timeline: int) -> History:
     """text: the history file of that timeline."""
-    lines = re.findall(r"^(\d+)\t([0-9A-F]+)/([0-9A-F]+)", text, re.MULTILINE)
-    return [*((int(parent), int(high, 16) << 32 | int(low, 16)) for parent, high, low in lines), (timeline, OPEN_END)]
+    lines = re.findall(r"^(\d+)\t([0-9A-F]+/[0-9A-F]+)", text, re.MULTILINE)
+    return [*((int(parent), position_of(lsn)) for parent, lsn in lines), (timeline, OPEN_END)]
 
 
 def local_history(wal: str, timeline: int) -> History:

@@ -8,6 +8,7 @@ import time
 from typing import Any
 
 from backup import pgbackrest
+from diverged_wal import position_of
 
 SEGMENT_BYTES = 16 << 20
 SEGMENTS_PER_LOG = 256
@@ -20,11 +21,6 @@ Segment = tuple[int, int]  # timeline and number
 
 def text_of(moment: float) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment))
-
-
-def position_of(lsn: str) -> int:
-    high, low = lsn.split("/")
-    return int(high, 16) << 32 | int(low, 16)
 
 
 def segment_of(name: str) -> Segment:

@@ -16,6 +16,7 @@ import psycopg2
 import paths
 import programs
 from backup import catalog, pgbackrest
+from diverged_wal import position_of
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
 # Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
@@ -88,7 +89,7 @@ class Server:
                 continue
             print(line, end="", file=sys.stderr, flush=True)
             if found := re.search(r"redo done at (\w+/\w+)", line):
-                self.replayed = catalog.position_of(found[1])
+                self.replayed = position_of(found[1])
             elif found := re.search(r"(?:FATAL|PANIC): +(.*)", line):
                 self.fatal = self.fatal or found[1]
 
@@ -141,7 +142,7 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
             cursor = connection.cursor()
             cursor.execute("SELECT pg_last_wal_replay_lsn()::text, extract(epoch FROM pg_last_xact_replay_timestamp())::float8")
             replayed, last_commit = cursor.fetchone()
-        if not at_time and catalog.position_of(replayed) <= last_segment:
+        if not at_time and position_of(replayed) <= last_segment:
             raise failure(f"the recovery ended at {replayed}, before WAL file {catalog.name_of(backup.last)}: a file before it is damaged "
                           "or could not be read")
         yield {"backup": backup.label, **({"lastTransactionAt": catalog.text_of(last_commit)} if last_commit else {})}

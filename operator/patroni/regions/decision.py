@@ -8,7 +8,8 @@ from regions.state import Claim, Mode, Server, Wish, bytes_past_fork
 
 IN_SYNC_SECONDS = 20  # longer than a failover inside a region
 HANDOVER_LAG_SECONDS = 5  # writes stop until the standby has caught up
-# A failover inside the primary region may drop WAL that had already crossed. More than this is somebody's data.
+# A failover inside the primary region may discard WAL that the standby region has already received. The standby region rewinds up
+# to this many bytes automatically. A larger divergence fences it, because the rewind could delete committed transactions.
 HARMLESS_REWIND_BYTES = 16 << 20
 LED_LATELY_SECONDS = 30
 
@@ -62,6 +63,11 @@ class View:
     def own_bytes(self) -> int:
         """Of WAL that only this region has."""
         return bytes_past_fork(self.own.history, self.own.position, self.peer.history) if self.own and self.peer else 0
+
+    @property
+    def peer_bytes(self) -> int:
+        """Bytes of WAL that the other region wrote after its timeline diverged from this region's."""
+        return bytes_past_fork(self.peer.history, self.peer.position, self.own.history) if self.own and self.peer else 0
 
 
 class Step(NamedTuple):
@@ -144,7 +150,7 @@ def while_writing(view: View, claim: Claim) -> Step:
         return Step(replace(claim, alone=True), view.mode)
     if theirs and theirs.term == claim.term:
         claim = replace(claim, alone=False)
-    if peer and view.own and bytes_past_fork(peer.history, peer.position, view.own.history):
+    if view.peer_bytes:
         return Step(claim, view.mode, Problem("PeerFenced", f"{wish.peer} has WAL that this region never received, and does not follow"))
     return Step(claim, view.mode, view.problem)
 
@@ -155,21 +161,21 @@ def before_promotion(view: View, claim: Claim, own: Server) -> Step:
     if not peer or not theirs:
         return take_over(view, claim) if forced else Step(claim, view.mode, view.problem)
     stopped = theirs.term == claim.term and theirs.primary == wish.name and theirs.end is not None
-    if stopped and own.position >= (theirs.end or 0) and not bytes_past_fork(peer.history, peer.position, own.history):
+    if stopped and own.position >= (theirs.end or 0) and not view.peer_bytes:
         return Step(claim, Mode.WRITES)
     if forced and stopped and (view.lag_seconds is None or view.lag_seconds > IN_SYNC_SECONDS):
         return take_over(view, claim)
     return Step(claim, Mode.FOLLOWS if stopped and not view.own_bytes else view.mode)
 
 
-def asked_to_lead(view: View, claim: Claim, own: Server) -> Step | Problem:
+def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
     wish, peer, theirs = view.wish, view.peer, view.theirs
     if not peer or not theirs:
         if view.is_forced:
             return take_over(view, claim)
         return Problem("AwaitingHandover", f"{wish.peer or claim.primary} has to hand over, and does not answer")
     # A handover is taken back before the other region has led.
-    if view.mode is Mode.DETACHED and peer.standby and not bytes_past_fork(peer.history, peer.position, own.history):
+    if view.mode is Mode.DETACHED and peer.standby and not view.peer_bytes:
         return Step(in_term(claim, wish.name, wish.term), view.mode)
     if view.is_forced:
         return Problem("ForceRefused", f"{wish.peer} answers as the primary region")
@@ -210,7 +216,7 @@ def decide(view: View) -> Step:
     step = as_standby(view, claim, own)
     if wish.primary != wish.name or wish.term <= claim.term:
         return step
-    asked = asked_to_lead(view, claim, own)
+    asked = asked_to_lead(view, claim)
     if isinstance(asked, Step):
         return asked
     return step if step.problem and step.problem.reason == "Fenced" else step._replace(problem=asked)

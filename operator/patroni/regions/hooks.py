@@ -8,15 +8,13 @@ from typing import Any
 
 import psycopg2
 
+import agent
 import diverged_wal
 import paths
 import standby
 from regions import decision, servers, state
 from regions.member import Member
 from regions.state import Mode
-
-# A copy that is outrun by the primary's WAL must not be repeated without a pause.
-COPY_EVERY_SECONDS = 300
 
 logger = logging.getLogger(__name__)
 
@@ -142,7 +140,7 @@ def run(ha: Any, member: Member) -> None:
             pause = member.follow(ha)
             if time.monotonic() >= next_copy and copy_if_needed(ha, member):
                 logger.warning("this member cannot follow the primary region any more: copying the database again")
-                next_copy = time.monotonic() + COPY_EVERY_SECONDS
+                next_copy = time.monotonic() + agent.CLONE_EVERY_SECONDS
         except psycopg2.Error as error:  # the server is stopping or starting
             logger.debug("regions: %r", error)
         except Exception:

@@ -46,9 +46,8 @@ def ask(address: dict[str, Any]) -> state.Server:
             claim = None
         system, timeline, position, _ = row("IDENTIFY_SYSTEM")
         history = row(f"TIMELINE_HISTORY {int(timeline)}")[1] if int(timeline) > 1 else ""
-        high, low = position.split("/")
         return state.Server(system=system, history=diverged_wal.parse_history(history, int(timeline)),
-                            position=int(high, 16) << 32 | int(low, 16), standby=server.get_parameter_status("in_hot_standby") == "on",
+                            position=diverged_wal.position_of(position), standby=server.get_parameter_status("in_hot_standby") == "on",
                             major=server.server_version // 10000, claim=claim)
 
 
