@@ -1,12 +1,13 @@
 # Processes by record. A record is a file "pid starttime": a pid alone may by now be a stranger's.
 
-# start_time PID: its start in clock ticks since boot; fails when it is gone or a zombie.
+# start_time PID: its start in clock ticks since boot; fails when it has ended. A killed process shows as a zombie as soon as its
+# first thread has exited, but keeps its ports until the last one has freed the memory.
 start_time() {
     local stat
     { read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
     # shellcheck disable=SC2086  # fields after the command name, which may hold blanks
     set -- ${stat##*) }
-    [ "$1" != Z ] && echo "${20}"
+    { [ "$1" != Z ] || [ "${18}" -gt 1 ]; } && echo "${20}"
 }
 
 record() { echo "$2 $(start_time "$2")" >"$1"; }
@@ -31,7 +32,7 @@ kill_recorded() {
         ! alive "$file" || kill -9 "$(recorded_pid "$file")" 2>/dev/null || :
     done
     for file; do
-        wait_for 5 dead "$file" || return 1
+        wait_for 30 dead "$file" || return 1
         rm -f "$file"
     done
 }

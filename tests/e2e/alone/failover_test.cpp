@@ -10,6 +10,9 @@ using namespace e2e;
 
 class Failover : public ClusterTest {
   protected:
+    static std::string lastOf(const std::string& log) {
+        return log.substr(log.size() - std::min<size_t>(log.size(), 2000));
+    }
     static std::string holder() {
         auto lease = cluster({"-n", kSystemNamespace, "get", "lease", "scalableapp-operator", "-o",
                               "jsonpath={.spec.holderIdentity}"});
@@ -25,6 +28,18 @@ class Failover : public ClusterTest {
             out.push_back(line);
         }
         return out;
+    }
+    static bool noServiceIsBeingDeleted() {
+        std::istringstream in(
+            cluster({"get", "namespaces", "--field-selector=status.phase=Terminating", "-o",
+                     "jsonpath={.items[*].metadata.name}"})
+                .out);
+        for (std::string name; in >> name;) {
+            if (!cluster({"-n", name, "get", "services", "-o", "name"}).out.empty()) {
+                return false;
+            }
+        }
+        return true;
     }
     static std::map<std::string, int> restartsByPod() {
         std::istringstream in(cluster({"-n", kSystemNamespace, "get", "pods", "-o",
@@ -60,6 +75,10 @@ TEST_F(Failover, AnApiServerOutageIsSurvived) {
     }
     apply(appYaml("shop", "replicas: 2"));
     ASSERT_TRUE(becomesReady("shop"));
+    // An API server that crashed while it deleted a Service can fail its first check of the cluster
+    // IPs. It then exits after a minute, and nothing here starts it again.
+    ASSERT_TRUE(
+        eventually(120s, "the Services of earlier tests are deleted", noServiceIsBeingDeleted));
     const auto leaders = cluster({"-n", kSystemNamespace, "get", "leases", "-o",
                                   "jsonpath={.items[*].spec.holderIdentity}"})
                              .out;
@@ -67,9 +86,12 @@ TEST_F(Failover, AnApiServerOutageIsSurvived) {
     const auto crashed = std::chrono::steady_clock::now();
     ASSERT_TRUE(power({"component", "crash", "kube-apiserver"}).ok());
     ASSERT_TRUE(power({"component", "restart", "kube-apiserver"}).ok());
-    ASSERT_TRUE(eventually(60s, "the API server answers", [] {
-        return cluster({"get", "--raw", "/readyz"}).ok();
-    }));
+    ASSERT_TRUE(eventually(60s, "the API server answers",
+                           [] {
+                               return cluster({"get", "--raw", "/readyz"}).ok();
+                           }))
+        << cluster({"get", "--raw", "/readyz"}).err << power({"status"}).out
+        << lastOf(power({"logs", "kube-apiserver"}).out);
     // A leader exits when it cannot renew its Lease for 10 s. It tries every 2 s, so an outage of
     // 6 s can be too long, and on a busy machine the API server needs that time to start.
     const bool mayLoseLease = std::chrono::steady_clock::now() - crashed >= 6s;
