@@ -67,14 +67,12 @@ std::string shopImage() {
     return environment("SHOP_IMAGE", "shop:1");
 }
 
-void ClusterTest::SetUpTestSuite() {
+void ClusterTest::SetUp() {
+    // Not in SetUpTestSuite, whose failure GoogleTest reports as skipped tests.
     auto answer = cluster({"get", "crd", "scalableapps.scalableapp.dev", "-o", "name"});
     ASSERT_TRUE(answer.ok())
         << "no cluster with the operator installed: run these by tests/run e2e\n"
         << answer.err;
-}
-
-void ClusterTest::SetUp() {
     const auto* info = testing::UnitTest::GetInstance()->current_test_info();
     std::string name =
         std::string("e2e-") + info->test_suite_name() + "-" + std::to_string(getpid());

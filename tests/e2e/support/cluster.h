@@ -46,9 +46,6 @@ std::string shopImage();
 // A test in a namespace of its own (PodSecurity `restricted` enforced), removed at the end; on
 // failure its objects, events and logs are written to E2E_LOGS first.
 class ClusterTest : public testing::Test {
-  public:
-    static void SetUpTestSuite();
-
   protected:
     void SetUp() override;
     void TearDown() override;
