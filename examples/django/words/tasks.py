@@ -1,5 +1,5 @@
 # mypy: allow-untyped-decorators
-from django.db import InterfaceError, OperationalError
+from django.db import InterfaceError, InternalError, OperationalError
 from django.db.models import F, Sum
 
 from words.celery import app
@@ -8,7 +8,8 @@ from words.shards import in_each_shard, shard_of
 
 
 # The retries outlast a database failover. A task can therefore run twice, and must be safe to repeat.
-@app.task(autoretry_for=(InterfaceError, OperationalError), max_retries=30, default_retry_delay=2)
+# InternalError is the read-only error of a new primary whose promotion has not ended yet.
+@app.task(autoretry_for=(InterfaceError, InternalError, OperationalError), max_retries=30, default_retry_delay=2)
 def count_words(document_id: int) -> None:
     found = Document.objects.using(shard_of(document_id)).filter(id=document_id)
     found.update(words=len(found.get().text.split()), runs=F("runs") + 1)

@@ -66,6 +66,22 @@ class ExampleApplication : public ClusterTest {
         submitBatch();
     }
 
+    // The write Service leads to a new primary a moment before it is promoted. A job seldom meets
+    // that moment in a switchover, so a trigger gives one job the same error.
+    void refuseOneUpdate(const std::string& table) {
+        const auto made = plugin({"psql", kApp, "--as-app", "--", "-c",
+                                  R"(
+            create sequence updates;
+            create function refuse() returns trigger language plpgsql as $$ begin
+                if nextval('updates') = 1 then raise read_only_sql_transaction; end if;
+                return new;
+            end $$;
+            create trigger refuse before update on )" +
+                                      table + " for each row execute function refuse()"});
+        ASSERT_TRUE(made.ok()) << made.err;
+        submitBatch();
+    }
+
     // `meanwhile` is called at every poll of the rollout.
     void rollOut(const std::string& table, const std::function<void()>& meanwhile) {
         ASSERT_FALSE(hasTitleColumn(table));
@@ -190,6 +206,7 @@ TEST_F(DjangoExample, RunsItsJobsThroughASwitchoverAndARollout) {
         kubectl({"create", "secret", "generic", "words-keys", "--from-literal=SECRET_KEY=test"})
             .ok());
     ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(refuseOneUpdate("words_document"));
     ASSERT_NO_FATAL_FAILURE(switchOver());
     EXPECT_TRUE(
         eventually(60s, "beat has the total updated", [&] { return total() >= kBatch * kWords; }));
