@@ -7,7 +7,7 @@ show_help() {
         partition) help_partition ;;
         component) help_component ;;
         network-policies) help_network_policies ;;
-        exec | kubectl | helm | kubeconfig | netns) help_access ;;
+        exec | kubectl | helm | kubeconfig | netns | forward) help_access ;;
         load-image) help_load_image ;;
         *) help_small "${1:-}" ;;
     esac
@@ -25,6 +25,7 @@ help_verbs() {
 
 	  cluster kubectl ARGS...            cluster helm ARGS...
 	  cluster exec -- CMD                run CMD where the API server and the pods can be reached
+	  cluster forward PORT               let this machine reach a port that a command of exec has on 127.0.0.1
 	  cluster kubeconfig                 print the path of the kubeconfig (for use with exec)
 	  cluster netns NODE                 print the path of a node's network namespace
 	  cluster images                     print the images of the current servers, as "postgres postgres:17.12"
@@ -122,6 +123,10 @@ help_access() {
 
 	  cluster exec -- build/dev/operator/scalableapp-operator --kubeconfig "\$(cluster kubeconfig)"
 	  cluster exec -- curl http://POD-ADDRESS:8080/
+
+	forward leads a port of this machine's 127.0.0.1 to the same port in there, for a browser:
+
+	  cluster forward 8080 & cluster kubectl port-forward service/shop 8080:80
 
 	On a node Services answer as well, by their addresses:
 

@@ -157,6 +157,14 @@ verb_kubeconfig() {
     echo "$STATE/admin.conf"
 }
 
+verb_forward() {
+    [[ $# = 1 && $1 =~ ^[1-9][0-9]{0,4}$ && $1 -le 65535 ]] || misuse "forward: name one port: cluster forward 8080"
+    need_up
+    echo "127.0.0.1:$1 leads to the same address of \"cluster exec\", until Ctrl-C"
+    exec socat "TCP-LISTEN:$1,bind=127.0.0.1,reuseaddr,fork" \
+        "EXEC:nsenter --net=$NETNS_ROOT/$NETNS_CONTROL socat STDIO TCP\\:127.0.0.1\\:$1"
+}
+
 verb_netns() {
     [ $# = 1 ] || misuse "netns: name one node: cluster netns kn1"
     need_up
