@@ -56,6 +56,7 @@ sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
          EXCLUDE main.cpp static/transport.cpp JSON BATCH)
+sa_embed(cli)
 
 foreach(binary scalableapp-operator kubectl-scalableapp)
   if(binary STREQUAL "scalableapp-operator")

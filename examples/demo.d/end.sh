@@ -70,6 +70,7 @@ howToReach() {
     fi
     note "$ctl -n shop get scalableapp,pods,hpa,chaosruns -o wide"
     note "$cluster exec -- $(built kubectl-scalableapp "${build#"$PWD/"}") status shop -n shop"
+    note "$cluster forward 8080 & $cluster exec -- $(built kubectl-scalableapp "${build#"$PWD/"}") open shop -n shop --port 8080"
     note "$cluster exec -- curl -s http://POD-IP:8080/      (an address from the first line)"
     note "$cluster zone off z1; $cluster zone on z1"
     note "$cluster down      takes it away"

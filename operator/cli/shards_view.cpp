@@ -50,26 +50,20 @@ std::string moveOf(const api::ScalableApp& app, const plan::Shard& shard, int64_
 }
 
 std::string isolationOf(const api::Sharding& sharding, const std::string& hot) {
-    const auto number = hot.substr(hot.find('_') + 1);
-    const bool isAlone = std::ranges::any_of(sharding.placement, [&](const auto& pin) {
-        return pin.dedicated && plan::shardName(pin.shard) == hot;
-    });
-    if (isAlone || sharding.clusters >= std::min(api::kMostClusters, sharding.logicalShards)) {
+    const auto placement = isolatingPlacement(sharding, hot);
+    if (!placement) {
         return "\n" + hot +
                " is hot, and no further cluster can help: raise `database.resources`\n";
     }
     std::string out = "\n" + hot +
                       " is hot. For a cluster of its own, set in `database.sharding`:\n" +
                       "  clusters: " + std::to_string(sharding.clusters + 1) + "\n  placement:\n";
-    for (const auto& pin : sharding.placement) {
-        if (plan::shardName(pin.shard) != hot) {
-            out += "    - {shard: " + std::to_string(pin.shard) +
-                   ", cluster: " + std::to_string(pin.cluster) +
-                   (pin.dedicated ? ", dedicated: true}\n" : "}\n");
-        }
+    for (const auto& pin : *placement) {
+        out += "    - {shard: " + numberOrDash(base::intAt(pin, "/shard")) +
+               ", cluster: " + numberOrDash(base::intAt(pin, "/cluster")) +
+               (pin.contains("dedicated") ? ", dedicated: true}\n" : "}\n");
     }
-    return out + "    - {shard: " + number + ", cluster: " + std::to_string(sharding.clusters) +
-           ", dedicated: true}\n";
+    return out;
 }
 
 std::string cellOf(const base::Json& value) {
@@ -107,6 +101,28 @@ std::string hotShard(const api::ScalableApp& app) {
     return most >= kLeastHotRate && most * (std::ssize(map) - 1) >= kHotFactor * others
                ? busiest.name
                : "";
+}
+
+std::optional<base::Json> isolatingPlacement(const api::Sharding& sharding,
+                                             const std::string& hot) {
+    if (sharding.clusters >= std::min(api::kMostClusters, sharding.logicalShards)) {
+        return std::nullopt;
+    }
+    auto out = base::Json::array();
+    for (const auto& pin : sharding.placement) {
+        if (plan::shardName(pin.shard) != hot) {
+            out.push_back({{"shard", pin.shard}, {"cluster", pin.cluster}});
+            if (pin.dedicated) {
+                out.back()["dedicated"] = true;
+            }
+        } else if (pin.dedicated) {
+            return std::nullopt;
+        }
+    }
+    out.push_back({{"shard", std::stoll(hot.substr(hot.find('_') + 1))},
+                   {"cluster", sharding.clusters},
+                   {"dedicated", true}});
+    return out;
 }
 
 std::string shardsText(const api::ScalableApp& app) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,10 @@ KeyPlace shardOfKey(const std::string& key, KeyType type, int64_t shards);
 
 // The shard with far more transactions than the others; empty: none.
 std::string hotShard(const api::ScalableApp& app);
+
+// The `placement` that puts the shard `hot` alone on one more cluster. Empty if it is alone
+// already, or there can be no more clusters.
+std::optional<base::Json> isolatingPlacement(const api::Sharding& sharding, const std::string& hot);
 
 std::string shardsText(const api::ScalableApp& app);
 

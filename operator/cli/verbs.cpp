@@ -8,6 +8,7 @@
 #include "base/json.h"
 #include "base/version.h"
 #include "cli/adopt_command.h"
+#include "cli/advice/advise_command.h"
 #include "cli/chaos_verbs.h"
 #include "cli/check_command.h"
 #include "cli/completion.h"
@@ -15,6 +16,7 @@
 #include "cli/export_command.h"
 #include "cli/import_command.h"
 #include "cli/output_option.h"
+#include "cli/page/open_command.h"
 #include "cli/pause_command.h"
 #include "cli/plan_command.h"
 #include "cli/purge_command.h"
@@ -37,6 +39,29 @@ void declareStatus(CLI::App& app, CommandLine& line) {
         statusCommand);
     addName(*command, flags->name);
     command->add_flag("-w,--watch", flags->watch, "keep it up to date until Ctrl-C");
+    addOutput(*command, line.globals);
+}
+
+void declareOpen(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<page::OpenFlags>(
+        app, line, "open", "serve a live page of the application on this machine",
+        page::openCommand);
+    addName(*command, flags->name);
+    command->add_option("--port", flags->port, "on 127.0.0.1; default: any free one")
+        ->check(CLI::Range(0, 65535).description(""))
+        ->type_name("PORT");
+    addOutput(*command, line.globals);
+}
+
+void declareAdvise(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<advice::AdviseFlags>(
+        app, line, "advise", "measure the load, and name the next bottleneck and its remedy",
+        advice::adviseCommand);
+    addName(*command, flags->name);
+    command->add_option("--seconds", flags->seconds, "how long to measure")
+        ->check(CLI::Range(5, 600))
+        ->type_name("SECONDS")
+        ->capture_default_str();
     addOutput(*command, line.globals);
 }
 
@@ -253,6 +278,8 @@ void declareVersion(CLI::App& app, CommandLine& line) {
 
 void declareVerbs(CLI::App& app, CommandLine& line) {
     declareStatus(app, line);
+    declareOpen(app, line);
+    declareAdvise(app, line);
     declareTree(app, line);
     declarePlan(app, line);
     declareAdopt(app, line);

@@ -122,7 +122,8 @@ class HttpServer::Impl::Connection : public std::enable_shared_from_this<Connect
         std::string target(message.target());
         auto question = target.find('?');
         ServerRequest request{std::string(message.method_string()), target.substr(0, question),
-                              question == std::string::npos ? "" : target.substr(question + 1)};
+                              question == std::string::npos ? "" : target.substr(question + 1),
+                              std::string(message[http::field::host])};
         head_ = message.method() == http::verb::head;
         reply(answer(server_.handlers, request), !message.keep_alive());
     }
@@ -134,6 +135,9 @@ class HttpServer::Impl::Connection : public std::enable_shared_from_this<Connect
         response_.result(static_cast<unsigned>(response.status));
         response_.set(http::field::content_type, response.contentType);
         response_.set(http::field::cache_control, "no-store");
+        for (const auto& [name, value] : response.headers) {
+            response_.set(name, value);
+        }
         if (response.status == 405) {
             response_.set(http::field::allow, "GET, HEAD");
         }

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -21,12 +22,14 @@ struct ServerRequest {
     std::string method;
     std::string path;
     std::string query;
+    std::string host = {};  // the Host header
 };
 
 struct ServerResponse {
     int status = 200;
     std::string body;
     std::string contentType = "text/plain; charset=utf-8";
+    std::map<std::string, std::string> headers = {};
 };
 
 class HttpServer {

@@ -1,5 +1,6 @@
 #include "cli/remote/client_commands.h"
 
+#include "cli/remote/redis_login.h"
 #include "plan/cache/sets.h"
 #include "plan/common/region.h"
 #include "plan/database/names.h"
@@ -18,13 +19,6 @@ constexpr const char* kAsSuperuser = "export PGUSER=postgres; ";
 constexpr const char* kAsApplication =
     R"sh(export PGUSER="$(cat /bindings/database/username 2>/dev/null || echo "$APPLICATION_USERNAME")" )sh"
     R"sh(PGPASSWORD="$(cat /bindings/database/password 2>/dev/null || echo "$APPLICATION_PASSWORD")"; )sh";
-constexpr const char* kAsRedisApplication =
-    R"sh(export REDISCLI_AUTH="$(cat /bindings/cache/password 2>/dev/null || echo "$REDISCLI_AUTH")"; )sh";
-
-// Sets that were created without an administrator allow the application every command.
-constexpr const char* kAsRedisAdmin =
-    R"(if [ -n "$ADMIN_PASSWORD" ]; then export REDISCLI_AUTH="$ADMIN_PASSWORD"; )"
-    R"(set -- --user admin "$@"; fi; )";
 
 struct ClientProgram {
     std::string kind;  // of the server

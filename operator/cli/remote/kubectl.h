@@ -3,8 +3,7 @@
 //   auto kubectl = remote::Kubectl::find(globals, session);
 //   int code = kubectl->exec("shop-pg-0", "postgres", {"psql"});
 //
-// Thread safety: the main thread only, because a child is killed when the thread that started it
-// ends.
+// Thread safety: any thread. A child is killed when the thread that started it ends.
 #pragma once
 
 #include <sys/types.h>

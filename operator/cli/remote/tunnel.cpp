@@ -23,7 +23,8 @@ int listeningPort(std::string_view output) {
 
 }  // namespace
 
-base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, int localPort) {
+base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, int localPort,
+                                  const std::stop_token& stop) {
     const std::string ports =
         (localPort == 0 ? "" : std::to_string(localPort)) + ":" + std::to_string(to.port);
     Tunnel out;
@@ -34,7 +35,7 @@ base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, in
     const auto until = std::chrono::steady_clock::now() + std::chrono::minutes(1);
     std::string said;
     bool ended = false;
-    while (!ended && std::chrono::steady_clock::now() < until &&
+    while (!ended && !stop.stop_requested() && std::chrono::steady_clock::now() < until &&
            sleepUnlessInterrupted(std::chrono::milliseconds(20))) {
         ended = out.child_->exitCode().has_value();
         said += out.child_->output();

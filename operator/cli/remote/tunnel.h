@@ -3,10 +3,11 @@
 //   auto tunnel = remote::Tunnel::open(kubectl, {"shop-pg-0", 5432}, 0);
 //   connectTo("127.0.0.1", tunnel->port());
 //
-// Thread safety: the main thread.
+// Thread safety: the thread that opened it, which has to outlive it.
 #pragma once
 
 #include <memory>
+#include <stop_token>
 #include <string>
 
 #include "cli/remote/target.h"
@@ -16,7 +17,8 @@ namespace cli::remote {
 class Tunnel {
   public:
     // `localPort` 0: any free one. Blocks until kubectl listens. Error: what kubectl said.
-    static base::Result<Tunnel> open(const Kubectl& kubectl, const Endpoint& to, int localPort);
+    static base::Result<Tunnel> open(const Kubectl& kubectl, const Endpoint& to, int localPort,
+                                     const std::stop_token& stop = {});
 
     int port() const { return port_; }
     // Must be called regularly on a tunnel with many connections: it empties kubectl's output.

@@ -19,7 +19,23 @@ std::string originPoll(size_t origin) {
     return "cdn/origin/" + std::to_string(origin);
 }
 
-std::optional<Counts> countsIn(const PodAnswer& tally) {
+// The other counters grow with ordinary traffic, and go to the metrics without a plan.
+std::string failuresIn(const PodAnswer& tally) {
+    return std::to_string(edgeCountsIn(tally).value_or(Counts())["failed"]);
+}
+
+bool grew(const Observed& observed, const std::string& pod, const char* counter) {
+    auto counts = observed.countedLately.find(pod);
+    if (counts == observed.countedLately.end()) {
+        return false;
+    }
+    auto count = counts->second.find(counter);
+    return count != counts->second.end() && count->second > 0;
+}
+
+}  // namespace
+
+std::optional<Counts> edgeCountsIn(const PodAnswer& tally) {
     auto files = base::parseJson(tally.body);
     if (!files || !files->is_array()) {
         return std::nullopt;
@@ -34,22 +50,6 @@ std::optional<Counts> countsIn(const PodAnswer& tally) {
     }
     return out;
 }
-
-// The other counters grow with ordinary traffic, and go to the metrics without a plan.
-std::string failuresIn(const PodAnswer& tally) {
-    return std::to_string(countsIn(tally).value_or(Counts())["failed"]);
-}
-
-bool grew(const Observed& observed, const std::string& pod, const char* counter) {
-    auto counts = observed.countedLately.find(pod);
-    if (counts == observed.countedLately.end()) {
-        return false;
-    }
-    auto count = counts->second.find(counter);
-    return count != counts->second.end() && count->second > 0;
-}
-
-}  // namespace
 
 std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& observed) {
     auto pods = servingEdges(observed);
@@ -93,7 +93,7 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
 std::map<std::string, Counts> edgeCounts(const Observed& observed) {
     std::map<std::string, Counts> out;
     for (const auto& [pod, answer] : answersTo(observed, kTallyPoll)) {
-        if (auto counts = countsIn(*answer)) {
+        if (auto counts = edgeCountsIn(*answer)) {
             out[pod] = std::move(*counts);
         }
     }

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,9 @@ std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& o
 
 // Those that answered, ready or not.
 std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed);
+
+// In an answer to GET /tally/. Empty if it is not one.
+std::optional<Counts> edgeCountsIn(const PodAnswer& tally);
 
 // By pod: "hit", "failed", ...
 std::map<std::string, Counts> edgeCounts(const Observed& observed);

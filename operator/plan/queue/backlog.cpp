@@ -15,8 +15,6 @@ namespace {
 using base::Json;
 using base::textAt;
 
-constexpr const char* kBacklogPath = "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics";
-
 constexpr const char* kClientPoll = "queue/clients";
 // Those with the most come first, so that what has no room in the answer is idle.
 constexpr const char* kClientPath =

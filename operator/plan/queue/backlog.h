@@ -22,6 +22,8 @@ namespace plan {
 
 inline constexpr const char* kQueueTier = "queue";
 inline constexpr int64_t kBrokerMetricsPort = 15692;
+inline constexpr const char* kBacklogPath =
+    "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics";
 inline constexpr int64_t kBrokerManagementPort = 15672;
 
 inline constexpr const char* kOperatorUser = "operator";

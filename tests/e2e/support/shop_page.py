@@ -1,29 +1,16 @@
 """shop_page.py URL: buys something on the page of a shop with every tier, and checks what the page says."""
-import os
 import re
-import shutil
 import sys
 
 from selenium import webdriver
-from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
 from selenium.webdriver.support.wait import WebDriverWait
+
+from chromium import start_chromium
 
 # The page has to show it as text.
 NAME = "<b>Zoë</b> & co"
 HANDLED = rf"1 × .+ for {re.escape(NAME)}: handled by shop-worker-orders-\S+ after \d+ ms"
-
-
-def start_chromium() -> webdriver.Chrome:
-    driver = shutil.which("chromedriver") or sys.exit("chromedriver is missing: tests/setup/install browser")
-    options = webdriver.ChromeOptions()
-    options.ignore_local_proxy_environment_variables()
-    for flag in ("headless", "disable-gpu", "disable-dev-shm-usage", "no-proxy-server", "disable-background-networking",
-                 "disable-component-update", "disable-sync"):
-        options.add_argument(f"--{flag}")
-    if os.geteuid() == 0:
-        options.add_argument("--no-sandbox")  # Chromium does not start as root otherwise.
-    return webdriver.Chrome(service=Service(driver), options=options)
 
 
 def expect(page: webdriver.Chrome, element: str, pattern: str, ask_again: bool = False) -> None:

@@ -1,0 +1,45 @@
+#include "cli/advice/advise_command.h"
+
+#include <iostream>
+
+#include "cli/advice/advice.h"
+#include "cli/load/load_reader.h"
+#include "cli/lookup.h"
+#include "cli/remote/interrupt.h"
+
+namespace cli::advice {
+
+int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
+    const auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    const kube::ObjectKey key{session->namespace_, flags.name};
+    StatusReader reader(*session->client, key);
+    auto status = reader.read();
+    if (!status) {
+        return complainOfApp(key, status.error());
+    }
+    remote::catchInterrupts();
+    const std::chrono::seconds time(flags.seconds);
+    load::LoadReader loads(*session, globals, time);
+    std::cerr << "measuring " << flags.name << " for " << flags.seconds << " s\n";
+    loads.read(*status);  // starts the meters
+    if (!remote::sleepUnlessInterrupted(time)) {
+        return remote::exitCodeOfInterrupt();
+    }
+    status = reader.read();
+    if (!status) {
+        return complainOfApp(key, status.error());
+    }
+    auto load = loads.read(*status);
+    load::noteMissingRates(load);
+    const auto advice = adviceFor(*status, load);
+    if (!advice) {
+        return complain(advice.error().message, kFailed);
+    }
+    std::cout << (globals.output == "text" ? text(*advice) : render(json(*advice), globals.output));
+    return kOk;
+}
+
+}  // namespace cli::advice

@@ -1,0 +1,242 @@
+#include <algorithm>
+
+#include "cli/advice/checks.h"
+#include "cli/shards_view.h"
+#include "plan/cache/sets.h"
+#include "plan/database/names.h"
+#include "plan/database/sharding/map.h"
+#include "plan/pooler/binding.h"
+
+namespace cli::advice {
+namespace {
+
+// From this share on, standbys or a cache take enough work off the primary.
+constexpr double kMostlyReads = 0.7;
+// Standbys with less than this share of the reads are not being used.
+constexpr double kUnusedStandbys = 0.1;
+// Up to here a larger primary is simpler than shards.
+constexpr double kLargePrimaryCpus = 8;
+constexpr int64_t kMostStandbys = 4;
+constexpr int64_t kSuggestedShards = 24;
+
+struct Cluster {
+    const api::ScalableApp& app;
+    const api::Database& database;
+    load::Pods members;
+    const load::PodLoad& primary;
+
+    bool isFirst() const { return primary.tier == plan::kDatabaseTier; }
+    Change standbys(int64_t count) const {
+        return {isFirst() ? "/database/replicas" : "/database/sharding/replicas", count};
+    }
+    int64_t standbyCount() const {
+        return isFirst() || !database.sharding
+                   ? database.replicas
+                   : database.sharding->replicas.value_or(database.replicas);
+    }
+    bool hasCache() const { return app.cache && app.cache->purpose != api::CachePurpose::Session; }
+};
+
+void adviseCapacity(const Cluster& cluster, Check& check) {
+    const auto& primary = cluster.primary;
+    const auto& sharding = cluster.database.sharding;
+    const double cpus = primary.cpuLimit.value_or(primary.cpu.value_or(0));
+    if (cpus < kLargePrimaryCpus) {
+        check.step = "give the members twice the CPU, which restarts them one at a time";
+        check.changes = {{primary.cpuLimit ? "/database/resources/limits/cpu"
+                                           : "/database/resources/requests/cpu",
+                          load::cpuText(cpus * 2)}};
+    } else if (sharding) {
+        check.step = "add a cluster, to which shards then move";
+        check.changes = {{"/database/sharding/clusters", sharding->clusters + 1}};
+    } else {
+        check.step =
+            "shard the database: list the tables and their keys in `database.sharding.tables`, and "
+            "have the application pick the shard";
+        check.changes = {{"/database/sharding/logicalShards", kSuggestedShards},
+                         {"/database/sharding/clusters", 2}};
+    }
+}
+
+void adviseCache(const Cluster& cluster, Check& check) {
+    check.step = "add a cache, and keep the results of repeated queries in CACHE_URL";
+    check.changes = {{"/cache/purpose", cluster.app.cache ? "CacheAndSession" : "Cache"}};
+}
+
+void adviseReads(const Cluster& cluster, double reads, Check& check) {
+    const auto onStandbys = load::perSecond(load::standbysOf(cluster.members), load::kTransactions);
+    if (cluster.standbyCount() == 0) {
+        check.step =
+            "add standbys, have the application read from DATABASE_RO_URL, and restart its pods";
+        check.changes = {cluster.standbys(2)};
+    } else if (onStandbys && *onStandbys < reads * kUnusedStandbys) {
+        check.evidence += "; the standbys get " + load::numberText(*onStandbys) + " a second";
+        check.step =
+            "have the application read from DATABASE_RO_URL; pods that started before the first "
+            "standby need `kubectl scalableapp restart " +
+            cluster.app.name + " -n " + cluster.app.namespace_ + "`";
+    } else if (!cluster.hasCache()) {
+        adviseCache(cluster, check);
+    } else {
+        adviseCapacity(cluster, check);
+    }
+}
+
+void checkPrimary(const Cluster& cluster, std::vector<Check>& out) {
+    const auto& primary = cluster.primary;
+    const auto rate = load::perSecond({&primary}, load::kTransactions);
+    const auto reads = load::readShare(primary);
+    if (!primary.cpuShare || !rate || !reads) {
+        return;
+    }
+    const bool mostlyReads = *reads >= kMostlyReads;
+    Check check{.id = mostlyReads ? "DatabaseReads" : "DatabaseWrites",
+                .pressure = *primary.cpuShare,
+                .evidence = std::string(mostlyReads ? "reads" : "writes") + " are " +
+                            load::percentText(mostlyReads ? *reads : 1 - *reads) + " of " +
+                            load::numberText(*rate) + " transactions a second on the primary " +
+                            primary.name + ", which uses " + cpuEvidence({&primary})};
+    mostlyReads ? adviseReads(cluster, *rate * *reads, check) : adviseCapacity(cluster, check);
+    out.push_back(std::move(check));
+}
+
+void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
+    const auto standbys = load::standbysOf(cluster.members);
+    const auto share = load::average(standbys, &load::PodLoad::cpuShare);
+    const auto rate = load::perSecond(standbys, load::kTransactions);
+    // A standby that is busy without queries replays the primary's writes.
+    if (!share || !rate || *rate < 1) {
+        return;
+    }
+    Check check{.id = "StandbyReads",
+                .pressure = *share,
+                .evidence = "the standbys of " + cluster.primary.name + " answer " +
+                            load::numberText(*rate) + " transactions a second and use " +
+                            cpuEvidence(standbys)};
+    if (!cluster.hasCache()) {
+        adviseCache(cluster, check);
+    } else if (cluster.standbyCount() < kMostStandbys) {
+        check.step = "add standbys";
+        check.changes = {cluster.standbys(std::min(cluster.standbyCount() * 2, kMostStandbys))};
+    } else {
+        adviseCapacity(cluster, check);
+    }
+    out.push_back(std::move(check));
+}
+
+void checkConnections(const Cluster& cluster, std::vector<Check>& out) {
+    const auto open = load::meanValue({&cluster.primary}, load::kConnections);
+    const auto most = load::lastValue({&cluster.primary}, load::kMaxConnections);
+    if (!open || !most || *most <= 0) {
+        return;
+    }
+    Check check{.id = "DatabaseConnections",
+                .pressure = *open / *most,
+                .evidence = load::numberText(*open) + " of " + load::numberText(*most) +
+                            " connections to " + cluster.primary.name + " are open"};
+    if (cluster.database.pooler || cluster.database.sharding) {
+        check.step =
+            "raise `max_connections` in `database.parameters`, or move clients from "
+            "DATABASE_DIRECT_URL to DATABASE_URL";
+    } else {
+        check.step = "add a connection pooler";
+        check.changes = {{"/database/pooler", base::Json::object()}};
+    }
+    out.push_back(std::move(check));
+}
+
+void checkDisk(const Cluster& cluster, std::vector<Check>& out) {
+    const auto* fullest = *std::ranges::max_element(
+        cluster.members, {}, [](const auto* member) { return load::diskShare(*member); });
+    const auto share = load::diskShare(*fullest);
+    if (!share) {
+        return;
+    }
+    const double used = load::lastValue({fullest}, load::kDiskUsed).value_or(0);
+    const auto& grows = cluster.database.maxSizeGiB;
+    const auto size = grows.value_or(cluster.database.storage.sizeGiB);
+    // Volumes that grow by themselves are short of room only near their maximum.
+    const double ofMaximum = used / (static_cast<double>(size) * 1024 * 1024 * 1024);
+    out.push_back(
+        {.id = "DatabaseDisk",
+         .pressure = grows ? std::min(*share, ofMaximum) : *share,
+         .evidence = "the volume of " + fullest->name + " is " + load::percentText(*share) +
+                     " full, with " + load::bytesText(used),
+         .step = "double the volumes, if their StorageClass allows expansion",
+         .changes = {
+             {grows ? "/database/storage/maxSizeGiB" : "/database/storage/sizeGiB", size * 2}}});
+}
+
+void checkPool(const api::Pooler& pooler, const load::Load& load, double busiestCpu,
+               std::vector<Check>& out) {
+    const auto waiting = load::meanValue(load.select(plan::kPoolerTier), load::kWaiting);
+    // More connections to a server without spare CPU only make each one slower.
+    if (!waiting || *waiting < 1 || busiestCpu >= kDue) {
+        return;
+    }
+    out.push_back({.id = "PoolSize",
+                   .pressure = 1,
+                   .evidence = load::numberText(*waiting) +
+                               " clients wait for one of the pooler's connections on average",
+                   .step = "enlarge the pool",
+                   .changes = {{"/database/pooler/poolSize", pooler.poolSize * 2}}});
+}
+
+// A hot shard matters only when its cluster is busy.
+void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
+                   const load::Load& load, std::vector<Check>& out) {
+    const auto map = plan::shardMapOf(app.lastStatus);
+    const auto* hot = plan::findShard(map, hotShard(app));
+    if (hot == nullptr || !hot->cluster) {
+        return;
+    }
+    const auto* primary = load::primaryOf(
+        *hot->cluster == 0 ? load.select(plan::kDatabaseTier)
+                           : load.select(plan::kShardingTier, "s" + std::to_string(*hot->cluster)));
+    const auto placement = isolatingPlacement(sharding, hot->name);
+    if (primary == nullptr || !primary->cpuShare || !placement) {
+        return;
+    }
+    // Ahead of the primary's own check, which has the same pressure and a blunter step.
+    out.insert(
+        out.begin(),
+        {.id = "HotShard",
+         .pressure = *primary->cpuShare,
+         .evidence = hot->name + " has " + std::to_string(hot->transactionsPerSecond.value_or(0)) +
+                     " transactions a second, far more than the other shards, and " +
+                     primary->name + " uses " + cpuEvidence({primary}),
+         .step = "give the shard a cluster of its own",
+         .changes = {{"/database/sharding/clusters", sharding.clusters + 1},
+                     {"/database/sharding/placement", *placement}}});
+}
+
+}  // namespace
+
+void checkDatabase(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out) {
+    if (!app.database) {
+        return;
+    }
+    const auto& database = *app.database;
+    double busiestCpu = 0;
+    for (const auto& pod : load.pods) {
+        if (!pod.primary || (pod.tier != plan::kDatabaseTier && pod.tier != plan::kShardingTier)) {
+            continue;
+        }
+        const Cluster cluster{app, database, load.select(pod.tier, pod.set), pod};
+        checkPrimary(cluster, out);
+        checkStandbys(cluster, out);
+        checkConnections(cluster, out);
+        checkDisk(cluster, out);
+        busiestCpu = std::max(busiestCpu,
+                              load::average(cluster.members, &load::PodLoad::cpuShare).value_or(0));
+        busiestCpu = std::max(busiestCpu, pod.cpuShare.value_or(0));
+    }
+    if (database.pooler) {
+        checkPool(*database.pooler, load, busiestCpu, out);
+    }
+    if (database.sharding) {
+        checkHotShard(app, *database.sharding, load, out);
+    }
+}
+
+}  // namespace cli::advice

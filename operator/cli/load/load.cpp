@@ -1,0 +1,180 @@
+#include "cli/load/load.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdio>
+
+#include "api/labels.h"
+#include "base/quantity.h"
+#include "cli/pod_state.h"
+
+namespace cli::load {
+namespace {
+
+std::optional<double> sumOf(const Pods& pods, Values Summary::*values, const std::string& name) {
+    std::optional<double> out;
+    for (const auto* pod : pods) {
+        const auto& all = pod->counters.*values;
+        if (const auto found = all.find(name); found != all.end()) {
+            out = out.value_or(0) + found->second;
+        }
+    }
+    return out;
+}
+
+std::optional<double> shareOf(std::optional<double> part, std::optional<double> whole) {
+    return part && whole && *whole > 0 ? std::optional(*part / *whole) : std::nullopt;
+}
+
+std::optional<double> firstOfBoth(std::optional<double> first, std::optional<double> second) {
+    return first && second ? shareOf(first, *first + *second) : std::nullopt;
+}
+
+// A pod that uses less than this, or than its request, is not what fills its node.
+constexpr double kLeastBusyCpus = 0.5;
+
+// Without a limit, a pod lacks CPU only if both it and its node are busy.
+std::optional<double> cpuShareOf(const PodLoad& pod, std::optional<double> ofNode) {
+    if (pod.cpuLimit) {
+        return shareOf(pod.cpu, pod.cpuLimit);
+    }
+    if (!pod.cpu || !ofNode) {
+        return std::nullopt;
+    }
+    return std::min(*ofNode, *pod.cpu / std::max(pod.cpuRequest.value_or(0), kLeastBusyCpus));
+}
+
+}  // namespace
+
+Pods Load::select(const std::string& tier, const std::string& set) const {
+    Pods out;
+    for (const auto& pod : pods) {
+        if (pod.tier == tier && (set.empty() || pod.set == set)) {
+            out.push_back(&pod);
+        }
+    }
+    return out;
+}
+
+void noteMissingRates(Load& load) {
+    for (const auto& pod : load.pods) {
+        if (pod.hasCounters && pod.counters.perSecond.empty()) {
+            load.notMeasured.try_emplace(pod.tier, pod.name + ": fewer than two readings");
+        }
+    }
+}
+
+std::optional<double> quantityAt(const base::Json& object, const std::string& pointer) {
+    const auto quantity = base::Quantity::parse(base::textAt(object, pointer));
+    return quantity ? std::optional(static_cast<double>(quantity->nanos()) / 1e9) : std::nullopt;
+}
+
+PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usage) {
+    PodLoad out{.name = base::textAt(pod, "/metadata/name"),
+                .tier = labelOf(pod, api::kTierLabel),
+                .set = labelOf(pod, api::kSetLabel),
+                .role = labelOf(pod, api::kRoleLabel),
+                .ready = isServing(pod),
+                .cpuRequest = quantityAt(pod, "/spec/containers/0/resources/requests/cpu"),
+                .cpuLimit = quantityAt(pod, "/spec/containers/0/resources/limits/cpu")};
+    // Not by the role label, which a primary on a lost node keeps.
+    for (const auto& set : base::arrayAt(app, "/status/sets")) {
+        out.primary = out.primary || base::textAt(set, "/primary") == out.name;
+    }
+    if (const auto found = usage.ofPod.find(out.name); found != usage.ofPod.end()) {
+        for (const auto& container : base::arrayAt(found->second, "/containers")) {
+            if (base::textAt(container, "/name") == base::textAt(pod, "/spec/containers/0/name")) {
+                out.cpu = quantityAt(container, "/usage/cpu");
+                out.memory = quantityAt(container, "/usage/memory");
+            }
+        }
+    }
+    const auto node = usage.cpuShareOfNode.find(base::textAt(pod, "/spec/nodeName"));
+    out.cpuShare = cpuShareOf(
+        out, node == usage.cpuShareOfNode.end() ? std::nullopt : std::optional(node->second));
+    return out;
+}
+
+const PodLoad* primaryOf(const Pods& pods) {
+    const auto found = std::ranges::find_if(pods, &PodLoad::primary);
+    return found == pods.end() ? nullptr : *found;
+}
+
+Pods standbysOf(const Pods& pods) {
+    auto out = pods;
+    std::erase_if(out, [](const PodLoad* pod) { return pod->primary || !pod->ready; });
+    return out;
+}
+
+std::optional<double> perSecond(const Pods& pods, const std::string& name) {
+    return sumOf(pods, &Summary::perSecond, name);
+}
+
+std::optional<double> lastValue(const Pods& pods, const std::string& name) {
+    return sumOf(pods, &Summary::last, name);
+}
+
+std::optional<double> meanValue(const Pods& pods, const std::string& name) {
+    return sumOf(pods, &Summary::mean, name);
+}
+
+std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*figure) {
+    double sum = 0;
+    double count = 0;
+    for (const auto* pod : pods) {
+        if (const auto& value = pod->*figure; pod->ready && value) {
+            sum += *value;
+            ++count;
+        }
+    }
+    return shareOf(sum, count);
+}
+
+std::optional<double> hitRate(const Pods& pods) {
+    return firstOfBoth(perSecond(pods, kHits), perSecond(pods, kMisses));
+}
+
+std::optional<double> readShare(const PodLoad& primary) {
+    const auto writes =
+        shareOf(perSecond({&primary}, kWrites), perSecond({&primary}, kTransactions));
+    // A savepoint that writes has an ID too, so there can be more IDs than transactions.
+    return writes ? std::optional(std::max(0.0, 1 - *writes)) : std::nullopt;
+}
+
+std::optional<double> diskShare(const PodLoad& member) {
+    return firstOfBoth(lastValue({&member}, kDiskUsed), lastValue({&member}, kDiskFree));
+}
+
+std::optional<double> memoryShare(const PodLoad& redis) {
+    return shareOf(lastValue({&redis}, kMemoryUsed), lastValue({&redis}, kMemoryAllowed));
+}
+
+std::string numberText(double value) {
+    std::array<char, 32> text{};
+    const bool whole = std::abs(value) >= 10 || std::abs(value - std::round(value)) < 0.05;
+    std::snprintf(text.data(), text.size(), whole ? "%.0f" : "%.1f", value);
+    return text.data();
+}
+
+std::string percentText(double share) {
+    return numberText(share * 100) + " %";
+}
+
+std::string bytesText(double bytes) {
+    for (const char* unit : {" B", " KiB", " MiB", " GiB"}) {
+        if (std::abs(bytes) < 1024) {
+            return numberText(bytes) + unit;
+        }
+        bytes /= 1024;
+    }
+    return numberText(bytes) + " TiB";
+}
+
+std::string cpuText(double cores) {
+    const auto milli = std::llround(cores * 1000);
+    return milli != 0 && milli % 1000 == 0 ? std::to_string(milli / 1000)
+                                           : std::to_string(milli) + "m";
+}
+
+}  // namespace cli::load

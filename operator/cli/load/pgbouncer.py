@@ -1,0 +1,28 @@
+"""Prints readings of the PgBouncer in this pod as "name:value" lines. Arguments: how many, the seconds between them, and the
+text that ends each. The plugin sends this file with the command, so that it also works with the pods of an older operator."""
+import contextlib
+import sys
+import time
+
+import psycopg2
+
+from pooler import pgbouncer
+
+
+def reading() -> dict[str, int]:
+    with contextlib.closing(psycopg2.connect(port=pgbouncer.PORT, connect_timeout=2, **pgbouncer.ADMIN)) as connection:
+        connection.autocommit = True
+
+        def total(command: str, *columns: str) -> int:
+            cursor = connection.cursor()
+            cursor.execute(command)
+            rows = [dict(zip((column[0] for column in cursor.description or ()), row)) for row in cursor]
+            return sum(int(row[column]) for row in rows if row["database"] != "pgbouncer" for column in columns)
+
+        return {"transactions_total": total("SHOW STATS", "total_xact_count"),
+                "connections": total("SHOW POOLS", "cl_active", "cl_waiting"), "waiting": total("SHOW POOLS", "cl_waiting")}
+
+
+for _ in range(int(sys.argv[1])):
+    print("".join(f"{name}:{value}\n" for name, value in reading().items()), end=sys.argv[3], flush=True)
+    time.sleep(int(sys.argv[2]))

@@ -1,0 +1,178 @@
+#include "cli/load/sources.h"
+
+#include <charconv>
+#include <cmath>
+
+#include "api/labels.h"
+#include "base/json.h"
+#include "cli/load/embedded.h"
+#include "cli/pod_state.h"
+#include "cli/remote/redis_login.h"
+#include "kube/encoding.h"
+#include "plan/cache/sets.h"
+#include "plan/cdn/groups.h"
+#include "plan/cdn/nginx.h"
+#include "plan/cdn/reports.h"
+#include "plan/common/names.h"
+#include "plan/database/bundle.h"
+#include "plan/database/names.h"
+#include "plan/loadbalancer/haproxy.h"
+#include "plan/pooler/binding.h"
+#include "plan/queue/backlog.h"
+
+namespace cli::load {
+namespace {
+
+constexpr int kReadingsPerCommand = 30;
+
+// The lines that end in `separator` and a number, by what is in front of that.
+Values numbersIn(std::string_view text, char separator) {
+    Values out;
+    while (!text.empty()) {
+        const size_t end = std::min(text.find('\n'), text.size());
+        const auto line = kube::trim(text.substr(0, end));
+        text.remove_prefix(std::min(end + 1, text.size()));
+        const size_t at = line.rfind(separator);
+        if (at == std::string_view::npos || line.starts_with('#')) {
+            continue;
+        }
+        double value = 0;
+        const auto* last = line.data() + line.size();
+        const auto read = std::from_chars(line.data() + at + 1, last, value);
+        if (read.ec == std::errc() && read.ptr == last && std::isfinite(value)) {
+            out[std::string(line.substr(0, at))] = value;
+        }
+    }
+    return out;
+}
+
+Values parseFields(std::string_view text) {
+    return numbersIn(text, ':');
+}
+
+Values parsePostgres(std::string_view text) {
+    auto out = parseFields(text);
+    return out.contains(kTransactions) ? out : Values();
+}
+
+Values parseRedis(std::string_view text) {
+    auto info = parseFields(text);
+    if (!info.contains("keyspace_hits")) {
+        return {};
+    }
+    // Redis does not count replication and AOF buffers against `maxmemory`.
+    return {{kHits, info["keyspace_hits"]},
+            {kMisses, info["keyspace_misses"]},
+            {kEvictions, info["evicted_keys"]},
+            {kMemoryUsed, info["used_memory"] - info["mem_not_counted_for_evict"]},
+            {kMemoryAllowed, info["maxmemory"]}};
+}
+
+Values parseHaproxy(std::string_view text) {
+    Values out;
+    double backends = 0;
+    for (const auto& [series, value] : numbersIn(text, ' ')) {
+        const auto has = [&name = series](const char* label) {
+            return name.find(label) != std::string::npos;
+        };
+        const double errors = has("code=\"5xx\"") ? value : 0;
+        if (has("proxy=\"public\"")) {
+            if (series.starts_with("haproxy_frontend_http_responses_total{")) {
+                out[kRequests] += value;
+                out[kErrors] += errors;
+            } else if (series.starts_with("haproxy_frontend_bytes_out_total{")) {
+                out[kBytesSent] = value;
+            }
+        } else if (series.starts_with("haproxy_backend_http_responses_total{")) {
+            out[kWebRequests] += value;
+            out[kWebErrors] += errors;
+        } else if (series.starts_with("haproxy_backend_response_time_average_seconds{") &&
+                   value > 0) {
+            auto& mean = out[kWebSeconds];
+            mean += (value - mean) / ++backends;
+        }
+    }
+    return out;
+}
+
+Values parseEdge(std::string_view text) {
+    auto counts = plan::edgeCountsIn({.body = std::string(text)});
+    if (!counts) {
+        return {};
+    }
+    const auto count = [&](const char* name) { return static_cast<double>((*counts)[name]); };
+    return {{kRequests, count("hit") + count("stale") + count("miss") + count("pass")},
+            {kHits, count("hit") + count("stale")},
+            {kMisses, count("miss")},
+            {kErrors, count("failed")}};
+}
+
+Values parseBroker(std::string_view text) {
+    constexpr std::string_view kLabel = "queue=\"";
+    // A broker that leads no queue has still answered.
+    Values out{{"queues", 0}};
+    for (const auto& [series, value] : numbersIn(text, ' ')) {
+        const size_t label = series.find(kLabel);
+        if (series.starts_with("rabbitmq_detailed_queue_messages{") && label != std::string::npos) {
+            const size_t name = label + kLabel.size();
+            out[backlogName(series.substr(name, series.find('"', name) - name))] = value;
+            ++out["queues"];
+        }
+    }
+    return out;
+}
+
+// `reading` is shell code, and runs with the arguments that `prepare` sets.
+std::vector<std::string> repeated(const std::string& prepare, std::string_view reading) {
+    return {"/bin/sh", "-c",
+            prepare + "i=0; while [ $((i += 1)) -le " + std::to_string(kReadingsPerCommand) +
+                " ]; do\n" + std::string(reading) + "\nprintf '" + std::string(kEndOfReading) +
+                "'; sleep " + std::to_string(kSecondsBetweenReadings) + "; done"};
+}
+
+}  // namespace
+
+std::string backlogName(const std::string& queue) {
+    return "backlog{" + queue + "}";
+}
+
+std::optional<Source> sourceOf(const base::Json& pod) {
+    const auto tier = labelOf(pod, api::kTierLabel);
+    if (tier == plan::kEdgeTier) {
+        return Source{.port = plan::kEdgeAdminPort, .path = "/tally/", .parse = parseEdge};
+    }
+    if (tier == plan::kBalancerTier) {
+        return Source{.port = plan::kBalancerAdminPort,
+                      .path = "/metrics?scope=frontend&scope=backend",
+                      .parse = parseHaproxy};
+    }
+    if (tier == plan::kQueueTier) {
+        return Source{
+            .port = plan::kBrokerMetricsPort, .path = plan::kBacklogPath, .parse = parseBroker};
+    }
+    if (tier == plan::kCacheTier) {
+        const auto login = std::string(remote::kAsRedisApplication) + remote::kAsRedisAdmin;
+        return Source{.container = "redis",
+                      .command = repeated(login, R"(redis-cli "$@" info)"),
+                      .parse = parseRedis};
+    }
+    if (tier == plan::kPoolerTier) {
+        return Source{
+            .container = "pgbouncer",
+            .command = {plan::kBundlePython, "-I", "-c", std::string(kLoadPgbouncerPy),
+                        std::to_string(kReadingsPerCommand),
+                        std::to_string(kSecondsBetweenReadings), std::string(kEndOfReading)},
+            .parse = parseFields};
+    }
+    // These tiers also have the pods of Jobs.
+    const bool isMember = base::textAt(pod, "/metadata/ownerReferences/0/kind") == "StatefulSet" &&
+                          base::textAt(pod, "/spec/containers/0/name") == "postgres";
+    if ((tier == plan::kDatabaseTier || tier == plan::kShardingTier) && isMember) {
+        return Source{.container = "postgres",
+                      .command = repeated("", kLoadPostgresSh),
+                      .parse = parsePostgres};
+    }
+    return std::nullopt;
+}
+
+}  // namespace cli::load

@@ -1,0 +1,112 @@
+#include "cli/page/open_command.h"
+
+#include <iostream>
+
+#include "api/labels.h"
+#include "chaos/kinds.h"
+#include "cli/load/load_reader.h"
+#include "cli/lookup.h"
+#include "cli/page/server.h"
+#include "cli/page/state.h"
+#include "cli/remote/interrupt.h"
+
+namespace cli::page {
+namespace {
+
+constexpr std::chrono::seconds kRateWindow{7};
+constexpr std::chrono::seconds kBetweenStates{1};
+constexpr size_t kMostFinishedRuns = 10;
+
+// A user who may not list events or chaos runs sees the page without them.
+class ActivityReader {
+  public:
+    explicit ActivityReader(kube::Client& client) : client_(client) {}
+
+    Activity read(const AppStatus& status) {
+        static const kube::ResourceType kEvents{"", "v1", "events", "Event", true};
+        const auto& namespace_ = status.view.namespace_;
+        Activity out;
+        const auto uid = base::textAt(status.app, "/metadata/uid");
+        out.events =
+            list(kEvents, {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid});
+        // Finished runs are large and many, so only those that ran while we watched are read.
+        out.chaosRuns =
+            list(chaos::kChaosRuns, {.namespace_ = namespace_,
+                                     .labelSelector = api::kChaosLabel + ("=" + status.view.name)});
+        auto ended = std::exchange(running_, {});
+        for (const auto& run : out.chaosRuns) {
+            const auto name = base::textAt(run, "/metadata/name");
+            running_.insert(name);
+            ended.erase(name);
+        }
+        for (const auto& name : ended) {
+            const auto run = client_.get(chaos::kChaosRuns, {namespace_, name}, {});
+            if (run && !base::textAt((*run)->json(), "/status/verdict").empty()) {
+                finished_.insert(finished_.begin(), (*run)->json());
+            }
+        }
+        finished_.resize(std::min(finished_.size(), kMostFinishedRuns));
+        out.chaosRuns.insert(out.chaosRuns.end(), finished_.begin(), finished_.end());
+        return out;
+    }
+
+  private:
+    std::vector<base::Json> list(const kube::ResourceType& type, const kube::ListOptions& options) {
+        std::vector<base::Json> out;
+        if (const auto found = client_.list(type, options, {})) {
+            for (const auto& item : found->items) {
+                out.push_back(item->json());
+            }
+        }
+        return out;
+    }
+
+    kube::Client& client_;
+    std::set<std::string> running_;
+    std::vector<base::Json> finished_;
+};
+
+}  // namespace
+
+int openCommand(const Globals& globals, const OpenFlags& flags) {
+    const auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    const kube::ObjectKey key{session->namespace_, flags.name};
+    StatusReader reader(*session->client, key);
+    auto status = reader.read();
+    if (!status) {
+        return complainOfApp(key, status.error());
+    }
+    remote::catchInterrupts();
+    load::LoadReader loads(*session, globals, kRateWindow);
+    ActivityReader activities(*session->client);
+    PageServer server;
+    base::Json state;
+    const auto publish = [&] {
+        if (status) {
+            state = stateOf(*status, loads.read(*status), activities.read(*status),
+                            base::systemClock().wall());
+        } else {
+            state["problem"] = status.error().str();
+        }
+        server.publish(state);
+    };
+    publish();
+    const auto url = server.listen(static_cast<uint16_t>(flags.port));
+    if (!url) {
+        return complain(url.error().message, kFailed);
+    }
+    // No browser is started, because its arguments would show the token to other users.
+    std::cout << (globals.output == "text" ? "Open " + *url + " in a browser. Ctrl-C stops it.\n"
+                                           : render({{"url", *url}}, globals.output))
+              << std::flush;
+    while (remote::sleepUnlessInterrupted(kBetweenStates)) {
+        status = reader.read();
+        publish();
+    }
+    return kOk;
+}
+
+}  // namespace cli::page

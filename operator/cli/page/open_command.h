@@ -1,0 +1,17 @@
+// `kubectl scalableapp open NAME`: serves the live page until Ctrl-C.
+#pragma once
+
+#include <string>
+
+#include "cli/command.h"
+
+namespace cli::page {
+
+struct OpenFlags {
+    std::string name;
+    int port = 0;
+};
+
+int openCommand(const Globals& globals, const OpenFlags& flags);
+
+}  // namespace cli::page

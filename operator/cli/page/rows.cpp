@@ -1,0 +1,203 @@
+#include "cli/page/rows.h"
+
+#include <algorithm>
+
+#include "api/labels.h"
+#include "cli/page/figures.h"
+#include "cli/pod_state.h"
+#include "cli/remedies.h"
+#include "plan/cache/sets.h"
+#include "plan/cdn/groups.h"
+#include "plan/common/names.h"
+#include "plan/database/names.h"
+#include "plan/database/sharding/map.h"
+#include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
+#include "plan/queue/backlog.h"
+#include "plan/workers/workers.h"
+
+namespace cli::page {
+namespace {
+
+using base::Json;
+
+struct Row {
+    std::string title;
+    std::string engine;
+    std::string tier;
+    std::string set = {};
+    std::string parent = {};
+
+    std::string id() const { return set.empty() ? tier : tier + "/" + set; }
+};
+
+std::string shardsOn(const Json& app, const std::string& cluster) {
+    std::vector<std::string> names;
+    for (const auto& shard : plan::shardMapOf(app.value("status", Json::object()))) {
+        if (shard.cluster && std::to_string(*shard.cluster) == cluster) {
+            names.push_back(shard.name);
+        }
+    }
+    return names.empty() ? "" : ": " + plan::someNames(names);
+}
+
+std::vector<Row> pathOf(const Json& app) {
+    const auto has = [&](const char* pointer) { return base::at(app, pointer) != nullptr; };
+    std::vector<Row> out;
+    const auto append = [&out](Row row, const std::string& parent) {
+        row.parent = parent;
+        return out.emplace_back(std::move(row)).id();
+    };
+    const auto eachSet = [&](const char* tier, const auto& use) {
+        for (const auto& set : base::arrayAt(app, "/status/sets")) {
+            if (base::textAt(set, "/tier") == tier) {
+                use(base::textAt(set, "/id"));
+            }
+        }
+    };
+    std::string web;
+    if (has("/status/cdn")) {
+        web = append({"Edge cache", "nginx", plan::kEdgeTier}, web);
+    }
+    if (base::intAt(app, "/status/loadBalancer/replicas") > 0) {
+        web = append({"Load balancer", "HAProxy", plan::kBalancerTier}, web);
+    }
+    web = append({"Web", base::textAt(app, "/spec/web/image"), plan::kWebTier}, web);
+    eachSet(plan::kCacheTier, [&](const std::string& id) {
+        append({id == plan::kSessions ? "Sessions" : "Cache", "Redis", plan::kCacheTier, id}, web);
+    });
+    const auto entry =
+        has("/status/pooler") ? append({"Pooler", "PgBouncer", plan::kPoolerTier}, web) : web;
+    eachSet(plan::kDatabaseTier, [&](const std::string&) {
+        append({"Database", "PostgreSQL" + shardsOn(app, "0"), plan::kDatabaseTier}, entry);
+    });
+    eachSet(plan::kShardingTier, [&](const std::string& id) {
+        const auto number = id.substr(std::min<size_t>(1, id.size()));
+        append({"Cluster " + number, "PostgreSQL" + shardsOn(app, number), plan::kShardingTier, id},
+               entry);
+    });
+    const auto queue =
+        has("/status/queue") ? append({"Queue", "RabbitMQ", plan::kQueueTier}, web) : web;
+    if (has("/status/workers")) {
+        append({"Workers", "", plan::kWorkersTier}, queue);
+    }
+    return out;
+}
+
+const Json* setOf(const Json& app, const Row& row) {
+    for (const auto& set : base::arrayAt(app, "/status/sets")) {
+        if (base::textAt(set, "/tier") == row.tier &&
+            (row.set.empty() || base::textAt(set, "/id") == row.set)) {
+            return &set;
+        }
+    }
+    return nullptr;
+}
+
+bool isComplete(const Json& set) {
+    return !base::textAt(set, "/primary").empty() &&
+           base::intAt(set, "/ready") >= base::intAt(set, "/size");
+}
+
+bool hasIncompleteSet(const Json& app, const std::string& tier) {
+    return std::ranges::any_of(base::arrayAt(app, "/status/sets"), [&](const Json& set) {
+        return base::textAt(set, "/tier") == tier && !isComplete(set);
+    });
+}
+
+bool isPodOf(const Json& pod, const Row& row) {
+    // Finished Jobs of a tier, such as an upgrade's, serve nothing.
+    return labelOf(pod, api::kTierLabel) == row.tier &&
+           (row.set.empty() || labelOf(pod, api::kSetLabel) == row.set) &&
+           base::textAt(pod, "/metadata/ownerReferences/0/kind") != "Job";
+}
+
+Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
+           const load::Load& load) {
+    const auto& view = status.view;
+    const auto name = base::textAt(pod, "/metadata/name");
+    const auto& shown = *std::ranges::find(view.pods, name, &PodRow::name);
+    const auto measured = std::ranges::find(load.pods, name, &load::PodLoad::name);
+    const auto remedy = remedyFor(
+        shown.state,
+        {.namespace_ = view.namespace_, .app = view.name, .tier = shown.tier, .pod = &pod});
+    return {{"name", name},
+            {"zone", shown.zone},
+            {"node", shown.node},
+            {"ready", shown.ready},
+            {"primary", name == primary},
+            {"state", !shown.ready && shown.state == "Running" ? "Not ready" : shown.state},
+            {"restarts", shown.restarts},
+            {"figures", measured == load.pods.end() ? Json::array() : podFigures(*measured)},
+            {"remedy", shown.ready ? "" : remedy},
+            {"command", "kubectl describe pod " + name + " -n " + view.namespace_}};
+}
+
+Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
+    const auto& view = status.view;
+    const auto* set = setOf(status.app, row);
+    const auto primary = set == nullptr ? "" : base::textAt(*set, "/primary");
+    auto pods = Json::array();
+    int64_t ready = 0;
+    for (const auto& pod : status.pods) {
+        if (isPodOf(pod, row)) {
+            // The queue has no primary, only a leader for each queue.
+            pods.push_back(podOf(status, pod, row.tier == plan::kQueueTier ? "" : primary, load));
+            ready += isServing(pod) ? 1 : 0;
+        }
+    }
+    const auto wanted = std::max(
+        ready, set != nullptr
+                   ? base::intAt(*set, "/size").value_or(0)
+                   : base::intAt(status.app, "/status/" + row.tier + "/replicas").value_or(0));
+    const auto hop = std::ranges::find(view.path, row.tier, &Hop::tier);
+    const auto tier =
+        std::ranges::find_if(plan::tiers(), [&](const auto& one) { return one.name == row.tier; });
+    const auto* condition = api::findCondition(
+        view.conditions, hop != view.path.end() ? hop->condition : std::string(tier->condition));
+    // One condition covers all sets of a tier, so a complete set is not blamed for another one.
+    const bool excused =
+        set != nullptr && isComplete(*set) && hasIncompleteSet(status.app, row.tier);
+    const bool fails = !excused && hop != view.path.end() && !hop->works;
+    const bool waits = !excused && condition != nullptr && condition->type == tier->condition &&
+                       condition->status != api::kTrue;
+    const char* level = "ok";
+    if (fails || (wanted > 0 && ready == 0)) {
+        level = "down";
+    } else if (waits || ready < wanted) {
+        level = "warning";
+    }
+    const bool explains = condition != nullptr && (fails || waits);
+    const auto missing = load.notMeasured.find(row.tier);
+    return {{"id", row.id()},
+            {"parent", row.parent},
+            {"title", row.title},
+            {"engine", row.engine},
+            {"level", level},
+            {"ready", ready},
+            {"wanted", wanted},
+            {"noPrimary", set != nullptr && row.tier != plan::kQueueTier && primary.empty()},
+            {"figures", tierFigures(status.app, load, row.tier, load.select(row.tier, row.set))},
+            {"pods", std::move(pods)},
+            {"message", condition == nullptr ? "" : condition->message},
+            {"remedy", explains ? remedyFor(condition->reason, {.namespace_ = view.namespace_,
+                                                                .app = view.name,
+                                                                .tier = row.tier,
+                                                                .message = condition->message})
+                                : ""},
+            {"notMeasured", missing == load.notMeasured.end() ? "" : missing->second},
+            {"command", "kubectl scalableapp logs " + view.name + " -n " + view.namespace_ +
+                            " --tier " + row.tier}};
+}
+
+}  // namespace
+
+Json rowsOf(const AppStatus& status, const load::Load& load) {
+    auto out = Json::array();
+    for (const auto& row : pathOf(status.app)) {
+        out.push_back(rowOf(status, row, load));
+    }
+    return out;
+}
+
+}  // namespace cli::page

@@ -1,0 +1,15 @@
+// The request path as the page draws it: one row for each tier or replicated set, with its pods.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include "base/json.h"
+#include "cli/load/load.h"
+#include "cli/status_reader.h"
+
+namespace cli::page {
+
+// In the order of a request. Each has a `parent`, the row that sends it traffic.
+base::Json rowsOf(const AppStatus& status, const load::Load& load);
+
+}  // namespace cli::page

@@ -1,0 +1,116 @@
+#include "cli/page/state.h"
+
+#include <algorithm>
+#include <set>
+
+#include "cli/page/rows.h"
+
+namespace cli::page {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr size_t kMostEntries = 10;
+
+// Those of the spec come first, so that a zone without any pod keeps its column.
+Json zonesOf(const Json& app, const Json& rows) {
+    std::vector<std::string> names;
+    for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
+        names.push_back(textAt(zone, "/name"));
+    }
+    std::set<std::string> seen;
+    for (const auto& row : rows) {
+        for (const auto& pod : base::arrayAt(row, "/pods")) {
+            seen.insert(textAt(pod, "/zone"));
+        }
+    }
+    const bool somePodHasNone = seen.erase("") > 0;
+    std::erase_if(seen, [&](const auto& name) { return std::ranges::count(names, name) > 0; });
+    names.insert(names.end(), seen.begin(), seen.end());
+    if (somePodHasNone || names.empty()) {
+        names.emplace_back();
+    }
+    return names;
+}
+
+// Operations, shard moves and chaos runs that are under way.
+Json inProgress(const Json& app, const Activity& activity) {
+    auto out = Json::array();
+    const auto add = [&](const std::string& title, const std::string& text) {
+        out.push_back({{"title", title}, {"text", text}});
+    };
+    for (const auto& run : activity.chaosRuns) {
+        const auto& timeline = base::arrayAt(run, "/status/timeline");
+        if (textAt(run, "/status/verdict").empty()) {
+            add("Chaos run " + textAt(run, "/metadata/name") + ": " +
+                    textAt(run, "/spec/fault/type") + ", " + textAt(run, "/status/phase"),
+                timeline.empty() ? "" : textAt(timeline.back(), "/what"));
+        }
+    }
+    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
+        if (const auto step = textAt(operation, "/step"); step != "Succeeded" && step != "Failed") {
+            add(textAt(operation, "/kind") + " of " + textAt(operation, "/set") + ": " + step,
+                textAt(operation, "/message"));
+        }
+    }
+    if (const auto to = base::intAt(app, "/status/sharding/move/to")) {
+        add(textAt(app, "/status/sharding/move/name") + " moves to cluster " + std::to_string(*to),
+            textAt(app, "/status/sharding/move/step"));
+    }
+    return out;
+}
+
+Json recent(const Activity& activity) {
+    std::vector<Json> out;
+    const auto add = [&](const std::string& time, const std::string& title, const std::string& text,
+                         bool bad) {
+        out.push_back({{"time", time}, {"title", title}, {"text", text}, {"bad", bad}});
+    };
+    for (const auto& event : activity.events) {
+        add(textAt(event, "/series/lastObservedTime",
+                   textAt(event, "/lastTimestamp", textAt(event, "/eventTime"))),
+            textAt(event, "/reason"), textAt(event, "/message"),
+            textAt(event, "/type") == "Warning");
+    }
+    for (const auto& run : activity.chaosRuns) {
+        if (const auto verdict = textAt(run, "/status/verdict"); !verdict.empty()) {
+            add(textAt(run, "/status/completedAt"),
+                "Chaos run " + textAt(run, "/metadata/name") + ": " + verdict,
+                textAt(run, "/status/reasons/0"), verdict != "Resilient");
+        }
+    }
+    std::ranges::stable_sort(out, std::greater(),
+                             [](const Json& entry) { return textAt(entry, "/time"); });
+    out.resize(std::min(out.size(), kMostEntries));
+    return out;
+}
+
+}  // namespace
+
+Json stateOf(const AppStatus& status, const load::Load& load, const Activity& activity,
+             base::WallTime now) {
+    const auto& view = status.view;
+    auto rows = rowsOf(status, load);
+    std::string cause = view.rootCause.empty() ? view.progress : view.rootCause;
+    if (view.conditions.empty()) {
+        cause = "no status yet: is the operator running?";
+    }
+    return {{"name", view.name},
+            {"namespace", view.namespace_},
+            {"stage", view.stage},
+            {"time", base::formatTime(now)},
+            {"ready", view.ready},
+            {"progressing", view.rootCause.empty() && !view.progress.empty()},
+            {"cause", cause},
+            {"lastLogLine", view.lastWords},
+            {"remedy", view.whatToDo},
+            {"zones", zonesOf(status.app, rows)},
+            {"rows", std::move(rows)},
+            {"inProgress", inProgress(status.app, activity)},
+            {"recent", recent(activity)},
+            {"notMeasured", load.notMeasured},
+            {"singlePointsOfFailure", view.singlePointsOfFailure}};
+}
+
+}  // namespace cli::page

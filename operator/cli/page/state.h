@@ -1,0 +1,23 @@
+// Everything that the page shows, as the JSON that it polls.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <vector>
+
+#include "base/clock.h"
+#include "base/json.h"
+#include "cli/load/load.h"
+#include "cli/status_reader.h"
+
+namespace cli::page {
+
+struct Activity {
+    std::vector<base::Json> events = {};  // of the ScalableApp
+    std::vector<base::Json> chaosRuns = {};
+};
+
+base::Json stateOf(const AppStatus& status, const load::Load& load, const Activity& activity,
+                   base::WallTime now);
+
+}  // namespace cli::page

@@ -1,0 +1,227 @@
+// Which step `advise` names for which load. tests/e2e/alone/advice_test.cpp measures three gains.
+#include "cli/advice/advice.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "cli/stub_cluster.h"
+#include "cli/yaml.h"
+
+namespace advice_test {
+namespace {
+
+using namespace cli::load;
+using base::Json;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+constexpr double kGiB = 1 << 30;
+
+class Advise : public testing::Test {
+  protected:
+    void spec(const std::string& yaml) {
+        app_["spec"].merge_patch(cli::parseYaml(yaml).value().front().value);
+    }
+
+    PodLoad& pod(const std::string& tier, double cpuShare, double cpuLimit = 1) {
+        load_.pods.push_back({.name = tier + "-" + std::to_string(load_.pods.size()),
+                              .tier = tier,
+                              .ready = true,
+                              .cpu = cpuShare * cpuLimit,
+                              .cpuRequest = 0.1,
+                              .cpuLimit = cpuLimit,
+                              .cpuShare = cpuShare});
+        return load_.pods.back();
+    }
+
+    PodLoad& primary(double cpuShare, double transactions, double writes, double cpuLimit = 1) {
+        auto& out = pod("database", cpuShare, cpuLimit);
+        out.primary = true;
+        out.counters.perSecond = {{kTransactions, transactions}, {kWrites, writes}};
+        return out;
+    }
+
+    cli::advice::Advice advice() const {
+        return cli::advice::adviceFor({.app = app_, .pods = {}, .view = cli::viewOf(app_, {})},
+                                      load_)
+            .value();
+    }
+    std::string text() const { return cli::advice::text(advice()); }
+
+    // Also checks that the API accepts each patch.
+    std::vector<std::string> fields() const {
+        std::vector<std::string> out;
+        for (const auto& step : advice().due) {
+            EXPECT_EQ(step.refusal, "");
+            const auto patched = api::parseScalableApp(app_.patch(step.patch));
+            EXPECT_TRUE(patched) << patched.error().message;
+            out.insert(out.end(), step.fields.begin(), step.fields.end());
+        }
+        return out;
+    }
+
+    Json app_ = *base::parseJson(R"({"apiVersion": "scalableapp.dev/v1alpha1",
+        "kind": "ScalableApp", "metadata": {"name": "shop", "namespace": "ns"},
+        "spec": {"web": {"image": "shop:1",
+                         "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}}}}})");
+    Load load_;
+};
+
+TEST_F(Advise, SaysThatThereIsTooLittleTraffic) {
+    pod("web", 0.001);
+    EXPECT_THAT(text(), HasSubstr("Too little traffic"));
+    load_.pods[0].cpu = 0.5;
+    EXPECT_THAT(text(), AllOf(HasSubstr("No step is due."), Not(HasSubstr("Too little"))));
+}
+
+TEST_F(Advise, DoesNotCallIdleWhatItCouldNotMeasure) {
+    load_.notMeasured["database"] = "forbidden";
+    EXPECT_THAT(text(), AllOf(HasSubstr("in what could be measured"),
+                              HasSubstr("database: forbidden"), Not(HasSubstr("Too little"))));
+}
+
+TEST_F(Advise, DoublesWebPodsAtTheirLimitAndNamesTheCost) {
+    pod("web", 0.9, 0.2);
+    pod("web", 1, 0.2);
+    EXPECT_THAT(fields(), ElementsAre("web.replicas: 4"));
+    EXPECT_THAT(text(), AllOf(HasSubstr("2 web pods use 95 % of the CPU limit of 200m"),
+                              HasSubstr("up to 2 more pods; requests grow by 200m CPU and 128 MiB"),
+                              HasSubstr("kubectl patch scalableapp shop -n ns --type=json")));
+}
+
+TEST_F(Advise, LeavesWebPodsToAnAutoscalerThatHasRoom) {
+    pod("web", 0.28);
+    pod("web", 0.28);
+    spec("web: {autoscaling: {maxReplicas: 20}}");
+    EXPECT_THAT(fields(), IsEmpty());
+    spec("web: {autoscaling: {maxReplicas: 2}}");
+    EXPECT_THAT(text(), HasSubstr("280 % of their CPU request"));
+    EXPECT_THAT(fields(), ElementsAre(testing::StartsWith("web.autoscaling.maxReplicas: 1")));
+}
+
+TEST_F(Advise, TakesReadsOffThePrimaryStepByStep) {
+    spec("database: {replicas: 0}");
+    primary(0.9, 840, 67);
+    EXPECT_THAT(text(), HasSubstr("reads are 92 % of 840 transactions a second on the primary"));
+    EXPECT_THAT(fields(), ElementsAre("database.replicas: 2"));
+    EXPECT_EQ(advice().due[0].cost.pods, 2);
+
+    spec("database: {replicas: 2}");
+    pod("database", 0.01).counters.perSecond[kTransactions] = 0;
+    EXPECT_THAT(fields(), IsEmpty());
+    EXPECT_THAT(text(), HasSubstr("read from DATABASE_RO_URL"));
+
+    load_.pods[1].counters.perSecond[kTransactions] = 500;
+    EXPECT_THAT(fields(), ElementsAre(R"(cache.purpose: "Cache")"));
+
+    spec("cache: {}");
+    load_.pods[0].cpuShare = 0.3;
+    load_.pods[1].cpuShare = 0.9;
+    EXPECT_THAT(fields(), ElementsAre("database.replicas: 4"));
+}
+
+TEST_F(Advise, GrowsAPrimaryThatWritesBeforeItShardsIt) {
+    spec("database: {}");
+    primary(0.9, 800, 600);
+    EXPECT_THAT(fields(), ElementsAre(R"(database.resources.limits.cpu: "2")"));
+    load_.pods[0].cpuLimit = 8;
+    EXPECT_THAT(fields(), ElementsAre("database.sharding.logicalShards: 24",
+                                      "database.sharding.clusters: 2"));
+}
+
+TEST_F(Advise, AddsAPoolerAndEnlargesItOnlyWithinMaxConnections) {
+    spec("database: {}");
+    auto& counters = primary(0.1, 100, 10).counters;
+    counters.mean[kConnections] = 90;
+    counters.last[kMaxConnections] = 100;
+    EXPECT_THAT(fields(), ElementsAre("database.pooler: {}"));
+
+    counters.mean[kConnections] = 40;
+    spec("database: {pooler: {poolSize: 10}}");
+    pod("pooler", 0.1).counters.mean[kWaiting] = 12;
+    EXPECT_THAT(fields(), ElementsAre("database.pooler.poolSize: 20"));
+    spec("database: {pooler: {poolSize: 30}}");
+    EXPECT_THAT(text(), AllOf(HasSubstr("but first"), HasSubstr("max_connections"),
+                              Not(HasSubstr("kubectl patch"))));
+}
+
+TEST_F(Advise, GrowsAVolumeUnlessItGrowsByItself) {
+    spec("database: {}");
+    primary(0.1, 1, 0).counters.last = {{kDiskUsed, 8.5 * kGiB}, {kDiskFree, 1.5 * kGiB}};
+    EXPECT_THAT(fields(), ElementsAre("database.storage.sizeGiB: 20"));
+    spec("database: {storage: {maxSizeGiB: 100}}");
+    EXPECT_THAT(fields(), IsEmpty());
+    spec("database: {storage: {maxSizeGiB: 10}}");
+    EXPECT_THAT(fields(), ElementsAre("database.storage.maxSizeGiB: 20"));
+}
+
+TEST_F(Advise, GrowsAFullCacheOnlyIfEvictionsCostHits) {
+    spec("cache: {}");
+    auto& redis = pod("cache", 0.1);
+    redis.set = "cache";
+    redis.primary = true;
+    redis.counters.last = {{kMemoryUsed, 100}, {kMemoryAllowed, 100}};
+    redis.counters.perSecond = {{kHits, 990}, {kMisses, 10}, {kEvictions, 10}};
+    EXPECT_THAT(fields(), IsEmpty());
+    redis.counters.perSecond[kMisses] = 600;
+    EXPECT_THAT(fields(), ElementsAre("cache.memoryMiB: 512"));
+    redis.counters.perSecond[kEvictions] = 0;
+    EXPECT_THAT(fields(), IsEmpty());
+
+    spec("cache: {purpose: Session}");
+    redis.set = "sessions";
+    EXPECT_THAT(fields(), ElementsAre("cache.memoryMiB: 512"));
+}
+
+TEST_F(Advise, SuggestsAnEdgeCacheForLargeResponses) {
+    pod("web", 0.1);
+    auto& rates = pod("loadBalancer", 0.1).counters.perSecond;
+    rates = {{kRequests, 5000}, {kBytesSent, 2e7}};
+    EXPECT_THAT(fields(), IsEmpty());
+    rates[kRequests] = 100;
+    EXPECT_THAT(fields(), ElementsAre(testing::StartsWith("cdn.paths: ")));
+}
+
+TEST_F(Advise, AddsWorkersOnlyAtTheirMaximumAndForABacklogThatStays) {
+    spec(
+        "{queue: {queues: [{name: orders}]}, workers: [{name: mail, queue: orders, scaling: "
+        "{maxReplicas: 2}}]}");
+    pod("queue", 0.1).counters = {.last = {{backlogName("orders"), 900}},
+                                  .perSecond = {{backlogName("orders"), 3}}};
+    pod("workers", 0.1).role = "mail";
+    EXPECT_THAT(fields(), IsEmpty());
+    pod("workers", 0.1).role = "mail";
+    EXPECT_THAT(fields(), ElementsAre("workers[0].scaling.maxReplicas: 8"));
+    load_.pods[0].counters.perSecond[backlogName("orders")] = -20;
+    EXPECT_THAT(fields(), IsEmpty());
+}
+
+TEST_F(Advise, IsolatesAHotShardOfABusyCluster) {
+    spec("database: {sharding: {logicalShards: 3}}");
+    for (const int shard : {0, 1, 2}) {
+        app_["status"]["sharding"]["shards"].push_back(
+            {{"name", "shard_" + std::to_string(shard)},
+             {"cluster", 0},
+             {"transactionsPerSecond", shard == 1 ? 700 : 50}});
+    }
+    primary(0.3, 800, 600);
+    EXPECT_THAT(fields(), IsEmpty());
+    load_.pods[0].cpuShare = 0.9;
+    EXPECT_EQ(advice().due[0].check.id, "HotShard");
+    EXPECT_THAT(fields(),
+                testing::Contains(HasSubstr(R"({"shard":1,"cluster":1,"dedicated":true})")));
+}
+
+TEST(AdviseCommand, NamesAnApplicationThatDoesNotExist) {
+    cli_test::StubCluster cluster;
+    cluster.answer(cli_test::kShopPath, {{404, {}}});
+    const auto result = cluster.run({"advise", "shop"});
+    EXPECT_EQ(result.exitCode, 1);
+    EXPECT_THAT(result.err, AllOf(HasSubstr("shop"), Not(HasSubstr("measuring"))));
+}
+
+}  // namespace
+}  // namespace advice_test
