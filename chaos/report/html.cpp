@@ -1,4 +1,6 @@
 // The page: everything in one file, nothing fetched, readable without scripts and on paper.
+#include "chaos/report/html.h"
+
 #include <array>
 #include <cstdio>
 
@@ -72,11 +74,6 @@ std::string milliseconds(const base::Json& json, const std::string& pointer) {
     return value == 0 ? "\xe2\x80\x93" : fixed(static_cast<double>(value) / 1000, "%.1f ms");
 }
 
-std::string cell(const std::string& text, const char* style = "") {
-    std::string kind = *style == '\0' ? "" : std::string(" class=\"") + style + "\"";
-    return "<td" + kind + ">" + escaped(text) + "</td>";
-}
-
 std::string sinceFault(const base::Json& document, const std::string& stamp) {
     base::WallTime zero;
     base::WallTime time;
@@ -115,12 +112,6 @@ std::string reasons(const base::Json& document) {
                "\">" + escaped(reason) + "</li>";
     }
     return out + "</ul>\n";
-}
-
-std::string tile(const std::string& number, const std::string& what) {
-    return number.empty() ? ""
-                          : "<div class=\"tile\"><b>" + escaped(number) + "</b><span>" +
-                                escaped(what) + "</span></div>";
 }
 
 std::string tiles(const base::Json& document) {
@@ -336,27 +327,44 @@ std::string embedded(const base::Json& document) {
 
 }  // namespace
 
+std::string cell(const std::string& text, const char* style) {
+    std::string kind = *style == '\0' ? "" : std::string(" class=\"") + style + "\"";
+    return "<td" + kind + ">" + escaped(text) + "</td>";
+}
+
+std::string tile(const std::string& number, const std::string& what) {
+    return number.empty() ? ""
+                          : "<div class=\"tile\"><b>" + escaped(number) + "</b><span>" +
+                                escaped(what) + "</span></div>";
+}
+
+std::string page(const std::string& title, const std::string& body) {
+    return "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+           "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">"
+           "<title>" +
+           escaped(title) + "</title><style>" + kStyle + "</style></head><body>\n" + body +
+           "</body></html>\n";
+}
+
 std::string html(const base::Json& document) {
     auto title = base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") + ": " +
                  base::textAt(document, "/verdict");
     auto picture = timelinePicture(document);
-    return "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-           "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">"
-           "<title>" +
-           escaped(title) + "</title><style>" + kStyle + "</style></head><body>\n" +
-           header(document) + reasons(document) + tiles(document) +
-           (picture.empty() ? ""
-                            : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
-                                  "</div><div class=\"narrow\">" +
-                                  timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
-           comparison(document) + phases(document) +
-           ledger(document, "/measurements/writes", "Written into the database") +
-           ledger(document, "/measurements/messages", "Sent through the queue") + views(document) +
-           zones(document) + scaling(document) + events(document) +
-           "<details><summary>All figures as JSON</summary><pre>" +
-           escaped(base::dumpJsonPretty(document)) +
-           "</pre></details>\n<script type=\"application/json\" id=\"report\">" +
-           embedded(document) + "</script>\n</body></html>\n";
+    return page(
+        title,
+        header(document) + reasons(document) + tiles(document) +
+            (picture.empty() ? ""
+                             : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
+                                   "</div><div class=\"narrow\">" +
+                                   timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
+            comparison(document) + phases(document) +
+            ledger(document, "/measurements/writes", "Written into the database") +
+            ledger(document, "/measurements/messages", "Sent through the queue") + views(document) +
+            zones(document) + scaling(document) + events(document) +
+            "<details><summary>All figures as JSON</summary><pre>" +
+            escaped(base::dumpJsonPretty(document)) +
+            "</pre></details>\n<script type=\"application/json\" id=\"report\">" +
+            embedded(document) + "</script>\n");
 }
 
 }  // namespace chaos::report

@@ -120,7 +120,7 @@ int chaosList(const Globals& globals, const ChaosFlags&) {
 
 int chaosWatch(const Globals& globals, const ChaosFlags& flags) {
     return withCluster(globals, [&](const ChaosCluster& cluster) {
-        auto run = follow(cluster, flags.name, globals.output != "text");
+        auto run = follow(cluster, flags.name, globals.output == "text" ? &std::cout : nullptr);
         return run ? judged(*run, globals)
                    : refuseChaos("ChaosRun " + cluster.namespace_ + "/" + flags.name, run.error());
     });

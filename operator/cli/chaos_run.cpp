@@ -25,13 +25,17 @@ bool resilient(const Json& run) {
     return base::textAt(run, "/status/verdict") == "Resilient";
 }
 
+bool isRunOf(const Json& run, const Json& experiment) {
+    return base::textAt(run, "/metadata/ownerReferences/0/uid") ==
+           base::textAt(experiment, "/metadata/uid");
+}
+
 // The runs of one generation of an experiment, as far as they were followed.
 class RunsOf {
   public:
     RunsOf(const ChaosCluster& cluster, Json experiment, const Globals& globals)
         : cluster_(cluster),
           experiment_(std::move(experiment)),
-          generation_(base::intAt(experiment_, "/metadata/generation").value_or(1)),
           ordinals_(chaos::ordinals(experiment_)),
           globals_(globals) {}
 
@@ -40,12 +44,12 @@ class RunsOf {
     int followAll() {
         for (auto ordinal : ordinals_) {
             auto name = chaos::runName(experiment_, ordinal);
-            if (auto problem = await(name); !problem.empty()) {
+            if (auto created = awaitRun(cluster_, experiment_, name); !created) {
                 report();
-                return complain(problem, kFailed);
+                return complain(created.error().message, kFailed);
             }
             introduce(ordinal, name);
-            auto run = follow(cluster_, name, !talks());
+            auto run = follow(cluster_, name, talks() ? &std::cout : nullptr);
             if (!run) {
                 report();
                 return refuseChaos("ChaosRun " + cluster_.namespace_ + "/" + name, run.error());
@@ -72,38 +76,6 @@ class RunsOf {
         std::cout << (runs_.empty() ? "" : "\n") << which << ": " << name << std::endl;
     }
 
-    bool isOurs(const Json& run) const {
-        return base::textAt(run, "/metadata/ownerReferences/0/uid") ==
-               base::textAt(experiment_, "/metadata/uid");
-    }
-
-    // Until the run is there. Why it never will be; empty: it is.
-    std::string await(const std::string& name) const {
-        kube::ObjectKey key{cluster_.namespace_, base::textAt(experiment_, "/metadata/name")};
-        std::string why = "is the chaos controller installed (chaos.enabled)?";
-        for (int unseen = 0; unseen < kPatience; cluster_.pause()) {
-            // Before the run: what says that none will come is older than the look at it.
-            auto now = cluster_.client.get(kChaosExperiments, key, {});
-            auto run = cluster_.client.get(kChaosRuns, {key.namespace_, name}, {});
-            if (run && isOurs((*run)->json())) {
-                return "";
-            }
-            if (!now && !now.error().transient()) {
-                return "ChaosExperiment " + key.str() + ": " + now.error().str();
-            }
-            if (!now) {
-                continue;
-            }
-            auto outlook = outlookOf((*now)->json(), generation_);
-            if (outlook.coming == Coming::Never) {
-                return "there will be no ChaosRun " + name + ": " + outlook.why;
-            }
-            unseen += outlook.coming == Coming::NobodySaw ? 1 : 0;
-            why = outlook.why.empty() ? why : outlook.why;
-        }
-        return "no ChaosRun " + cluster_.namespace_ + "/" + name + " appeared: " + why;
-    }
-
     void report() const {
         if (ordinals_.size() == 1) {
             return;
@@ -115,7 +87,6 @@ class RunsOf {
 
     const ChaosCluster& cluster_;
     Json experiment_;
-    int64_t generation_;
     std::vector<int64_t> ordinals_;
     const Globals& globals_;
     std::vector<Json> runs_;
@@ -125,9 +96,7 @@ class RunsOf {
 
 int runExperiment(const ChaosCluster& cluster, Json experiment, const Globals& globals,
                   bool noWait) {
-    experiment["metadata"]["namespace"] = cluster.namespace_;
-    experiment["spec"]["runToken"] = freshToken();
-    auto applied = cluster.client.apply(kChaosExperiments, experiment, {});
+    auto applied = startExperiment(cluster, std::move(experiment));
     if (!applied) {
         return complain(applied.error().str(), kFailed);
     }
@@ -142,7 +111,42 @@ int runExperiment(const ChaosCluster& cluster, Json experiment, const Globals& g
     return runs.followAll();
 }
 
-kube::ApiResult<Json> follow(const ChaosCluster& cluster, const std::string& name, bool quiet) {
+kube::ApiResult<kube::ObjectPtr> startExperiment(const ChaosCluster& cluster, Json experiment) {
+    experiment["metadata"]["namespace"] = cluster.namespace_;
+    experiment["spec"]["runToken"] = freshToken();
+    return cluster.client.apply(kChaosExperiments, experiment, {});
+}
+
+base::Status awaitRun(const ChaosCluster& cluster, const Json& experiment,
+                      const std::string& name) {
+    const kube::ObjectKey key{cluster.namespace_, base::textAt(experiment, "/metadata/name")};
+    const auto generation = base::intAt(experiment, "/metadata/generation").value_or(1);
+    std::string why = "is the chaos controller installed (chaos.enabled)?";
+    for (int unseen = 0; unseen < kPatience; cluster.pause()) {
+        // Read first, so that "no run will come" is never newer than the look at the run.
+        auto now = cluster.client.get(kChaosExperiments, key, {});
+        auto run = cluster.client.get(kChaosRuns, {key.namespace_, name}, {});
+        if (run && isRunOf((*run)->json(), experiment)) {
+            return {};
+        }
+        if (!now && !now.error().transient()) {
+            return base::fail("ChaosExperiment " + key.str() + ": " + now.error().str());
+        }
+        if (!now) {
+            continue;
+        }
+        auto outlook = outlookOf((*now)->json(), generation);
+        if (outlook.coming == Coming::Never) {
+            return base::fail("there will be no ChaosRun " + name + ": " + outlook.why);
+        }
+        unseen += outlook.coming == Coming::NobodySaw ? 1 : 0;
+        why = outlook.why.empty() ? why : outlook.why;
+    }
+    return base::fail("no ChaosRun " + cluster.namespace_ + "/" + name + " appeared: " + why);
+}
+
+kube::ApiResult<Json> follow(const ChaosCluster& cluster, const std::string& name,
+                             std::ostream* progress) {
     size_t told = 0;
     for (;; cluster.pause()) {
         auto got = cluster.client.get(kChaosRuns, {cluster.namespace_, name}, {});
@@ -154,9 +158,9 @@ kube::ApiResult<Json> follow(const ChaosCluster& cluster, const std::string& nam
         }
         auto run = (*got)->json();
         const auto& timeline = base::arrayAt(run, "/status/timeline");
-        for (; told < timeline.size() && !quiet; ++told) {
+        for (; told < timeline.size() && progress != nullptr; ++told) {
             auto time = base::textAt(timeline[told], "/time");
-            std::cout << (time.size() > 19 ? time.substr(11, 8) : time) << "  "
+            *progress << (time.size() > 19 ? time.substr(11, 8) : time) << "  "
                       << base::textAt(timeline[told], "/what") << std::endl;
         }
         if (base::textAt(run, "/status/phase") == "Done") {

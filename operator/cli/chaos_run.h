@@ -9,6 +9,7 @@
 #pragma once
 
 #include <functional>
+#include <iosfwd>
 #include <string>
 
 #include "base/json.h"
@@ -27,9 +28,17 @@ struct ChaosCluster {
 int runExperiment(const ChaosCluster& cluster, base::Json experiment, const Globals& globals,
                   bool noWait);
 
-// Tells what is new on a run's timeline, unless `quiet`, and waits for its end.
+// Applies the experiment with a new run token, and returns it as stored.
+kube::ApiResult<kube::ObjectPtr> startExperiment(const ChaosCluster& cluster,
+                                                 base::Json experiment);
+
+// Waits until the stored `experiment` has a run of that name. The error says why it never will.
+base::Status awaitRun(const ChaosCluster& cluster, const base::Json& experiment,
+                      const std::string& name);
+
+// Waits until the run ends, and writes its timeline to `progress` unless that is null.
 kube::ApiResult<base::Json> follow(const ChaosCluster& cluster, const std::string& name,
-                                   bool quiet);
+                                   std::ostream* progress);
 
 // Prints what came of one run; answers the exit code.
 int judged(const base::Json& run, const Globals& globals);
