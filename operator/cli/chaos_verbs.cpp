@@ -4,7 +4,9 @@
 #include <memory>
 
 #include "cli/chaos_command.h"
+#include "cli/declare.h"
 #include "cli/output_option.h"
+#include "cli/suite/command.h"
 
 namespace cli {
 namespace {
@@ -24,6 +26,36 @@ void addRun(CLI::App& command, const Flags& flags) {
     command.add_option("name", flags->name, "the ChaosRun")->required()->type_name("RUN");
 }
 
+void declareSuite(CLI::App& chaos, CommandLine& line) {
+    auto [command, flags] = declareVerb<suite::Flags>(
+        chaos, line, "suite",
+        "derive experiments from an application's tiers, run them, and print a scorecard",
+        suite::command);
+    addName(*command, flags->name);
+    command->add_option("--only", flags->only, "run only these experiments")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->type_name("NAME,...");
+    command->add_flag("--print", flags->print,
+                      "print the experiments and their schedules as manifests, and run nothing");
+    command->add_option("--path", flags->options.load.path, "path of the test requests")
+        ->type_name("PATH")
+        ->capture_default_str();
+    command->add_option("--rate", flags->options.load.requestsPerSecond, "test requests per second")
+        ->check(CLI::Range(suite::kMinRate, suite::kMaxRate).description(""))
+        ->type_name("N")
+        ->capture_default_str();
+    command
+        ->add_option("--ready-timeout", flags->options.readyTimeoutSeconds,
+                     "seconds to wait for the application to be Ready before each experiment")
+        ->check(CLI::Range(0, 86400).description(""))
+        ->type_name("SECONDS")
+        ->capture_default_str();
+    addChoice(*command, "-o,--output", flags->format, {"text", "json", "yaml", "html", "junit"},
+              "how to print")
+        ->capture_default_str();
+}
+
 }  // namespace
 
 void declareChaos(CLI::App& app, CommandLine& line) {
@@ -38,6 +70,7 @@ void declareChaos(CLI::App& app, CommandLine& line) {
         ->type_name("FILE");
     run->add_flag("--no-wait", flags->noWait, "only start it, and print the name of its first run");
     addOutput(*run, line.globals);
+    declareSuite(*chaos, line);
     addOutput(*verb(*chaos, line, flags, "list", "the runs, the oldest first", chaosList),
               line.globals);
     auto* watch =

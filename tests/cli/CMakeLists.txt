@@ -3,6 +3,7 @@ sa_test(cli_test
                 dead_letters_test.cpp examples_test.cpp export_dns_test.cpp export_rules_test.cpp export_test.cpp manifest_test.cpp output_test.cpp
                 purge_command_test.cpp regions_test.cpp remedies_test.cpp remote_verbs_test.cpp
                 rollback_command_test.cpp rotation_test.cpp shards_view_test.cpp status_view_test.cpp stub_cluster.cpp
+                suite_command_test.cpp suite_derive_test.cpp suite_scorecard_test.cpp
                 switchover_command_test.cpp terminal_test.cpp tree_view_test.cpp yaml_test.cpp zone_command_test.cpp
                 ../e2e/support/process.cpp
                 advice_test.cpp load_test.cpp page_test.cpp

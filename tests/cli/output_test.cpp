@@ -202,6 +202,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"completion", {"bash"}},
         {"version", {}},
         {"chaos run", {"-f", file("experiment")}},
+        {"chaos suite", {"shop"}},
         {"chaos list", {}},
         {"chaos watch", {"run"}},
         {"chaos report", {"run"}},

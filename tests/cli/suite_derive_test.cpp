@@ -1,0 +1,261 @@
+// Which experiments `chaos suite` derives, and that the API and the controller accept them.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <set>
+
+#include "api/chaos_schedule.h"
+#include "api/fields.h"
+#include "chaos/predict/predict.h"
+#include "chaos/schedule/cron.h"
+#include "cli/manifest.h"
+#include "cli/suite/derive.h"
+#include "cli/suite/manifests.h"
+#include "cli/yaml.h"
+#include "plan/plan.h"
+
+namespace cli::suite {
+namespace {
+
+using base::Json;
+using chaos::topology::Pod;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+// With the status that the operator would write, so that `status.sets` is not made up here.
+Json withPlannedStatus(Json object) {
+    plan::Observed observed;
+    observed.assumeServing = true;
+    const auto app = api::parseScalableApp(object);
+    if (!app) {
+        ADD_FAILURE() << app.error().message;
+        return object;
+    }
+    object["status"] = plan::planApp(*app, observed).status;
+    return object;
+}
+
+// `spec`: the contents of a YAML flow mapping.
+Json appWithSpec(const std::string& spec, const std::string& name = "shop") {
+    return withPlannedStatus(
+        parseYaml("{apiVersion: scalableapp.dev/v1alpha1, kind: ScalableApp, metadata: {name: " +
+                  name + ", namespace: ns}, spec: {" + spec + "}}")
+            ->front()
+            .value);
+}
+
+Json appWithTiers(const std::string& tiers) {
+    return appWithSpec("web: {image: 'shop:1', replicas: 3}, " + tiers);
+}
+
+Json stageApp(const std::string& file) {
+    return withPlannedStatus(readManifests({file}, "ns").apps.at(0).object);
+}
+
+Pod podInZone(const std::string& tier, const std::string& zone) {
+    Pod pod;
+    pod.tier = tier;
+    pod.zone = zone;
+    return pod;
+}
+
+std::vector<Pod> webPodsInThreeZones() {
+    return {podInZone("web", "z1"), podInZone("web", "z2"), podInZone("web", "z3")};
+}
+
+Experiment derived(const Json& app, const std::string& name, std::vector<Pod> pods = {}) {
+    return selectExperiments(derive(*subjectOf(app, std::move(pods)), {}), {name})->at(0);
+}
+
+// "web-pod", or "web-pod: REASON" if it is skipped.
+std::vector<std::string> outlineOf(const Json& app, std::vector<Pod> pods = {}) {
+    std::vector<std::string> out;
+    for (const auto& one : derive(*subjectOf(app, std::move(pods)), {})) {
+        out.push_back(one.name + (one.skip ? ": " + one.skip->reason : ""));
+    }
+    return out;
+}
+
+void expectAccepted(const Json& object, const api::ScalableApp& app, const Experiment& experiment) {
+    const auto manifest = experimentManifest(app, experiment);
+    SCOPED_TRACE(toYaml(manifest));
+    EXPECT_LE(base::textAt(manifest, "/metadata/name").size(), 40U);
+
+    // Unlike parseChaosSpec(), this checks bounds and refuses unknown fields.
+    api::Problem problem;
+    api::ChaosExperimentSpec checked;
+    api::Fields fields(manifest.at("spec"), "spec", problem);
+    api::readChaosSpec(fields, checked);
+    fields.end();
+    EXPECT_EQ(problem.text(), "");
+
+    chaos::run::Run run;
+    run.spec = *api::parseChaosSpec(manifest);
+    EXPECT_EQ(run.spec, checked);
+    chaos::run::Seen seen;
+    seen.site.nodes = true;
+    seen.app = chaos::topology::parseApp(object);
+    // As after the split: a run is refused on a cluster without shards.
+    seen.app->shards[1] = run.spec.target.cluster.value_or(0);
+    for (const auto& refusal :
+         {chaos::predict::feasibility(run, seen.site), chaos::predict::answerable(run, seen)}) {
+        EXPECT_FALSE(refusal) << refusal->message;
+    }
+    EXPECT_FALSE(run.spec.safety.expectOutage);
+
+    const auto schedule = api::parseChaosSchedule(scheduleManifest(app, experiment));
+    ASSERT_TRUE(schedule) << schedule.error().message;
+    EXPECT_TRUE(chaos::schedule::Cron::parse(schedule->schedule)) << schedule->schedule;
+}
+
+// Returns the number of experiments that are not skipped.
+size_t expectAllAccepted(const Json& object, const Load& load = {}) {
+    auto pods = webPodsInThreeZones();
+    for (const char* tier : {"database", "workers", "cdn"}) {
+        pods.push_back(podInZone(tier, "z1"));
+    }
+    const auto subject = *subjectOf(object, pods);
+    std::set<std::string> names;
+    std::set<std::string> times;
+    for (const auto& experiment : derive(subject, load)) {
+        if (!experiment.skip) {
+            expectAccepted(object, subject.app, experiment);
+            const auto schedule = scheduleManifest(subject.app, experiment);
+            EXPECT_TRUE(names.insert(base::textAt(schedule, "/metadata/name")).second);
+            EXPECT_TRUE(times.insert(base::textAt(schedule, "/spec/schedule")).second);
+        }
+    }
+    return names.size();
+}
+
+TEST(SuiteDerive, EveryExperimentOfEveryStageIsValid) {
+    size_t stages = 0;
+    for (const auto& file : std::filesystem::directory_iterator(PROJECT "/examples/stages")) {
+        if (file.path().extension() == ".yaml") {
+            SCOPED_TRACE(file.path());
+            const auto app = stageApp(file.path());
+            const bool redundant = base::intAt(app, "/spec/web/replicas") != 1;
+            EXPECT_EQ(expectAllAccepted(app) > 0, redundant);
+            ++stages;
+        }
+    }
+    EXPECT_GE(stages, 11U);
+}
+
+TEST(SuiteDerive, StaysValidAtTheLimitsOfTheSpecAndTheOptions) {
+    const auto app = appWithSpec(
+        "web: {image: 'shop:1', health: {startupSeconds: 3600}, resources: {requests: {cpu: 100m}},"
+        " autoscaling: {minReplicas: 2, maxReplicas: 4}}, loadBalancer: {algorithm: RoundRobin},"
+        " database: {replicas: 1, durability: Synchronous, pooler: {}}",
+        std::string(40, 'a'));
+    for (const auto rate : {kMinRate, kMaxRate}) {
+        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 7U);
+    }
+}
+
+TEST(SuiteDerive, CoversEveryTierOfTheLastStage) {
+    auto pods = webPodsInThreeZones();
+    pods.push_back(podInZone("workers", "z1"));
+    const auto app = stageApp(PROJECT "/examples/stages/11-sharding.yaml");
+    EXPECT_THAT(outlineOf(app, pods),
+                testing::ElementsAreArray(
+                    {"cdn-pod", "load-balancer-pod", "web-pod", "cache-replica", "pooler-pod",
+                     "database-replica", "queue-replica", "worker-pod: SinglePointOfFailure",
+                     "cache-primary", "sessions-primary: SharedTier", "database-primary",
+                     "cluster-1-primary", "queue-primary", "node", "zone", "load-step"}));
+    EXPECT_EQ(base::intAt(derived(app, "cluster-1-primary").spec, "/target/cluster"), 1);
+    EXPECT_EQ(base::intAt(derived(app, "queue-primary").spec, "/expectations/queue/lostMessages"),
+              0);
+    EXPECT_EQ(base::intAt(derived(app, "load-step").spec, "/fault/requestsPerSecond"), 200);
+}
+
+TEST(SuiteDerive, NeverKillsTheOnlyPodOfATier) {
+    const auto app = appWithSpec(
+        "web: {image: 'shop:1', replicas: 1}, database: {replicas: 0}, cache: {highlyAvailable: "
+        "false}, queue: {replicas: 1, queues: [{name: q}]}");
+    EXPECT_THAT(
+        outlineOf(app),
+        ElementsAre("web-pod: SinglePointOfFailure", "cache-primary: SinglePointOfFailure",
+                    "database-primary: SinglePointOfFailure", "queue-primary: SinglePointOfFailure",
+                    "node: SinglePointOfFailure", "zone: NoZones"));
+    EXPECT_THAT(derived(app, "database-primary").skip->message, HasSubstr("database.replicas"));
+    EXPECT_THAT(derived(app, "node").skip->message, HasSubstr("web, cache, database, queue"));
+}
+
+TEST(SuiteDerive, NodeAndZoneFaultsAvoidTheOnlyPodOfATier) {
+    const auto app = appWithTiers(
+        "zones: [{name: z1}, {name: z2, weight: 0}, {name: z3}], workers: [{name: mail}]");
+    const auto withWorkerIn = [](const char* zone) {
+        return std::vector<Pod>{podInZone("web", "z1"), podInZone("web", "z3"),
+                                podInZone("workers", zone)};
+    };
+    for (const char* name : {"node", "zone"}) {
+        SCOPED_TRACE(name);
+        EXPECT_EQ(base::textAt(derived(app, name, withWorkerIn("z1")).spec, "/target/zone"), "z3");
+        EXPECT_EQ(base::textAt(derived(app, name, withWorkerIn("z3")).spec, "/target/zone"), "z1");
+        EXPECT_TRUE(derived(app, name, withWorkerIn("")).skip) << "its zone is not known";
+        EXPECT_TRUE(derived(app, name, webPodsInThreeZones()).skip) << "its pod is not known";
+    }
+}
+
+TEST(SuiteDerive, ExpectsNoLostWriteUnlessTheDatabaseIsAsynchronous) {
+    const auto limit = [](const std::string& database, const char* name) {
+        const auto spec = derived(appWithTiers("database: {" + database + "}"), name).spec;
+        EXPECT_TRUE(base::intAt(spec, "/load/writesPerSecond")) << "losses are always counted";
+        return base::intAt(spec, "/expectations/lostWrites");
+    };
+    for (const char* name : {"database-primary", "node"}) {
+        EXPECT_EQ(limit("replicas: 2", name), 0);
+        EXPECT_EQ(limit("replicas: 1", name), 0);
+        EXPECT_EQ(limit("replicas: 2, durability: Asynchronous", name), std::nullopt);
+    }
+    EXPECT_EQ(limit("replicas: 2, durability: Asynchronous", "database-replica"), 0);
+}
+
+TEST(SuiteDerive, AllowsWritesToWaitForTheOnlySynchronousStandby) {
+    const auto limit = [](const std::string& database, const char* name) {
+        return base::intAt(derived(appWithTiers("database: {" + database + "}"), name).spec,
+                           "/expectations/maxWriteOutageSeconds");
+    };
+    EXPECT_EQ(limit("replicas: 2, durability: Synchronous", "database-replica"), 30);
+    EXPECT_EQ(limit("replicas: 1, durability: Synchronous", "database-replica"), 180);
+    EXPECT_EQ(limit("replicas: 1, durability: Synchronous", "node"), 240);
+}
+
+TEST(SuiteDerive, RequiresAFailoverOnlyOfAPrimary) {
+    const auto app = appWithTiers("cache: {failoverAfterSeconds: 10}");
+    const auto primary = derived(app, "cache-primary").spec;
+    EXPECT_EQ(base::textAt(primary, "/target/role"), "Primary");
+    EXPECT_EQ(base::textAt(primary, "/expectations/failover"), "Required");
+    EXPECT_EQ(base::intAt(primary, "/expectations/maxErrorSeconds"), 40);
+    EXPECT_EQ(base::textAt(derived(app, "cache-replica").spec, "/expectations/failover"),
+              "Forbidden");
+}
+
+TEST(SuiteDerive, WritesNothingInAStandbyRegion) {
+    auto app = appWithTiers("database: {}, workers: [{name: mail, replicas: 2}]");
+    EXPECT_THAT(outlineOf(app), testing::Contains("worker-pod"));
+    app["status"]["geo"] = {{"writable", false}};
+    EXPECT_THAT(outlineOf(app), testing::Not(testing::Contains("worker-pod")));
+    EXPECT_EQ(base::at(derived(app, "database-primary").spec, "/load/writesPerSecond"), nullptr);
+}
+
+TEST(SuiteDerive, SkipsASetThatTheStatusDoesNotListYet) {
+    auto app = appWithTiers("database: {}");
+    app.erase("status");
+    EXPECT_THAT(outlineOf(app), testing::Contains("database-primary: NoTarget"));
+}
+
+TEST(SuiteDerive, LongApplicationNamesStayDistinct) {
+    const auto nameFor = [](const std::string& name) {
+        const auto subject = *subjectOf(appWithSpec("web: {image: 'shop:1'}", name), {});
+        return base::textAt(experimentManifest(subject.app, derive(subject, {}).at(0)),
+                            "/metadata/name");
+    };
+    EXPECT_EQ(nameFor("shop"), "shop-suite-web-pod");
+    EXPECT_NE(nameFor(std::string(39, 'a') + "b"), nameFor(std::string(39, 'a') + "c"));
+}
+
+}  // namespace
+}  // namespace cli::suite
