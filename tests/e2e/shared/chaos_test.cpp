@@ -134,4 +134,31 @@ TEST_F(PodKill, AScheduleStartsARunInTime) {
     kubectl({"delete", "chaosschedule", "each"});
 }
 
+TEST_F(PodKill, ASuiteDerivesItsExperimentsAndPrintsAScorecard) {
+    apply(appYaml("shop", "replicas: 3", kAllowed));
+    ASSERT_TRUE(becomesReady("shop"));
+    auto printed = plugin({"chaos", "suite", "shop", "--print"});
+    ASSERT_TRUE(printed.ok()) << printed.err;
+    auto accepted = kubectl({"apply", "--dry-run=server", "-f", "-"}, printed.out);
+    EXPECT_TRUE(accepted.ok()) << accepted.err;
+
+    RunResult suite;
+    base::Json card;
+    // A probe that got no CPU on a busy machine proves nothing, so such a run is repeated.
+    for (int attempt = 0; attempt < 3; ++attempt) {
+        suite = plugin({"chaos", "suite", "shop", "--only", "web-pod,zone", "-o", "json"}, 180s);
+        card = base::parseJson(suite.out).valueOr({});
+        if (base::textAt(card, "/experiments/0/reason") != "ProbeBlind") {
+            break;
+        }
+    }
+    EXPECT_EQ(suite.exitCode, 0) << suite.out << suite.err;
+    EXPECT_EQ(base::textAt(card, "/experiments/0/result"), "Resilient");
+    EXPECT_TRUE(base::intAt(card, "/experiments/0/outageMilliseconds"));
+    EXPECT_EQ(base::textAt(card, "/experiments/1/reason"), "NoZones");
+    auto target = base::textAt(card, "/experiments/0/targets/0");
+    ASSERT_TRUE(target.starts_with("shop-web-")) << suite.out;
+    EXPECT_TRUE(eventually(30s, "the target is gone", [&] { return gone("pod", target); }));
+}
+
 }  // namespace
