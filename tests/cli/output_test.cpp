@@ -211,6 +211,8 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
     // These pass a program's output on, or need a server: remote_verbs_test.cpp and
     // the tests in e2e/servers and e2e/regions read their JSON.
     const std::set<std::string> elsewhere{"run",
+                                          "open",
+                                          "advise",
                                           "psql",
                                           "redis-cli",
                                           "logs",

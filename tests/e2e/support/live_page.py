@@ -1,5 +1,6 @@
 """live_page.py PLUGIN NAMESPACE: opens the live page of the application `shop`, which has every tier and visitors, and uses it."""
 import contextlib
+import itertools
 import json
 import re
 import subprocess
@@ -22,10 +23,10 @@ MARKUP = "<img src=x onerror=alert(1)> & <b>bold</b>"
 
 @contextlib.contextmanager
 def served(plugin: str, namespace: str) -> Iterator[str]:
-    with subprocess.Popen([plugin, "open", "shop", "-n", namespace], stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen([plugin, "open", "shop", "-n", namespace, "-o", "json"], stdout=subprocess.PIPE, text=True) as process:
         try:
             assert process.stdout
-            yield process.stdout.readline().split()[1]
+            yield json.loads("".join(itertools.islice(process.stdout, 3)))["url"]
         finally:
             process.terminate()
 
