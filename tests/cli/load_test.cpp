@@ -16,11 +16,13 @@ Values readingOf(const std::string& tier, const std::string& text) {
     return sourceOf(pod).value().parse(text);
 }
 
-TEST(LoadSources, CountOnlyThePublicFrontendOfHaproxy) {
+TEST(LoadSources, CountEachRequestOfHaproxyOnce) {
     EXPECT_EQ(readingOf("loadBalancer", R"(# HELP haproxy_frontend_http_responses_total Total 1
 haproxy_frontend_http_responses_total{proxy="public",code="2xx"} 90
 haproxy_frontend_http_responses_total{proxy="public",code="5xx"} 10
 haproxy_frontend_http_responses_total{proxy="admin",code="2xx"} 5000
+haproxy_backend_http_responses_total{proxy="retry",code="2xx"} 50
+haproxy_backend_http_responses_total{proxy="region.peer",code="2xx"} 40
 haproxy_backend_http_responses_total{proxy="z1",code="2xx"} 50
 haproxy_backend_http_responses_total{proxy="z2",code="5xx"} 4
 haproxy_backend_response_time_average_seconds{proxy="z1"} 0.250000

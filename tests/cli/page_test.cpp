@@ -82,6 +82,14 @@ TEST_F(PageState, BlamesOnlyTheSetThatFails) {
     EXPECT_EQ(all["rows"][4]["pods"][0]["primary"], true);
 }
 
+TEST_F(PageState, ShowsALostPrimaryBeforeTheOperatorReportsIt) {
+    app_["status"]["conditions"] = parsed(R"([{type: Ready, status: "True"}])");
+    addPod("pg-0", "database", "", "z1", false);
+    addPod("pg-1", "database", "", "z2");
+    EXPECT_THAT(rows(), testing::Contains("database<pooler down"));
+    EXPECT_EQ(state()["verdict"], "Degraded");
+}
+
 TEST_F(PageState, ShowsMovesOperationsAndChaosRuns) {
     app_["status"].update(parsed(R"(
 sharding: {move: {name: shard_3, to: 2, step: Copying}}

@@ -76,6 +76,10 @@ Values parseHaproxy(std::string_view text) {
             return name.find(label) != std::string::npos;
         };
         const double errors = has("code=\"5xx\"") ? value : 0;
+        // These backends lead to another part of HAProxy or to the other region, not to web pods.
+        if (has("proxy=\"retry\"") || has("proxy=\"region.")) {
+            continue;
+        }
         if (has("proxy=\"public\"")) {
             if (series.starts_with("haproxy_frontend_http_responses_total{")) {
                 out[kRequests] += value;

@@ -57,8 +57,10 @@ void addWebFigures(const Pods& balancers, Figures& out) {
 }
 
 void addDatabaseFigures(const Pods& members, Figures& out) {
-    out.number(load::perSecond(members, load::kTransactions), "transactions/s");
-    out.number(load::perSecond(members, load::kWrites), "writes/s");
+    const auto rate = load::perSecond(members, load::kTransactions);
+    out.number(rate, "transactions/s");
+    // PostgreSQL publishes its count of transactions up to ten seconds later than their IDs.
+    out.number(std::min(rate, load::perSecond(members, load::kWrites)), "writes/s");
     Figure lag;
     Figure disk;
     for (const auto* member : members) {
@@ -132,7 +134,7 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
         addQueueFigures(app, pods, out);
     }
     if (const auto cpu = load::average(pods, &load::PodLoad::cpu)) {
-        out.add(load::cpuText(*cpu), "CPU per pod",
+        out.add(load::cpuText(*cpu), "CPU/pod",
                 load::average(pods, &load::PodLoad::cpuShare) >= advice::kDue);
     }
     return out.list;

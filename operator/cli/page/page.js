@@ -23,7 +23,7 @@ function update(parent, wanted) {
     if (!old) return parent.append(next);
     if (old.isEqualNode(next)) return;
     if (old.nodeName !== next.nodeName || old.nodeType === Node.TEXT_NODE) return old.replaceWith(next);
-    for (const {name} of [...old.attributes]) if (!next.hasAttribute(name)) old.removeAttribute(name);
+    for (const {name} of [...old.attributes]) if (name !== "open" && !next.hasAttribute(name)) old.removeAttribute(name);
     for (const {name, value} of next.attributes) old.setAttribute(name, value);
     update(old, [...next.childNodes]);
   });
@@ -101,10 +101,10 @@ function drawPath() {
 
 function drawVerdict() {
   const lost = zonesOf(state).filter((zone) => zone.level === "down" && state.rows.some((row) => row.ready > 0));
-  const [level, title] = state.ready ? ["ok", "Ready"] : state.progressing ? ["warning", "In progress"] : ["down", "Not ready"];
+  const level = {"Ready": "ok", "Not ready": "down"}[state.verdict] ?? "warning";
   show("verdict",
     lost.map((zone) => banner("down", `${MARKS.down} ${zone.title} is down`, "None of its pods is ready.")),
-    banner(level, `${MARKS[level]} ${title}`, state.ready ? "The application matches its spec." : state.cause,
+    banner(level, `${MARKS[level]} ${state.verdict}`, state.cause,
       state.lastLogLine && element("p", "", `Last log line: ${state.lastLogLine}`),
       state.remedy && element("p", "", `What to do: ${state.remedy}`)));
   show("progress", state.inProgress.map((one) => banner("info", one.title, one.text)));
@@ -136,14 +136,15 @@ function drawSide() {
   }
   const list = (title, items) => items.length > 0 && element("section", "", element("h2", "", title), element("ul", "", items.map((item) => element("li", "", item))));
   show("notes",
-    list("Recent events", state.recent.map((one) => [element("time", "", `${new Date(one.time).toLocaleTimeString()} `),
-      element("b", one.bad ? "bad" : "", one.title), element("p", "muted", one.text)])),
+    list("Recent events", state.recent.map((one) => element("details", "", element("summary", "",
+      element("time", "", `${new Date(one.time).toLocaleTimeString()} `), element("b", one.bad ? "bad" : "", one.title),
+      element("span", "muted", one.text))))),
     list("Single points of failure", state.singlePointsOfFailure),
     list("Not measured", Object.entries(state.notMeasured).map(([what, why]) => `${what}: ${why}`)));
 }
 
 function draw() {
-  document.title = `${state.ready ? "" : "Not ready: "}${state.name} · ScalableApp`;
+  document.title = `${state.name}: ${state.verdict} · ScalableApp`;
   show("name", state.name);
   show("about", [`Namespace ${state.namespace}`, state.stage && `stage ${state.stage}`].filter((part) => part).join(" · "));
   drawVerdict();

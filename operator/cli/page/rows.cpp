@@ -136,13 +136,16 @@ Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
 Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
     const auto& view = status.view;
     const auto* set = setOf(status.app, row);
-    const auto primary = set == nullptr ? "" : base::textAt(*set, "/primary");
+    // The brokers have no primary, only a leader for each queue.
+    const bool needsPrimary = set != nullptr && row.tier != plan::kQueueTier;
+    const auto primary = needsPrimary ? base::textAt(*set, "/primary") : "";
     auto pods = Json::array();
     int64_t ready = 0;
+    bool primaryServes = false;
     for (const auto& pod : status.pods) {
         if (isPodOf(pod, row)) {
-            // The queue has no primary, only a leader for each queue.
-            pods.push_back(podOf(status, pod, row.tier == plan::kQueueTier ? "" : primary, load));
+            pods.push_back(podOf(status, pod, primary, load));
+            primaryServes |= pods.back()["primary"] == true && isServing(pod);
             ready += isServing(pod) ? 1 : 0;
         }
     }
@@ -161,8 +164,9 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
     const bool fails = !excused && hop != view.path.end() && !hop->works;
     const bool waits = !excused && condition != nullptr && condition->type == tier->condition &&
                        condition->status != api::kTrue;
+    const bool noPrimary = needsPrimary && !primaryServes;
     const char* level = "ok";
-    if (fails || (wanted > 0 && ready == 0)) {
+    if (fails || noPrimary || (wanted > 0 && ready == 0)) {
         level = "down";
     } else if (waits || ready < wanted) {
         level = "warning";
@@ -176,7 +180,7 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
             {"level", level},
             {"ready", ready},
             {"wanted", wanted},
-            {"noPrimary", set != nullptr && row.tier != plan::kQueueTier && primary.empty()},
+            {"noPrimary", noPrimary},
             {"figures", tierFigures(status.app, load, row.tier, load.select(row.tier, row.set))},
             {"pods", std::move(pods)},
             {"message", condition == nullptr ? "" : condition->message},

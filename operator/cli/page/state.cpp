@@ -11,7 +11,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-constexpr size_t kMostEntries = 10;
+constexpr size_t kMostEntries = 8;
 
 // Those of the spec come first, so that a zone without any pod keeps its column.
 Json zonesOf(const Json& app, const Json& rows) {
@@ -83,6 +83,11 @@ Json recent(const Activity& activity) {
     std::ranges::stable_sort(out, std::greater(),
                              [](const Json& entry) { return textAt(entry, "/time"); });
     out.resize(std::min(out.size(), kMostEntries));
+    // Warnings from before the application last became Ready are over.
+    const auto isReady = [](const Json& entry) { return entry["title"] == "Ready"; };
+    for (auto entry = std::ranges::find_if(out, isReady); entry != out.end(); ++entry) {
+        (*entry)["bad"] = false;
+    }
     return out;
 }
 
@@ -92,16 +97,26 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
              base::WallTime now) {
     const auto& view = status.view;
     auto rows = rowsOf(status, load);
-    std::string cause = view.rootCause.empty() ? view.progress : view.rootCause;
+    const bool allWell =
+        std::ranges::all_of(rows, [](const Json& row) { return row["level"] == "ok"; });
+    std::string verdict = "Not ready";
+    std::string cause = view.rootCause;
     if (view.conditions.empty()) {
-        cause = "no status yet: is the operator running?";
+        cause = "No status yet: is the operator running?";
+    } else if (view.ready) {
+        // The status lags behind the pods, for longer if the operator's own node is lost.
+        verdict = allWell ? "Ready" : "Degraded";
+        cause = allWell ? "The application matches its spec."
+                        : "Some tiers lack pods, although the operator's last status is Ready.";
+    } else if (cause.empty()) {
+        verdict = "In progress";
+        cause = view.progress;
     }
     return {{"name", view.name},
             {"namespace", view.namespace_},
             {"stage", view.stage},
             {"time", base::formatTime(now)},
-            {"ready", view.ready},
-            {"progressing", view.rootCause.empty() && !view.progress.empty()},
+            {"verdict", verdict},
             {"cause", cause},
             {"lastLogLine", view.lastWords},
             {"remedy", view.whatToDo},

@@ -15,7 +15,7 @@ from selenium.webdriver.support.wait import WebDriverWait
 from chromium import start_chromium
 
 RATE = r"[1-9][\d.]*"
-FIGURES = {"cdn": rf"{RATE} requests/s", "loadBalancer": rf"{RATE} requests/s\s0 % errors", "web": rf"{RATE} requests/s.*CPU per pod",
+FIGURES = {"cdn": rf"{RATE} requests/s", "loadBalancer": rf"{RATE} requests/s\s0 % errors", "web": rf"{RATE} requests/s.*CPU/pod",
            "cache/cache": rf"{RATE} lookups/s\s[\d.]+ % hits", "pooler": r"transactions/s\s\d+ clients",
            "database": r"transactions/s.*s lag\s\d+/100 connections\s[\d.]+ % disk", "queue": "0 waiting in orders", "workers": "1/1 ready"}
 MARKUP = "<img src=x onerror=alert(1)> & <b>bold</b>"

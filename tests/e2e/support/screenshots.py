@@ -29,13 +29,14 @@ def visit(address: str) -> None:
             time.sleep(0.1)
 
 
-def save(page: webdriver.Chrome, name: str, width: int = 1360, height: int = 820) -> None:
+def save(page: webdriver.Chrome, name: str, width: int = 1360, height: int = 760) -> None:
     page.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False})
+    page.execute_cdp_cmd("Emulation.setScrollbarsHidden", {"hidden": True})
     page.save_screenshot(f"{folder}/{name}.png")
 
 
 def take_pictures(page: webdriver.Chrome) -> None:
-    expect(page, "[data-key='row:queue']", "waiting in orders.*CPU per pod")
+    expect(page, "[data-key='row:queue']", "waiting in orders.*CPU/pod")
     time.sleep(20)  # until the CPU figures are those of the load
     save(page, "page-at-rest")
 
@@ -43,7 +44,7 @@ def take_pictures(page: webdriver.Chrome) -> None:
     subprocess.run([cluster, "node", "off", node], check=True)
     try:
         page.find_element(By.CSS_SELECTOR, "[data-key='row:database']").click()
-        expect(page, "[data-key='row:database']", "[!✕] ")
+        expect(page, "#notes", "PrimaryPromoted")
         save(page, "page-failover")
     finally:
         subprocess.run([cluster, "node", "on", node], check=True)
@@ -52,8 +53,9 @@ def take_pictures(page: webdriver.Chrome) -> None:
 
     subprocess.run([cluster, "zone", "off", "z2"], check=True)
     expect(page, "#verdict", "Zone z2 is down")
+    expect(page, "#verdict", "Not ready")
     time.sleep(8)  # until the rates are those of the outage
-    save(page, "page-zone-outage", height=900)
+    save(page, "page-zone-outage", height=860)
 
 
 # Services cannot be reached from the control plane's network, so each edge pod gets a visitor.
