@@ -4,6 +4,7 @@ namespace shop {
 namespace {
 
 constexpr std::string_view kNoSuchTable = "42P01";
+constexpr std::string_view kNoSuchColumn = "42703";  // in the tables of an earlier version
 
 // One transaction. The lock lets pods that begin together make the tables one after the other.
 std::string tables() {
@@ -28,6 +29,7 @@ CREATE TABLE IF NOT EXISTS outbox (
     key text PRIMARY KEY REFERENCES orders,
     free_at timestamptz NOT NULL DEFAULT now()
 );
+ALTER TABLE outbox ADD COLUMN IF NOT EXISTS request text NOT NULL DEFAULT '';
 CREATE TABLE IF NOT EXISTS sales (key text PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS wishes (key text PRIMARY KEY, product int NOT NULL);
 CREATE TABLE IF NOT EXISTS counters (name text PRIMARY KEY, count bigint NOT NULL);
@@ -47,7 +49,7 @@ std::string_view firstProducts() {
 
 Rows Database::run(const std::string& statement, const std::vector<std::string>& values) {
     Rows rows = postgres_.run(statement, values);
-    if (rows.state != kNoSuchTable) {
+    if (rows.state != kNoSuchTable && rows.state != kNoSuchColumn) {
         return rows;
     }
     const Rows made = postgres_.run(tables());

@@ -36,7 +36,18 @@ int serve(const shop::Options& options) {
                          .grace = options.grace,
                          .trouble = trouble},
                         std::move(routes));
+    // On a port of its own, which the public Service does not expose. It ends on the same signal.
+    std::optional<shop::Server> metrics;
+    std::jthread metricsThread;
+    if (options.metricsPort) {
+        metrics.emplace(shop::ServerOptions{.port = *options.metricsPort, .workers = 1},
+                        std::vector{shop.metricsRoute()});
+        metricsThread = std::jthread([&metrics] { metrics->run(); });
+    }
     std::cout << "shop " << options.version << " listens on port " << server.port() << std::endl;
+    if (metrics) {
+        std::cout << "shop serves metrics on port " << metrics->port() << std::endl;
+    }
     const std::size_t cutOff = server.run();
     if (cutOff > 0) {
         std::cout << "shop stopped: " << cutOff << " requests took longer than the grace of "
@@ -94,8 +105,11 @@ int main(int argc, char** argv) {
     try {
         return line.options.worker ? work(line.options) : serve(line.options);
     } catch (const std::system_error& error) {
-        std::cerr << "shop: cannot listen on port " << line.options.port << ": "
-                  << error.code().message() << ": choose another with --port or PORT\n";
+        const auto& metrics = line.options.metricsPort;
+        std::cerr << "shop: cannot listen on port " << line.options.port
+                  << (metrics ? " or " + std::to_string(*metrics) : "") << ": "
+                  << error.code().message() << ": choose another with --port or PORT"
+                  << (metrics ? ", --metrics-port or METRICS_PORT\n" : "\n");
         return 1;
     }
 }

@@ -100,6 +100,10 @@ CommandLine parse(int argc, const char* const* argv) {
         ->envname("PORT")
         ->check(CLI::Range(0, 65535))
         ->capture_default_str();
+    app.add_option("--metrics-port", line.options.metricsPort,
+                   "Port for Prometheus: /metrics has orders, revenue and active users")
+        ->envname("METRICS_PORT")
+        ->check(CLI::Range(0, 65535));
     app.add_option("--workers", line.options.workers, "Threads for slow requests, 1 to 64")
         ->envname("WORKERS")
         ->check(CLI::Range(1, 64))

@@ -29,6 +29,7 @@ struct Stores {
 
 struct Options {
     uint16_t port = 8080;  // 0: any free one
+    std::optional<uint16_t> metricsPort = {};
     std::size_t workers = 4;
     std::chrono::seconds grace{25};
     std::string zone;

@@ -3,17 +3,20 @@
 namespace shop {
 
 // No foreign key, join or transaction reaches from an order in its shard to its product.
-Orders::Outcome Orders::place(const Order& order) {
+Orders::Outcome Orders::place(const Order& order, const std::function<void(int64_t cents)>& onNew) {
     const auto product = std::to_string(order.product);
-    const Rows known = database_.run("SELECT FROM products WHERE id = $1", {product});
+    const Rows known = database_.run("SELECT cents FROM products WHERE id = $1", {product});
     if (!known.done() || known.values.empty()) {
         return known.done() ? Outcome::NoSuchProduct : Outcome::Lost;
     }
     const Rows rows = shardOf(order.key).run(
         "WITH placed AS (INSERT INTO orders (key, product, quantity, name) "
         "VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING RETURNING key) "
-        "INSERT INTO outbox (key) SELECT key FROM placed",
-        {order.key, product, std::to_string(order.quantity), order.name});
+        "INSERT INTO outbox (key, request) SELECT key, $5 FROM placed RETURNING key",
+        {order.key, product, std::to_string(order.quantity), order.name, order.request});
+    if (onNew && !rows.values.empty()) {
+        onNew(std::stoll(known.values[0][0]) * order.quantity);
+    }
     if (rows.state == "22021") {
         return Outcome::BadText;
     }
@@ -68,19 +71,19 @@ Orders::State Orders::state(const std::string& key) {
     return {.json = rows.values[0][0]};
 }
 
-std::vector<std::string> Orders::take() {
-    std::vector<std::string> keys;
+std::vector<Pending> Orders::take() {
+    std::vector<Pending> taken;
     for (int shard = 0; shard < shards_.count(); ++shard) {
         const Rows rows = shards_.at(shard).run(
             "UPDATE outbox SET free_at = now() + interval '20 seconds' WHERE key IN (SELECT key "
             "FROM outbox WHERE free_at <= now() AND " +
             shards_.condition(shard) +
-            " ORDER BY free_at LIMIT 20 FOR UPDATE SKIP LOCKED) RETURNING key");
+            " ORDER BY free_at LIMIT 20 FOR UPDATE SKIP LOCKED) RETURNING key, request");
         for (const auto& line : rows.values) {
-            keys.push_back(line[0]);
+            taken.push_back({.key = line[0], .request = line[1]});
         }
     }
-    return keys;
+    return taken;
 }
 
 void Orders::passedOn(const std::string& key) {

@@ -9,6 +9,8 @@
 // been passed on (see Outbox). Thread safety: any thread.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -22,6 +24,14 @@ struct Order {
     int product = 0;
     int quantity = 1;
     std::string name;
+    std::string request = {};  // the ID of the HTTP request that placed it
+};
+
+// An order that waits to be passed on.
+struct Pending {
+    std::string key;
+    std::string request = {};
+    bool operator==(const Pending&) const = default;
 };
 
 class Orders {
@@ -33,7 +43,8 @@ class Orders {
            int shards = 0)
         : database_(database), shards_(database, shardUrl, shards), handler_(std::move(handler)) {}
 
-    Outcome place(const Order& order);
+    // `onNew` gets the order's value, unless an order with its key was placed before.
+    Outcome place(const Order& order, const std::function<void(int64_t cents)>& onNew = nullptr);
     Outcome handle(const std::string& key);
 
     struct State {
@@ -42,9 +53,9 @@ class Orders {
     };
     State state(const std::string& key);
 
-    // Keys of orders that wait to be passed on. They are left to the caller for 20 s; then others
+    // Orders that wait to be passed on. They are left to the caller for 20 s; then others
     // get them too, as the caller may have died.
-    std::vector<std::string> take();
+    std::vector<Pending> take();
     void passedOn(const std::string& key);
 
   private:

@@ -44,20 +44,20 @@ void Outbox::pass(const std::stop_token& stop) {
         if (taken_.empty() || !passOne(taken_.back(), stop)) {
             return;
         }
-        orders_.passedOn(taken_.back());
+        orders_.passedOn(taken_.back().key);
         taken_.pop_back();
     }
 }
 
-bool Outbox::passOne(const std::string& key, const std::stop_token& stop) {
+bool Outbox::passOne(const Pending& order, const std::stop_token& stop) {
     if (options_.queue.empty()) {
         sleep(stop, options_.handling);
-        return orders_.handle(key) != Orders::Outcome::Lost;
+        return orders_.handle(order.key) != Orders::Outcome::Lost;
     }
     if (!queue_ || queue_->lost()) {
         queue_ = Queue::toPublish(options_.queue, kOrderQueue);
     }
-    if (!queue_ || !queue_->publish(key, stop)) {
+    if (!queue_ || !queue_->publish(order.key, stop, order.request)) {
         queue_ = nullptr;
         return false;
     }

@@ -39,13 +39,13 @@ class Outbox {
   private:
     void run(const std::stop_token& stop);
     void pass(const std::stop_token& stop);
-    bool passOne(const std::string& key, const std::stop_token& stop);
+    bool passOne(const Pending& order, const std::stop_token& stop);
     void sleep(const std::stop_token& stop, std::chrono::milliseconds time);
 
     Orders& orders_;
     const Options options_;
-    std::unique_ptr<Queue> queue_;    // the thread's own, as
-    std::vector<std::string> taken_;  // the keys that it has yet to pass on
+    std::unique_ptr<Queue> queue_;  // the thread's own, as
+    std::vector<Pending> taken_;    // the orders that it has yet to pass on
     std::mutex mutex_;
     std::condition_variable_any woken_;
     bool wake_ = false;

@@ -25,6 +25,7 @@ struct Request {
     std::string_view body = {};    // of a form: written like a query
     std::string_view accept = {};  // the headers of these names
     std::string_view cookie = {};
+    std::string_view id = {};  // X-Request-Id
 };
 
 struct Header {

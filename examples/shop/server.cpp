@@ -21,6 +21,8 @@
 #include <list>
 #include <system_error>
 
+#include "shop/json.h"
+#include "shop/request_log.h"
 #include "shop/trouble.h"
 
 namespace shop {
@@ -65,7 +67,8 @@ Request converted(const HttpRequest& request) {
             .query = mark == std::string_view::npos ? "" : target.substr(mark + 1),
             .body = request.body(),
             .accept = view(request[http::field::accept]),
-            .cookie = view(request[http::field::cookie])};
+            .cookie = view(request[http::field::cookie]),
+            .id = checkedRequestId(view(request["X-Request-Id"]))};
 }
 
 bool allows(const Route& route, http::verb method) {
@@ -186,6 +189,11 @@ class Server::Impl {
 
     asio::awaitable<HttpResponse> answer(const HttpRequest& request) {
         Response page = co_await find(request);
+        if (const Request logged = converted(request); !logged.id.empty()) {
+            logRequest(
+                logged.id, "request answered",
+                ",\"path\":" + quoted(logged.path) + ",\"status\":" + std::to_string(page.status));
+        }
         HttpResponse response(static_cast<http::status>(page.status), request.version());
         response.set(http::field::server, "shop");
         response.set(http::field::content_type, page.type);

@@ -108,6 +108,12 @@ std::vector<Route> Shop::routes() {
     };
 }
 
+Route Shop::metricsRoute() {
+    return {.path = "/metrics", .slow = true, .answer = [this](const Request&) {
+                return Response{.body = metrics_.text(visits_ ? visits_->active() : std::nullopt)};
+            }};
+}
+
 // {"missing":["queue"],"visit":{"count":3,"pods":["shop-web-abc12"],"orders":[]}}
 Response Shop::visit(const Request& request) {
     std::string body = "{\"missing\":" + missing_ + ",\"visit\":";
@@ -154,8 +160,9 @@ Response Shop::placeOrder(const Request& request) {
     const Order order{.key = key->empty() ? newKey() : *key,
                       .product = *product,
                       .quantity = *quantity,
-                      .name = *name};
-    switch (orders_->place(order)) {
+                      .name = *name,
+                      .request = std::string(request.id)};
+    switch (orders_->place(order, [this](int64_t cents) { metrics_.addOrder(cents); })) {
         case Orders::Outcome::Done:
             break;
         case Orders::Outcome::Lost:

@@ -13,6 +13,7 @@
 
 #include "shop/catalogue.h"
 #include "shop/database.h"
+#include "shop/metrics.h"
 #include "shop/options.h"
 #include "shop/orders.h"
 #include "shop/outbox.h"
@@ -28,6 +29,7 @@ class Shop {
     Shop(const Options& options, const std::string& hostname);
 
     std::vector<Route> routes();
+    Route metricsRoute();
 
   private:
     Response visit(const Request& request);
@@ -39,6 +41,7 @@ class Shop {
     const std::string hostname_;
     const std::string zone_;
     std::string missing_;  // JSON: the stores that there are none of
+    Metrics metrics_;
     std::unique_ptr<Database> database_;
     std::unique_ptr<Database> replica_;
     std::unique_ptr<Redis> cache_;

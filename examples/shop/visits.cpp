@@ -1,12 +1,19 @@
 #include "shop/visits.h"
 
 #include <algorithm>
+#include <ctime>
 #include <random>
 
 namespace shop {
 namespace {
 
 constexpr const char* kSessionSeconds = "1800";
+constexpr int64_t kActiveMinutes = 5;
+
+// A HyperLogLog for each minute, so that the memory does not grow with the number of users.
+std::string activeIn(int64_t minutesAgo) {
+    return "active:" + std::to_string(std::time(nullptr) / 60 - minutesAgo);
+}
 
 std::string about(const std::string& session) {
     return "session:" + session;
@@ -34,13 +41,16 @@ std::optional<Visit> Visits::enter(const std::string& session, const std::string
         }
     }
     const std::string& id = visit.session;
+    const auto active = activeIn(0);
     const auto replies = store_.run({{"INCR", about(id)},
                                      {"SADD", podsOf(id), pod},
                                      {"SMEMBERS", podsOf(id)},
                                      {"LRANGE", ordersOf(id), "0", "4"},
                                      {"EXPIRE", about(id), kSessionSeconds},
                                      {"EXPIRE", podsOf(id), kSessionSeconds},
-                                     {"EXPIRE", ordersOf(id), kSessionSeconds}});
+                                     {"EXPIRE", ordersOf(id), kSessionSeconds},
+                                     {"PFADD", active, id},
+                                     {"EXPIRE", active, std::to_string(kActiveMinutes * 60)}});
     if (!replies) {
         return std::nullopt;
     }
@@ -58,6 +68,15 @@ void Visits::remember(const std::string& session, const std::string& order) {
                     {"LTRIM", ordersOf(session), "0", "4"},
                     {"EXPIRE", ordersOf(session), kSessionSeconds}});
     }
+}
+
+std::optional<int64_t> Visits::active() {
+    Redis::Command count{"PFCOUNT"};
+    for (int64_t minutesAgo = 0; minutesAgo < kActiveMinutes; ++minutesAgo) {
+        count.push_back(activeIn(minutesAgo));
+    }
+    const auto replies = store_.run({count});
+    return replies ? std::optional(replies->front().number) : std::nullopt;
 }
 
 std::string newKey() {

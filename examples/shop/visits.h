@@ -32,6 +32,8 @@ class Visits {
     // `session`: what the visitor says it is; a new one begins when there is none of that name.
     std::optional<Visit> enter(const std::string& session, const std::string& pod);
     void remember(const std::string& session, const std::string& order);
+    // Sessions with a visit in the last five minutes; nothing: the store is lost.
+    std::optional<int64_t> active();
 
   private:
     Redis& store_;

@@ -5,8 +5,10 @@
 #include <thread>
 
 #include "shop/database.h"
+#include "shop/json.h"
 #include "shop/orders.h"
 #include "shop/outbox.h"
+#include "shop/request_log.h"
 #include "shop/stores/queue.h"
 #include "shop/visits.h"
 
@@ -23,6 +25,8 @@ void handle(Orders& orders, Queue& queue, const Message& message, const std::sto
             isKey(message.text) ? orders.handle(message.text) : Orders::Outcome::NoSuchOrder;
         if (outcome == Orders::Outcome::Done) {
             queue.finish(message);
+            logRequest(checkedRequestId(message.request), "order handled",
+                       ",\"key\":" + quoted(message.text));
             return;
         }
         if (outcome != Orders::Outcome::Lost) {

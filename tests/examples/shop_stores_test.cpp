@@ -95,6 +95,21 @@ TEST_F(ShopStores, AReplicaThatIsLostLeavesReadingToThePrimary) {
     EXPECT_EQ(catalogue.page()->from, "primary");
 }
 
+TEST_F(ShopStores, TheOutboxOfAnEarlierVersionGetsTheRequestId) {
+    shop::Database database(databaseUrl());
+    Orders orders(database, "pod-1");
+    ASSERT_TRUE(database.run("ALTER TABLE outbox DROP COLUMN request").done());
+    int64_t revenue = 0;
+    const shop::Order order{
+        .key = "0123456789", .product = 2, .quantity = 3, .name = "", .request = "request-1"};
+    for (int i = 0; i < 2; ++i) {
+        EXPECT_EQ(orders.place(order, [&](int64_t cents) { revenue += cents; }),
+                  Orders::Outcome::Done);
+    }
+    EXPECT_EQ(revenue, 3 * 7900) << "a repeated order counts once";
+    EXPECT_EQ(orders.take(), (std::vector<shop::Pending>{{"0123456789", "request-1"}}));
+}
+
 TEST_F(ShopStores, AnOrderIsWrittenOnceWithWhateverTextIsInIt) {
     shop::Database database(databaseUrl());
     Orders orders(database, "pod-1");
@@ -105,7 +120,7 @@ TEST_F(ShopStores, AnOrderIsWrittenOnceWithWhateverTextIsInIt) {
     const auto rows = database.run("SELECT name, quantity FROM orders");
     ASSERT_EQ(rows.values.size(), 1U) << rows.state;
     EXPECT_EQ(rows.values[0], (std::vector<std::string>{hostile, "3"}));
-    EXPECT_EQ(orders.take(), std::vector<std::string>{"0123456789"});
+    EXPECT_EQ(orders.take(), std::vector<shop::Pending>{{.key = "0123456789"}});
     EXPECT_EQ(orders.place({.key = "9876543210", .product = 99, .name = ""}),
               Orders::Outcome::NoSuchProduct);
     EXPECT_EQ(orders.place({.key = "9876543210", .product = 1, .name = "\xff"}),

@@ -126,11 +126,16 @@ std::unique_ptr<Queue> Queue::toConsume(const std::string& url, const std::strin
     return queue->accepted() ? std::move(queue) : nullptr;
 }
 
-bool Queue::publish(const std::string& text, const std::stop_token& stop) {
+bool Queue::publish(const std::string& text, const std::stop_token& stop,
+                    const std::string& request) {
     amqp_basic_properties_t properties{};
     properties._flags = AMQP_BASIC_DELIVERY_MODE_FLAG | AMQP_BASIC_MESSAGE_ID_FLAG;
     properties.delivery_mode = AMQP_DELIVERY_PERSISTENT;
     properties.message_id = bytes(text);
+    if (!request.empty()) {
+        properties._flags |= AMQP_BASIC_CORRELATION_ID_FLAG;
+        properties.correlation_id = bytes(request);
+    }
     // Mandatory: a message that no queue takes comes back instead of being confirmed and dropped.
     const int sent = amqp_basic_publish(connection_, kChannel, amqp_empty_bytes, bytes(name_), 1, 0,
                                         &properties, bytes(text));
@@ -167,6 +172,11 @@ std::optional<Message> Queue::next(milliseconds patience) {
     const amqp_bytes_t& body = envelope.message.body;
     Message message{.tag = envelope.delivery_tag,
                     .text = std::string(static_cast<const char*>(body.bytes), body.len)};
+    if (const auto& properties = envelope.message.properties;
+        (properties._flags & AMQP_BASIC_CORRELATION_ID_FLAG) != 0) {
+        message.request.assign(static_cast<const char*>(properties.correlation_id.bytes),
+                               properties.correlation_id.len);
+    }
     amqp_destroy_envelope(&envelope);
     return message;
 }

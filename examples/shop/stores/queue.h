@@ -28,6 +28,7 @@ namespace shop {
 struct Message {
     uint64_t tag = 0;
     std::string text;
+    std::string request = {};  // its correlation ID
 };
 
 class Queue {
@@ -42,7 +43,8 @@ class Queue {
     ~Queue();
 
     // True: the queue has it for good. False: perhaps, and this queue can be used no more.
-    bool publish(const std::string& text, const std::stop_token& stop);
+    bool publish(const std::string& text, const std::stop_token& stop,
+                 const std::string& request = "");
     // Nothing: none came in that time, or the connection is lost.
     std::optional<Message> next(std::chrono::milliseconds patience);
     void finish(const Message& message);
