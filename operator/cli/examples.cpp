@@ -71,6 +71,7 @@ const std::vector<Example>& examples() {
         {"run shop -- python manage.py shell", "a command in a new pod of the application", true},
         {"run shop -- bin/import < data.csv", "with standard input, and its exit code"},
         {"logs shop -f", "the logs of web, workers, migration and jobs", true},
+        {"logs shop --request 5f0c2a9e", "what each tier logged about one request"},
         {"logs shop --tier database --tail 20", "the last lines of each database member"},
         {"psql shop", "psql on the primary, as the superuser", true},
         {"psql shop --as-app -- -c 'table orders'", "one statement, as the application's user"},

@@ -288,6 +288,24 @@ TEST_F(RemoteVerbs, LogsAreMergedByTimeAndCannotSteerTheTerminal) {
     EXPECT_EQ(run({"logs", "shop", "-c", "other"}).exitCode, 1);
 }
 
+TEST_F(RemoteVerbs, LogsOfARequestAreFoundInWholeLogsFromTheEdgeOn) {
+    cluster_.answer(kPods, {podList({podNamed("a")})});
+    cluster_.answer(kPods + "/a/log", {{200,
+                                        "2026-01-01T10:00:01Z {\"requestId\":\"abc123\"}\n"
+                                        "2026-01-01T10:00:02Z id=abc1234\n"
+                                        "2026-01-01T10:00:03Z xabc123 and abc123\n"}});
+    auto result = run({"logs", "shop", "--request", "abc123"});
+    EXPECT_EQ(result.out, "[a] {\"requestId\":\"abc123\"}\n[a] xabc123 and abc123\n") << result.err;
+    EXPECT_THAT(targets(), AllOf(HasSubstr("jobs,cdn,loadBalancer)"), Not(HasSubstr("tailLines"))));
+    EXPECT_EQ(run({"logs", "shop", "--request", "abc123", "--tail", "7"}).exitCode, 0);
+    EXPECT_THAT(targets(), HasSubstr("tailLines=7"));
+
+    result = run({"logs", "shop", "--request", "other"});
+    EXPECT_EQ(result.exitCode, 1);
+    EXPECT_THAT(result.err, HasSubstr("monitoring.requestLogs"));
+    EXPECT_EQ(run({"logs", "shop", "--request", ""}).exitCode, 2);
+}
+
 TEST_F(RemoteVerbs, LogsFollowNewPodsAndRepeatNoLineAfterABreak) {
     const std::string first = "2026-01-01T10:00:01.1Z one\n";
     cluster_.answer(kPods, {podList({podNamed("a")}), podList({podNamed("a"), podNamed("b")})});

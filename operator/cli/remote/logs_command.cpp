@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cctype>
 #include <iostream>
 #include <map>
 #include <mutex>
@@ -49,7 +50,10 @@ struct LogLine {
 };
 
 std::string selectorOfLogs(const LogsFlags& flags) {
-    const Words programs{plan::kWebTier, plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier};
+    Words programs{plan::kWebTier, plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier};
+    if (!flags.request.empty()) {
+        programs.insert(programs.end(), {plan::kEdgeTier, plan::kBalancerTier});
+    }
     std::string list;
     for (const auto& tier : flags.tiers.empty() ? programs : flags.tiers) {
         list += (list.empty() ? "" : ",") + tier;
@@ -113,6 +117,22 @@ std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view li
     return base::parseTime(out.stamp, out.time) ? std::optional(out) : std::nullopt;
 }
 
+// As a whole word, so that an ID does not find the longer ones that contain it.
+bool isWanted(const LogLine& line, const LogsFlags& flags) {
+    const auto& id = flags.request;
+    const auto isWordAt = [&](size_t at) {
+        return at < line.text.size() &&
+               std::isalnum(static_cast<unsigned char>(line.text[at])) != 0;
+    };
+    for (size_t at = line.text.find(id); !id.empty() && at != std::string::npos;
+         at = line.text.find(id, at + 1)) {
+        if ((at == 0 || !isWordAt(at - 1)) && !isWordAt(at + id.size())) {
+            return true;
+        }
+    }
+    return id.empty();
+}
+
 void printLogLine(const Globals& globals, const LogLine& line) {
     if (globals.output == "text") {
         std::cout << "[" << line.source->label << "] " << line.text << "\n";
@@ -140,7 +160,7 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
         std::istringstream text(log.valueOr(""));
         base::WallTime latest;
         for (std::string raw; std::getline(text, raw);) {
-            if (auto line = parseLogLine(source, raw)) {
+            if (auto line = parseLogLine(source, raw); line && isWanted(*line, flags)) {
                 // The sort must not reorder the lines of one container.
                 line->time = latest = std::max(latest, line->time);
                 lines.push_back(std::move(*line));
@@ -151,14 +171,21 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
     for (const auto& line : lines) {
         printLogLine(globals, line);
     }
+    if (lines.empty() && !flags.request.empty()) {
+        return complain("no log line has the request ID " + base::dumpJson(flags.request) +
+                            ": edges and load balancers log requests with `monitoring.requestLogs: "
+                            "true`, and the logs of deleted pods are gone",
+                        kFailed);
+    }
     return outcome;
 }
 
 // Streams the log of one container on a thread, and resumes after the last line when asked again.
 class LogFollower {
   public:
-    LogFollower(const Globals& globals, const NamedApp& app, std::mutex& output, int tail)
-        : globals_(globals), app_(app), output_(output), tail_(tail) {}
+    LogFollower(const Globals& globals, const NamedApp& app, const LogsFlags& flags,
+                std::mutex& output, int tail)
+        : globals_(globals), app_(app), flags_(flags), output_(output), tail_(tail) {}
 
     bool isStreaming() const { return streaming_; }
     bool wasForbidden() const { return forbidden_; }
@@ -193,6 +220,9 @@ class LogFollower {
             return;
         }
         last_ = std::max(last_.value_or(line->time), line->time);
+        if (!isWanted(*line, flags_)) {
+            return;
+        }
         const std::lock_guard lock(output_);
         printLogLine(globals_, *line);
         std::cout << std::flush;
@@ -226,6 +256,7 @@ class LogFollower {
 
     const Globals& globals_;
     const NamedApp& app_;
+    const LogsFlags& flags_;
     std::mutex& output_;
     int tail_;
     std::optional<std::pair<int64_t, bool>> followed_;
@@ -245,7 +276,7 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
     for (int tail = flags.tail;; tail = -1) {
         for (const auto& source : sources) {
             auto& follower =
-                followers.try_emplace(source.key, globals, app, output, tail).first->second;
+                followers.try_emplace(source.key, globals, app, flags, output, tail).first->second;
             if (follower.wasForbidden()) {
                 return kFailed;
             }

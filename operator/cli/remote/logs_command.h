@@ -13,6 +13,7 @@ struct LogsFlags {
     std::string name;
     std::vector<std::string> tiers;  // empty: those that run the application's own programs
     std::string container;           // empty: all
+    std::string request;             // only lines with this request ID; empty: all
     int tail = 100;                  // lines of each container; -1: all
     bool follow = false;
     bool previous = false;

@@ -68,10 +68,22 @@ void declareLogs(CLI::App& app, CommandLine& line) {
         ->excludes(follow);
     command->add_option("-c,--container", flags->container, "only containers of this name")
         ->type_name("NAME");
-    command->add_option("--tail", flags->tail, "lines of each container; -1: all")
-        ->check(CLI::Range(-1, INT32_MAX).description(""))
+    auto* tail = command->add_option("--tail", flags->tail, "lines of each container; -1: all");
+    tail->check(CLI::Range(-1, INT32_MAX).description(""))
         ->type_name("LINES")
         ->capture_default_str();
+    command
+        ->add_option_function<std::string>(
+            "--request",
+            [&into = *flags, tail](const std::string& id) {
+                into.request = id;
+                into.tail = tail->empty() ? -1 : into.tail;
+            },
+            "only lines with this X-Request-Id, from the whole logs; adds edges and load balancers")
+        ->check([](const std::string& id) {
+            return std::string(id.empty() ? "give the value of the header X-Request-Id" : "");
+        })
+        ->type_name("ID");
     addOutput(*command, line.globals);
 }
 
