@@ -84,6 +84,12 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
            "metrics; default: no policies")
         ->check(checkPeers)
         ->type_name("JSON");
+    app.add_option_function<std::string>(
+           "--metrics-from",
+           [&exposure](const std::string& peers) { exposure.scrapers = *base::parseJson(peers); },
+           "NetworkPolicy peers that may read the metrics of databases, poolers, caches and queues")
+        ->check(checkPeers)
+        ->type_name("JSON");
     app.add_option(
            "--replicas", exposure.operatorReplicas,
            "number of operator replicas; a single one is reported as a single point of failure")

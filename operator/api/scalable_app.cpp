@@ -193,6 +193,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
+    readMonitoring(spec, out.monitoring);
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     spec.rule(out.hasLoadBalancerTier() || !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "

@@ -22,6 +22,7 @@
 #include "api/containers.h"
 #include "api/database.h"
 #include "api/geo.h"
+#include "api/monitoring.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
 #include "api/tasks.h"
@@ -109,6 +110,7 @@ struct ScalableApp {
     std::vector<Worker> workers;
     std::optional<Migration> migration;
     std::vector<Job> jobs;
+    Monitoring monitoring;
 
     // A tier of its own, in front of the web tier.
     bool hasLoadBalancerTier() const {

@@ -13,6 +13,7 @@
 #include "cli/shards_view.h"
 #include "cli/steps.h"
 #include "plan/adoption.h"
+#include "plan/common/exporter.h"
 #include "plan/common/network_policy.h"
 #include "plan/database/names.h"
 #include "plan/default_images.h"
@@ -62,9 +63,13 @@ int printObjects(const std::vector<Manifest>& apps, const std::string& output) {
 // --- the difference to a cluster
 
 std::string patroniImageIn(const base::Json& statefulSet) {
-    for (const auto& container : base::arrayAt(statefulSet, "/spec/template/spec/initContainers")) {
-        if (base::textAt(container, "/name") == plan::kInstallContainer) {
-            return base::textAt(container, "/image");
+    for (const auto& [list, name] : {std::pair{"initContainers", plan::kInstallContainer},
+                                     std::pair{"containers", plan::kExporterContainer}}) {
+        for (const auto& container :
+             base::arrayAt(statefulSet, std::string("/spec/template/spec/") + list)) {
+            if (base::textAt(container, "/name") == name) {
+                return base::textAt(container, "/image");
+            }
         }
     }
     return "";
@@ -74,6 +79,7 @@ std::string patroniImageIn(const base::Json& statefulSet) {
 reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children) {
     reconcile::ExposureSettings out;
     out.metricsReaders = plan::metricsReadersSeen(children);
+    out.scrapers = plan::scrapersSeen(children);
     for (const auto& child : children) {
         auto text = [&](const char* pointer) {
             return base::stringAt(child, pointer).value_or("");

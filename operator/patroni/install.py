@@ -9,4 +9,6 @@ for part in ("bin", "lib"):
     target = os.path.join(sys.argv[1], part)
     if os.path.lexists(target):
         shutil.rmtree(target)
-    shutil.copytree(os.path.join(here, part), target, symlinks=True, copy_function=shutil.copy)
+    # The exporters run from this image, in a container of their own.
+    shutil.copytree(os.path.join(here, part), target, symlinks=True, copy_function=shutil.copy,
+                    ignore=shutil.ignore_patterns("prometheus-*-exporter"))

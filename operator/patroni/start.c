@@ -3,7 +3,7 @@
  *
  *     ROOT/bin/patroni patroni.yml      as process 1 it also ends zombies and passes signals on
  *     ROOT/bin/python3 ...              what Patroni starts for itself
- *     ROOT/bin/pgbackrest ...           also pgbouncer and openssl: they have newer libraries, in ROOT/lib/tools
+ *     ROOT/bin/pgbackrest ...           also pgbouncer, openssl and the exporters: they have newer libraries, in ROOT/lib/tools
  *
  * All are this one static program. ROOT is where it lies, so it may be mounted anywhere. */
 #define _GNU_SOURCE
@@ -108,7 +108,8 @@ int main(int count, char **words) {
     int is_patroni = strcmp(name, "python3") != 0;
     find_root();
     hide_preload();
-    if (!strcmp(name, "pgbackrest") || !strcmp(name, "pgbouncer") || !strcmp(name, "openssl")) run_tool(name, count, words);
+    if (!strcmp(name, "pgbackrest") || !strcmp(name, "pgbouncer") || !strcmp(name, "openssl") || strstr(name, "-exporter"))
+        run_tool(name, count, words);
     if (getpid() == 1) {
         sigset_t all, before;
         sigfillset(&all);

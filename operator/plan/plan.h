@@ -45,6 +45,8 @@ struct Environment {
     std::string patroniImage = {};  // databases get Patroni from it; empty: the usual one
     // Null: proxies get no NetworkPolicy. Else they do, and these peers may read their metrics.
     base::Json metricsReaders = nullptr;
+    // Peers that may read the metrics of databases, poolers, caches and queues.
+    base::Json scrapers = base::Json::array();
 };
 
 // The operator's own log-in at a pod. Its password is derived where it is used: no plan holds one.

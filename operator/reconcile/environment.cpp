@@ -72,6 +72,7 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
     out.operatorNamespace = settings_.operatorNamespace;
     out.patroniImage = settings_.patroniImage;
     out.metricsReaders = settings_.metricsReaders;
+    out.scrapers = settings_.scrapers;
     out.ingressClass = settings_.ingressClass;
     out.sharedGateway = settings_.sharedGateway;
     if (plan::concernsGateway(app, object)) {

@@ -36,6 +36,7 @@ struct ExposureSettings {
     std::string imageRegistry = {};  // of images that nobody named; empty: the nodes know
     std::map<std::string, std::string> defaultImages = {};  // by tier: instead of the built-in ones
     base::Json metricsReaders = nullptr;                    // as in plan::Environment
+    base::Json scrapers = base::Json::array();              // likewise
 };
 
 // Whether what the cluster has or lacks decides about the app as it is; `object` as in look().

@@ -1,6 +1,6 @@
 sa_test(plan_test
         SOURCES balancer.cpp cdn_test.cpp edge.cpp exposure_test.cpp families_test.cpp dns_stub.cpp haproxy_behaviour_test.cpp
-                haproxy_dns_test.cpp haproxy_edge_test.cpp haproxy_figures_test.cpp haproxy_loss_test.cpp haproxy_pods_test.cpp haproxy_regions_test.cpp haproxy_retry_test.cpp haproxy_test.cpp http2_test.cpp load_balancer_test.cpp lost_zones_test.cpp nginx_disk_test.cpp nginx_test.cpp objects.cpp overhead_figures_test.cpp own_port.cpp patience_test.cpp plan_test.cpp proxies_test.cpp resizing.cpp
+                haproxy_dns_test.cpp haproxy_edge_test.cpp haproxy_figures_test.cpp haproxy_loss_test.cpp haproxy_pods_test.cpp haproxy_regions_test.cpp haproxy_retry_test.cpp haproxy_test.cpp http2_test.cpp load_balancer_test.cpp lost_zones_test.cpp monitoring_test.cpp nginx_disk_test.cpp nginx_test.cpp objects.cpp overhead_figures_test.cpp own_port.cpp patience_test.cpp plan_test.cpp proxies_test.cpp resizing.cpp
                 shares_test.cpp simulation.cpp stage_test.cpp steps_test.cpp strategic_merge_test.cpp waiting_test.cpp web_resize_test.cpp zones_test.cpp
                 ../e2e/support/process.cpp autoscaling_test.cpp
         LINK sa_plan sa_cli spec_fields http_stub crowd)

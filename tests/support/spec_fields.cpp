@@ -157,6 +157,7 @@ const std::map<std::string, Json>& companions() {
         {"geo.service", kFollowing},
         {"geo.service.nodePort", {{"type", "NodePort"}}},
         {"geo.service.sourceRanges", {{"type", "LoadBalancer"}}},
+        {"monitoring", {{"cache", {{"highlyAvailable", false}}}, {"loadBalancer", {{"algorithm", "RoundRobin"}}}}},
         {"workers", {{"queue", kQueues}, {"cache", Json::object()}}},
         {"workers[].scaling", {{"queue", "a"}}},
         {"workers[].health.path", kChecked},

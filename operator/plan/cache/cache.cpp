@@ -9,6 +9,7 @@
 #include "plan/cache/sets.h"
 #include "plan/cache/state.h"
 #include "plan/common/children.h"
+#include "plan/common/exporter.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
@@ -92,7 +93,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         }
         auto set = scaleStep(asked, observed);
         auto addresses = addressesOf(set, observed);
-        auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed));
+        auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed),
+                            newestBundleImage(observed));
         if (!pod) {
             out.problem = invalidPatch(pod.error().message);
             return out;
@@ -119,8 +121,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         }
     }
     // First, so that no member is created when the policy cannot be.
-    out.objects.insert(out.objects.begin(), closedTo(app, app.name + "-cache", kCacheTier, open,
-                                                     observed.environment.operatorNamespace));
+    out.objects.insert(out.objects.begin(),
+                       closedTo(app, app.name + "-cache", kCacheTier, open, observed.environment));
     return out;
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/quantity.h"
 #include "plan/cache/embedded.h"
+#include "plan/common/exporter.h"
 #include "plan/common/names.h"
 #include "plan/default_images.h"
 #include "plan/pod/pod_template.h"
@@ -188,12 +189,18 @@ Json sentinel(const ScalableApp& app, const Json& env) {
     return out;
 }
 
+// A login that may run INFO, and that a rotation does not change.
+Json infoLogin(const CacheSet& set, bool separateLogins, const char* user, const char* password) {
+    return Json::array({variable(user, separateLogins ? "replication" : "default"),
+                        separateLogins ? secretVariable(password, loginsSecret(set), "replication")
+                                       : secretVariable(password, set.secret, "password")});
+}
+
 Json proxy(const ScalableApp& app, const CacheSet& set, const Json& env, bool separateLogins) {
     Json out = container("proxy", proxyImage(app), env);
-    out["env"].push_back(variable("CHECK_USER", separateLogins ? "replication" : "default"));
-    out["env"].push_back(separateLogins
-                             ? secretVariable("CHECK_PASSWORD", loginsSecret(set), "replication")
-                             : secretVariable("CHECK_PASSWORD", set.secret, "password"));
+    for (const auto& one : infoLogin(set, separateLogins, "CHECK_USER", "CHECK_PASSWORD")) {
+        out["env"].push_back(one);
+    }
     out["env"].push_back(variable(
         "CHECK_TIMEOUT", std::to_string(app.cache->failoverAfterSeconds * 1000 / 3) + "ms"));
     out["command"] = {"haproxy", "-db", "-f", std::string(kScripts) + "/haproxy.cfg"};
@@ -207,7 +214,8 @@ Json proxy(const ScalableApp& app, const CacheSet& set, const Json& env, bool se
 }  // namespace
 
 base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
-                            const std::vector<std::string>& addresses, bool separateLogins) {
+                            const std::vector<std::string>& addresses, bool separateLogins,
+                            const std::string& exporterImage) {
     auto files = filesOf(set);
     auto env = environment(app, set, addresses);
     auto serverEnv = serverEnvironment(app, set, env, separateLogins);
@@ -227,6 +235,11 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
     if (set.members > 1) {
         out["spec"]["containers"].push_back(sentinel(app, serverEnv));
         out["spec"]["containers"].push_back(proxy(app, set, env, separateLogins));
+    }
+    if (app.monitoring.exporters) {
+        out["spec"]["containers"].push_back(exporterContainer(
+            "redis", exporterImage,
+            {.env = infoLogin(set, separateLogins, "REDIS_USER", "REDIS_PASSWORD")}));
     }
     if (!set.persistent) {
         out["spec"]["volumes"].push_back({{"name", "data"}, {"emptyDir", Json::object()}});
@@ -252,6 +265,7 @@ Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
     if (set.members > 1) {
         out["proxyImage"] = proxyImage(app);
     }
+    addExporterInput(app, out);
     return out;
 }
 

@@ -16,7 +16,8 @@ namespace plan {
 
 // Fails if `overrides.podTemplatePatch` does not apply.
 base::Result<base::Json> cachePod(const api::ScalableApp& app, const CacheSet& set,
-                                  const std::vector<std::string>& addresses, bool separateLogins);
+                                  const std::vector<std::string>& addresses, bool separateLogins,
+                                  const std::string& exporterImage);
 
 // The values of the spec and the cluster that shape the pod (kept_template.h).
 base::Json cachePodInputs(const api::ScalableApp& app, const CacheSet& set,

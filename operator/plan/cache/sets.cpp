@@ -168,7 +168,9 @@ std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& obser
         for (const auto* child : childrenOf(set, observed)) {
             auto address = base::textAt(*child, "/status/podIP");
             // A set of one has no proxy to ask.
-            bool asks = base::arrayAt(*child, "/spec/containers").size() > 1;
+            bool asks = std::ranges::any_of(
+                base::arrayAt(*child, "/spec/containers"),
+                [](const Json& container) { return base::viewAt(container, "/name") == "proxy"; });
             if (base::textAt(*child, "/kind") == "Pod" && !address.empty() && asks &&
                 base::at(*child, "/metadata/deletionTimestamp") == nullptr) {
                 out.push_back({.id = pollId(base::textAt(*child, "/metadata/name")),

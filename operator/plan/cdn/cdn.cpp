@@ -48,6 +48,7 @@ std::string configOf(const ScalableApp& app) {
                         .idleSeconds = idleSeconds(app),
                         .behindController = exposure == api::Exposure::Ingress ||
                                             exposure == api::Exposure::Gateway,
+                        .requestLogs = app.monitoring.requestLogs,
                         .cdn = *app.cdn});
 }
 

@@ -175,7 +175,7 @@ std::string listenOn(int64_t port) {
 
 std::string publicServer(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    std::string out = "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(cdn) +
+    std::string out = "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) +
                       "        keepalive_requests 100000;\n"
                       "        keepalive_timeout " +
                       number(model.idleSeconds) +
@@ -193,8 +193,8 @@ std::string publicServer(const NginxModel& model) {
     }
     // By the second one comes what turned out to be one visitor's, or no question for an answer.
     for (const char* location : {"/", "@whole"}) {
-        out +=
-            std::string("        location ") + location + " {\n" + nginx::passed() + "        }\n";
+        out += std::string("        location ") + location + " {\n" + nginx::passed(model) +
+               "        }\n";
     }
     return out + "    }\n";
 }
@@ -305,7 +305,8 @@ int64_t spareMiB(const api::Cdn& cdn) {
 std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = headOf(model) + "http {\n" + commonPart(model) + commonMaps() +
-                      visitorMaps(model.behindController) + nginx::keptMaps(cdn);
+                      nginx::requestLogFormat(model) + visitorMaps(model.behindController) +
+                      nginx::keptMaps(cdn);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }

@@ -51,6 +51,7 @@ struct NginxModel {
     int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
     // An Ingress or Gateway controller is the client, and its headers describe the visitor.
     bool behindController = false;
+    bool requestLogs = false;
     api::Cdn cdn = {};
 };
 

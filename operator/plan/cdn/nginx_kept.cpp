@@ -216,8 +216,9 @@ std::set<std::string> ambiguousHeaders(const std::vector<api::CdnPath>& paths) {
 }
 
 // What the origin is told of a request whose answer is for all who send the same key.
-std::string asked(const api::CacheKey& key, const std::set<std::string>& ambiguous) {
-    std::string out = forwarded() +
+std::string asked(const NginxModel& model, const api::CacheKey& key,
+                  const std::set<std::string>& ambiguous) {
+    std::string out = forwarded(model) +
                       "            proxy_set_header Upgrade \"\";\n"
                       "            proxy_set_header Connection close;\n"
                       "            proxy_set_header X-Edge-Cache $upstream_cache_status;\n";
@@ -255,7 +256,8 @@ bool asksAsAll(const api::CacheKey& key) {
 }
 
 // lockSeconds 0: nobody waits.
-std::string keptRules(const api::CdnPath& path, const std::string& index, int64_t lockSeconds) {
+std::string keptRules(const NginxModel& model, const api::CdnPath& path, const std::string& index,
+                      int64_t lockSeconds) {
     std::string patience = number(lockSeconds) + "s;\n";
     std::string out =
         "            proxy_cache edge;\n"
@@ -268,9 +270,10 @@ std::string keptRules(const api::CdnPath& path, const std::string& index, int64_
                                   "            proxy_cache_lock_age " + patience;
     if (!asksAsAll(path.cacheKey)) {
         // In place of those of all rules.
-        out += asked(path.cacheKey, ambiguousHeaders({path}));
+        out += asked(model, path.cacheKey, ambiguousHeaders({path}));
     }
-    return out + "            add_header Cache-Control $edge_client_" + index +
+    return out + requestIdHeader(model) + "            add_header Cache-Control $edge_client_" +
+           index +
            " always;\n"
            "            add_header X-Cache $edge_cache always;\n"
            "            proxy_pass http://path-" +
@@ -283,7 +286,8 @@ std::string handOver(const std::string& condition) {
 
 }  // namespace
 
-std::string keptCommon(const api::Cdn& cdn) {
+std::string keptCommon(const NginxModel& model) {
+    const auto& cdn = model.cdn;
     // nginx counts uses up to 1,023 and then from 0, and one below the least waits for nobody.
     return std::string("            root ") + kEdgeEpochFolder +
            "/..data;\n"
@@ -302,8 +306,8 @@ std::string keptCommon(const api::Cdn& cdn) {
            "            proxy_intercept_errors on;\n"
            "            recursive_error_pages on;\n"
            "            error_page 461 = @whole;\n" +
-           asked({}, ambiguousHeaders(cdn.paths)) + tally("hit", "edge_hit") +
-           tally("stale", "edge_stale") + tally("miss", "edge_miss");
+           asked(model, {}, ambiguousHeaders(cdn.paths)) + requestLog(model) +
+           tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss");
 }
 
 // One visitor's miss is fetched, and the others wait for it as long as an origin may take: it is a
@@ -315,7 +319,7 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index) {
     std::string begin = "        location ~ " + path.pattern() + " {\n";
     if (path.ttlSeconds == 0) {
-        return begin + passed() + "        }\n";
+        return begin + passed(model) + "        }\n";
     }
     return begin + "            error_page 418 = @unkept-" + index +
            ";\n"
@@ -335,13 +339,13 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
            "            if ($edge_marked) {\n"
            "                return 418;\n"
            "            }\n" +
-           keptRules(path, index, model.originSeconds) +
+           keptRules(model, path, index, model.originSeconds) +
            "        }\n"
            "        location @unkept-" +
-           index + " {\n" + keptRules(path, index, kShortLockSeconds) +
+           index + " {\n" + keptRules(model, path, index, kShortLockSeconds) +
            "        }\n"
            "        location @own-" +
-           index + " {\n" + keptRules(path, index, 0) + "        }\n";
+           index + " {\n" + keptRules(model, path, index, 0) + "        }\n";
 }
 
 // The grace of an answer ends for connections that break only, not for errors that are answered:

@@ -38,15 +38,49 @@ std::string tally(const char* name, const char* condition) {
     return out + (*condition == '\0' ? "" : std::string(" if=$") + condition) + ";\n";
 }
 
-std::string forwarded() {
-    return "            proxy_set_header Host $edge_host;\n"
+std::string requestLogFormat(const NginxModel& model) {
+    if (!model.requestLogs) {
+        return "";
+    }
+    // The query is left out, because it may hold a token.
+    return R"(    map $http_x_request_id $edge_request_id {
+        "~^[A-Za-z0-9._-]{8,64}$" $http_x_request_id;
+        default $request_id;
+    }
+    map $status $edge_status {
+        "~^0" 0;
+        default $status;
+    }
+    log_format request escape=json '{"time":"$time_iso8601","requestId":"$edge_request_id",'
+        '"method":"$request_method","path":"$edge_path","status":$edge_status,'
+        '"bytes":$bytes_sent,"seconds":$request_time,"cache":"$edge_cache"}';
+)";
+}
+
+std::string requestLog(const NginxModel& model) {
+    // The origin's copy of the header would be cached with the first request's ID.
+    return model.requestLogs ? "            access_log /dev/stdout request;\n"
+                               "            proxy_hide_header X-Request-Id;\n"
+                             : "";
+}
+
+std::string requestIdHeader(const NginxModel& model) {
+    return model.requestLogs ? "            add_header X-Request-Id $edge_request_id always;\n"
+                             : "";
+}
+
+std::string forwarded(const NginxModel& model) {
+    const std::string requestId =
+        model.requestLogs ? "            proxy_set_header X-Request-Id $edge_request_id;\n" : "";
+    return requestId +
+           "            proxy_set_header Host $edge_host;\n"
            "            proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;\n"
            "            proxy_set_header X-Forwarded-Host $edge_asked_host;\n"
            "            proxy_set_header X-Real-IP $edge_visitor;\n";
 }
 
-std::string passed() {
-    return forwarded() +
+std::string passed(const NginxModel& model) {
+    return forwarded(model) + requestLog(model) + requestIdHeader(model) +
            "            proxy_set_header Upgrade $http_upgrade;\n"
            "            proxy_set_header Connection $edge_connection;\n"
            "            proxy_buffering off;\n"

@@ -26,15 +26,21 @@ std::string inner(const std::string& name, const std::string& body);
 // Counts the request where `condition` names a variable that is set; empty: always.
 std::string tally(const char* name, const char* condition);
 // Who asked, for whom is asked.
-std::string forwarded();
+std::string forwarded(const NginxModel& model);
 // Hands a request and its answer on as they are, and keeps nothing.
-std::string passed();
+std::string passed(const NginxModel& model);
+
+// With `requestLogs`, else empty. nginx inherits no directive into a block that has one of the same
+// name, so each goes where the others of its name are.
+std::string requestLogFormat(const NginxModel& model);
+std::string requestLog(const NginxModel& model);       // beside access_log and proxy_hide_header
+std::string requestIdHeader(const NginxModel& model);  // beside add_header
 
 // The rules of what is kept: what makes another answer, for how long, for whom.
 std::string keptMaps(const api::Cdn& cdn);
 std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::string& index);
 // What all rules share: it is inherited, so that a long list of them stays short.
-std::string keptCommon(const api::Cdn& cdn);
+std::string keptCommon(const NginxModel& model);
 std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index);
 // The server that fetches for a rule.

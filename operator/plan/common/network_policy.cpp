@@ -1,6 +1,7 @@
 #include "plan/common/network_policy.h"
 
 #include "api/labels.h"
+#include "plan/common/exporter.h"
 #include "plan/common/names.h"
 
 namespace plan {
@@ -64,15 +65,33 @@ std::string operatorNamespaceIn(const Json& policy) {
 }
 
 Json closedTo(const ScalableApp& app, const std::string& name, const std::string& tier,
-              const AllowedPorts& ports, const std::string& operatorNamespace) {
+              const AllowedPorts& ports, const Environment& environment) {
     std::vector<Opening> openings{
         {.from = podsWith(selectorFor(app, tier))},
         {.ports = ports.application, .from = podsWith({{api::kAppLabel, app.name}})}};
     if (!ports.operator_.empty()) {
-        openings.push_back({.ports = ports.operator_, .from = operatorPods(operatorNamespace)});
+        openings.push_back(
+            {.ports = ports.operator_, .from = operatorPods(environment.operatorNamespace)});
     }
     openings.insert(openings.end(), ports.further.begin(), ports.further.end());
+    // An empty list of peers would admit everybody.
+    if (!environment.scrapers.empty()) {
+        openings.push_back({.ports = ports.metrics, .from = environment.scrapers});
+        openings.back().ports.push_back(kExporterPort);
+    }
     return openOnly(app, name, tier, openings);
+}
+
+Json scrapersSeen(const std::vector<Json>& children) {
+    for (const auto& child : children) {
+        for (const auto& rule : base::arrayAt(child, "/spec/ingress")) {
+            const auto& ports = base::arrayAt(rule, "/ports");
+            if (!ports.empty() && base::intAt(ports.back(), "/port") == kExporterPort) {
+                return base::arrayAt(rule, "/from");
+            }
+        }
+    }
+    return Json::array();
 }
 
 }  // namespace plan

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/common/children.h"
+#include "plan/common/exporter.h"
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
@@ -138,6 +139,9 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
         addVolume({{"name", "patroni"}, {"emptyDir", Json::object()}}, "/patroni", true, out);
     }
     mountSecrets(pod.secrets, out);
+    if (!pod.sidecar.is_null()) {
+        out["spec"]["containers"].push_back(pod.sidecar);
+    }
     return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.database->overrides),
                          pod.labels);
 }

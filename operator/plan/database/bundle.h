@@ -69,6 +69,7 @@ struct BundlePod {
     std::vector<SecretMount> secrets = {};
     base::Json containerFields = base::Json::object();
     base::Json podFields = base::Json::object();  // of its spec; `volumes` are added
+    base::Json sidecar = nullptr;
     api::Overrides overrides = {};
 };
 

@@ -172,7 +172,8 @@ SecretIntent databaseAuthority(const ScalableApp& app) {
 }
 
 Json databasePolicy(const ScalableApp& app, const Observed& observed) {
-    AllowedPorts ports{.application = {kPostgresPort}, .operator_ = {kPatroniPort}};
+    AllowedPorts ports{
+        .application = {kPostgresPort}, .operator_ = {kPatroniPort}, .metrics = {kPatroniPort}};
     if (app.database->backup) {
         ports.further.push_back({.ports = {kPatroniPort, kPgBackRestPort},
                                  .from = podsWith(selectorFor(app, backupTierOf(app)))});
@@ -183,8 +184,7 @@ Json databasePolicy(const ScalableApp& app, const Observed& observed) {
         ports.further.push_back(
             {.ports = {kPatroniPort}, .from = podsWith(selectorFor(app, kBalancerTier))});
     }
-    return closedTo(app, databaseName(app), memberTier(app), ports,
-                    observed.environment.operatorNamespace);
+    return closedTo(app, databaseName(app), memberTier(app), ports, observed.environment);
 }
 
 }  // namespace plan

@@ -1,8 +1,8 @@
 #include "plan/database/pods.h"
 
-#include "base/version.h"
 #include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
+#include "plan/common/exporter.h"
 #include "plan/common/names.h"
 #include "plan/database/bundle.h"
 #include "plan/database/patroni.h"
@@ -294,12 +294,8 @@ Json memberInputs(const ScalableApp& app) {
     if (database.restore) {
         out["restore"] = restoreSettings(app);
     }
+    addExporterInput(app, out);
     return out;
-}
-
-std::string newestBundleImage(const Observed& observed) {
-    const auto& image = observed.environment.patroniImage;
-    return image.empty() ? "scalableapp-patroni:" + base::version() : image;
 }
 
 // With the resources of the pod's program it adds nothing to those of the pod, and one field is
@@ -366,6 +362,10 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
               {"volumes", volumes(app)}};
     if (auto zones = zonesOf(app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
+    }
+    if (app.monitoring.exporters) {
+        spec["containers"].push_back(exporterContainer(
+            "postgres", newestBundleImage(observed), {.volume = "run", .path = kSocketDirectory}));
     }
     Json annotations{{kSettingsAnnotation, settingsFile(app, ran ? present : nullptr)}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},

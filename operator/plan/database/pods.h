@@ -34,8 +34,6 @@ api::ScalableApp withMemberImage(api::ScalableApp app, const std::string& image)
 // What shapes the template apart from the operator's code (stateful/kept_template.h).
 base::Json memberInputs(const api::ScalableApp& app);
 
-std::string newestBundleImage(const Observed& observed);
-
 // The init container that copies the bundle into the volume `patroni`.
 base::Json installContainer(const std::string& image, const base::Json& resources);
 

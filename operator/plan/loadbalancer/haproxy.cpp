@@ -7,7 +7,9 @@
 #include <numeric>
 
 #include "plan/common/edge_key.h"
+#include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
+#include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy_breaker.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
@@ -266,8 +268,9 @@ std::string addressRules(AddressFrom from) {
 
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
-    std::string out = "frontend public\n" + bindOf(kBalancerPort) + kStrictHeaderNames +
-                      addressRules(model.addressFrom) +
+    std::string out = "frontend public\n" + bindOf(kBalancerPort) +
+                      (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
+                      kStrictHeaderNames + addressRules(model.addressFrom) +
                       (model.forwarding ? forwardingRules(*model.forwarding) : "");
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,

@@ -61,6 +61,7 @@ struct HaproxyModel {
     int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
     AddressFrom addressFrom = AddressFrom::Connection;
     std::optional<Forwarding> forwarding = {};
+    bool requestLogs = false;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

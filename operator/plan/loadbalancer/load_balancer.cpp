@@ -136,7 +136,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, AddressF
                        .resilience = app.resilience,
                        .idleSeconds = idleSeconds(app),
                        .addressFrom = address,
-                       .forwarding = forwardingOf(app)};
+                       .forwarding = forwardingOf(app),
+                       .requestLogs = app.monitoring.requestLogs};
     for (const auto& [zone, most] : served) {
         model.pools.push_back(poolOf(app, zone, most));
     }

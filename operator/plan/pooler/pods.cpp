@@ -1,6 +1,7 @@
 #include "plan/pooler/pods.h"
 
 #include "plan/common/children.h"
+#include "plan/common/exporter.h"
 #include "plan/common/names.h"
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
@@ -50,6 +51,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (api::hasRegions(app.geo)) {
         secrets.push_back(regionsMount(app));
     }
+    const Json exporter = exporterContainer("pgbouncer", newestBundleImage(observed),
+                                            {.volume = "tmp", .path = "/tmp"});
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
                                .image = bundleImage(app, observed),
                                .container = "pgbouncer",
@@ -62,6 +65,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                               kProxyDrainSeconds + kTransactionGraceSeconds},
                                              {"topologySpreadConstraints",
                                               spreadOver({kZoneDomain, kNodeDomain}, selector)}},
+                               .sidecar = app.monitoring.exporters ? exporter : Json(),
                                .overrides = pooler.overrides});
     if (!pod) {
         return pod;
@@ -83,6 +87,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;
     }
+    addExporterInput(app, inputs);
     const auto* running = findChild(observed, "Deployment", poolerName(app));
     return withKeptTemplate(std::move(out), running, inputs);
 }

@@ -80,7 +80,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         closedTo(
             app, name, kPoolerTier,
             {.application = {kPostgresPort}, .operator_ = {kPatroniPort}, .further = {members}},
-            observed.environment.operatorNamespace),
+            observed.environment),
         memberBudget(app, {.tier = kPoolerTier, .id = "", .name = name, .binding = ""}, name),
         std::move(deployment).value()};
     out.scales.push_back({"apps/v1", "Deployment", app.namespace_, name, pooler.replicas});

@@ -86,10 +86,11 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(brokerService(app, i));
     }
     out.objects.push_back(memberBudget(app, set, set.name));
-    out.objects.push_back(closedTo(
-        app, brokerName(app), kQueueTier,
-        {.application = {kAmqpPort}, .operator_ = {kBrokerManagementPort, kBrokerMetricsPort}},
-        observed.environment.operatorNamespace));
+    out.objects.push_back(closedTo(app, brokerName(app), kQueueTier,
+                                   {.application = {kAmqpPort},
+                                    .operator_ = {kBrokerManagementPort, kBrokerMetricsPort},
+                                    .metrics = {kBrokerMetricsPort}},
+                                   observed.environment));
     out.objects.push_back(brokersOf(app, set, view, std::move(pod).value()));
     out.replaced = stuckBrokers(view, observed);
     growVolumes(set, view, observed, out);

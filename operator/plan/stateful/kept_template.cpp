@@ -60,7 +60,8 @@ Json overridesAsInput(const api::Overrides& overrides) {
 bool changedSinceFirstRelease(const Json& set, const Json& running, const Json& inputs) {
     const std::string server = "/spec/template/spec/containers/0";
     if (base::textAt(set, server + "/image") != base::textAt(running, server + "/image") ||
-        inputs.contains("overrides") || inputs.contains("parameters")) {
+        inputs.contains("overrides") || inputs.contains("parameters") ||
+        inputs.contains("exporter")) {
         return true;
     }
     if (inputs.contains("replicas") &&

@@ -1,0 +1,75 @@
+"""python3 -m exporter postgres|pgbouncer|redis: the program of the sidecar `exporter`.
+
+The Prometheus community's exporter listens on loopback, and only its /metrics is passed on. Its other paths connect to an address
+that the caller chooses, with the exporter's login. It is restarted here, because a container that ends makes its pod not ready."""
+import contextlib
+import http.client
+import http.server
+import logging
+import os
+import subprocess
+import sys
+import threading
+import time
+
+import paths
+
+PORT, OWN_PORT = 9187, 9188
+TIMEOUT_SECONDS = 20
+RESTART_AFTER_SECONDS = 5
+
+# Passwords come from the environment. PostgreSQL and PgBouncer admit this user on their Unix sockets.
+ARGUMENTS = {
+    "postgres": ["--config.file=/dev/null", "--log.level=warn"],
+    "pgbouncer": [f"--pgBouncer.connectionString=host={paths.WORK} port=5432 user=pgbouncer dbname=pgbouncer sslmode=disable",
+                  "--log.level=warn"],
+    # Its login may only run INFO and PING.
+    "redis": ["--redis.addr=redis://127.0.0.1:6379", "--config-command=-", "--set-client-name=false",
+              "--exclude-latency-histogram-metrics", "--disable-scrape-endpoint", "--log-level=warn"],
+}
+ENVIRONMENT = {
+    "DATA_SOURCE_NAME": f"host={paths.SOCKETS} user=postgres dbname=postgres sslmode=disable connect_timeout=5 "
+                        "application_name=scalableapp-exporter search_path=pg_catalog statement_timeout=10000",
+    "GOMEMLIMIT": "64MiB",
+}
+
+
+def scrape() -> tuple[int, str, bytes]:
+    try:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", OWN_PORT, timeout=TIMEOUT_SECONDS)) as connection:
+            connection.request("GET", "/metrics")
+            answer = connection.getresponse()
+            return answer.status, answer.getheader("Content-Type", "text/plain"), answer.read()
+    except (OSError, http.client.HTTPException):
+        return 503, "text/plain", b"the exporter does not answer\n"
+
+
+class Request(http.server.BaseHTTPRequestHandler):
+    timeout = 5
+
+    def do_GET(self) -> None:
+        status, kind, body = scrape() if self.path == "/metrics" else (404, "text/plain", b"use /metrics\n")
+        self.send_response(status)
+        self.send_header("Content-Type", kind)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, format: str, *args: object) -> None:
+        pass
+
+
+def main() -> None:
+    logging.basicConfig(format="%(asctime)s %(levelname)s: %(message)s")
+    name = sys.argv[1]
+    command = [os.path.join(paths.BIN, f"prometheus-{name}-exporter"), f"--web.listen-address=127.0.0.1:{OWN_PORT}", *ARGUMENTS[name]]
+    # One request at a time, so that callers cannot use up the server's connections or this container's memory.
+    threading.Thread(target=http.server.HTTPServer((paths.LISTEN, PORT), Request).serve_forever, daemon=True).start()
+    while True:
+        code = subprocess.call(command, env={**ENVIRONMENT, **os.environ})
+        logging.error("the exporter ended with code %d: restarting it in %d s", code, RESTART_AFTER_SECONDS)
+        time.sleep(RESTART_AFTER_SECONDS)
+
+
+if __name__ == "__main__":
+    main()
