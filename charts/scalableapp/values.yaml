@@ -69,16 +69,21 @@ chaos:
     requests: {cpu: 100m, memory: 32Mi}
     limits: {cpu: 500m, memory: 128Mi}
 
-alerts:                # application not Ready, stalled, circuit open or not scaling; operator behind or absent
+alerts:                # about applications, their servers and the operator
   enabled: false       # a PrometheusRule: needs the Prometheus operator's CRDs
   labels: {}
   runbookBase: ""      # URL of this repository, for runbook links in all alerts: https://HOST/PATH
-dashboard:             # Grafana dashboard of all applications
+dashboard:             # Grafana dashboards: all applications, and one application's tiers
   enabled: false       # a ConfigMap for Grafana's sidecar
   labels: {grafana_dashboard: "1"}
 
 serviceMonitor:
   enabled: false       # needs the Prometheus operator's CRDs
+  interval: 30s
+  labels: {}
+
+podMonitor:            # scrapes the load balancers, servers and `metrics` ports of all applications
+  enabled: false       # needs the Prometheus operator's CRDs, and networkPolicy.from
   interval: 30s
   labels: {}
 
@@ -92,6 +97,7 @@ admission:             # prevents privilege escalation through ScalableApps and 
 networkPolicy:
   enabled: false       # only the kubelet and the peers in `from` can reach port 8080 of the operator and the chaos controller
   applications: false  # create NetworkPolicies for each application's load balancers and edges
+  servers: false       # let `from` read the metrics of databases, poolers, caches and queues; podMonitor.enabled implies it
   from: []             # NetworkPolicy peers: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
 
 rbac:

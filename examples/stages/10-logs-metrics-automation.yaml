@@ -1,18 +1,16 @@
 # Stage 10: logs, metrics, automation.
 #
-# Limit it removes: visitors are the first to notice what is slow or no longer redundant. Now the database logs slow
-#                   statements, and each weekday a chaos run kills a web pod under traffic and records a verdict.
+# Limit it removes: visitors are the first to notice what is slow or no longer redundant. Now every tier has metrics, a request
+#                   can be followed through the logs, the database logs slow statements, and each weekday a chaos run kills a
+#                   web pod under traffic and records a verdict.
 # Duty it brings:   somebody has to read the verdicts and answer the alerts.
-# Before:           09-message-queue.yaml. Apply this file over it: no pod restarts.
+# Before:           09-message-queue.yaml. Apply this file over it: all pods but brokers and workers are replaced, one at a time.
 #
 #   kubectl apply -f 10-logs-metrics-automation.yaml
-#   kubectl logs -l scalableapp.dev/app=shop --all-containers --prefix
+#   kubectl scalableapp logs shop --request ID        # the response header X-Request-Id
 #   kubectl get chaosschedules,chaosruns
 #
-# Metrics belong to the installation. Where the Prometheus operator runs, this adds scraping, alerts and a Grafana dashboard:
-#
-#   helm upgrade scalableapp ../../charts/scalableapp -n scalableapp-system --reuse-values \
-#       --set serviceMonitor.enabled=true,alerts.enabled=true,dashboard.enabled=true
+# Scraping, alerts and dashboards are values of the operator's chart: docs/monitoring.md.
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata:
@@ -30,6 +28,8 @@ spec:
       requests: {cpu: 100m, memory: 32Mi}
       limits: {memory: 128Mi}
     autoscaling: {minReplicas: 5, maxReplicas: 15, targetCPUUtilizationPercent: 70}
+    ports: [{name: metrics, port: 9090}]  # orders, revenue and active users, for Prometheus
+    env: [{name: METRICS_PORT, value: "9090"}]
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
     overrides:
@@ -65,6 +65,9 @@ spec:
   queue:
     queues:
       - name: orders
+  monitoring:
+    exporters: true                       # metrics of database and cache
+    requestLogs: true                     # X-Request-Id, and a JSON line for each request
   workers:
     - name: orders
       queue: orders

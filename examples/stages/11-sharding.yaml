@@ -28,6 +28,8 @@ spec:
       requests: {cpu: 100m, memory: 32Mi}
       limits: {memory: 128Mi}
     autoscaling: {minReplicas: 5, maxReplicas: 15, targetCPUUtilizationPercent: 70}
+    ports: [{name: metrics, port: 9090}]  # orders, revenue and active users, for Prometheus
+    env: [{name: METRICS_PORT, value: "9090"}]
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
     overrides:
@@ -73,6 +75,9 @@ spec:
   queue:
     queues:
       - name: orders
+  monitoring:
+    exporters: true                       # metrics of database and cache
+    requestLogs: true                     # X-Request-Id, and a JSON line for each request
   workers:
     - name: orders
       queue: orders

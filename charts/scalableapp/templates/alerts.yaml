@@ -103,4 +103,15 @@ spec:
             summary: No operator is running as leader
             description: "Applications keep running, but they are not repaired and spec changes are not applied."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
+    - name: scalableapp-tiers
+      rules:
+        {{- range .Files.Get "files/tier-alerts.yaml" | fromYamlArray }}
+        - alert: {{ .alert }}
+          expr: {{ quote .expr }}
+          for: {{ .for }}
+          labels: {{ toJson .labels }}
+          annotations:
+            {{- toYaml .annotations | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/monitoring.md" "alert" .alert) | nindent 12 }}
+        {{- end }}
 {{- end }}

@@ -11,4 +11,6 @@ metadata:
 data:
   scalableapp.json: |
     {{- .Files.Get "files/dashboard.json" | nindent 4 }}
+  scalableapp-application.json: |
+    {{- .Files.Get "files/application-dashboard.json" | nindent 4 }}
 {{- end }}

@@ -7,6 +7,10 @@
 {{- range $server, $image := .Values.defaultImages }}{{ if $image }}{{ $args = append $args (printf "--%s-image=%s" $server $image) }}{{ end }}{{ end -}}
 {{- $policy := .Values.networkPolicy | default dict -}}
 {{- if $policy.applications }}{{ $args = append $args (printf "--proxy-policies=%s" (toJson ($policy.from | default list)) | quote) }}{{ end -}}
+{{- if or $policy.servers (.Values.podMonitor).enabled -}}
+{{- if not $policy.from }}{{ fail "networkPolicy.from is empty, so the NetworkPolicies of databases, caches and queues would keep Prometheus out. Name its namespace, for example: --set-json 'networkPolicy.from=[{\"namespaceSelector\":{\"matchLabels\":{\"kubernetes.io/metadata.name\":\"monitoring\"}}}]'" }}{{ end -}}
+{{- $args = append $args (printf "--metrics-from=%s" (toJson $policy.from) | quote) -}}
+{{- end -}}
 {{- if .Values.watchSecrets }}{{ $args = append $args "--watch-secrets" }}{{ end -}}
 {{- if include "scalableapp.watchesNodeLeases" . }}{{ $args = append $args "--watch-node-leases" }}{{ end -}}
 {{- if .Values.chaos.enabled }}{{ $args = append $args "--watch-chaos-runs" }}{{ end -}}

@@ -1,0 +1,64 @@
+# Alerts about the servers of an application. Each waits longer than a rollout or a switchover disturbs its figure.
+- alert: ScalableAppErrorRateHigh
+  expr: >-
+    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m]))
+    / (sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 1) > 0.05
+  for: 5m
+  labels: {severity: critical}
+  annotations:
+    summary: "{{ $labels.namespace }}/{{ $labels.name }} answers more than 5 % of its requests with an error"
+    description: "The load balancers return 5xx for {{ $value | humanizePercentage }} of the requests."
+- alert: ScalableAppReplicationLagHigh
+  expr: max by (namespace, name, pod) (pg_replication_lag_seconds{tier=~"database|sharding"}) > 30
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "The standby {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | humanizeDuration }} behind"
+    description: "Reads from it are out of date, and a failover to it takes longer."
+- alert: ScalableAppConnectionsNearLimit
+  expr: >-
+    sum by (namespace, name, pod) (pg_stat_database_numbackends{tier=~"database|sharding"})
+    / max by (namespace, name, pod) (pg_settings_max_connections{tier=~"database|sharding"}) > 0.9
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.namespace }}/{{ $labels.pod }} uses more than 90 % of max_connections"
+    description: "Further pods, as in a rollout or a scale-up, may be unable to connect."
+- alert: ScalableAppPoolerClientsWaiting
+  expr: sum by (namespace, name) (pgbouncer_pools_client_waiting_connections{tier="pooler"}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "Clients of {{ $labels.namespace }}/{{ $labels.name }} wait for a database connection"
+    description: "Every connection of a pool has been busy at each scrape."
+- alert: ScalableAppCacheTooSmall
+  expr: >-
+    sum by (namespace, name) (rate(redis_keyspace_misses_total{tier="cache"}[5m]))
+    / sum by (namespace, name) (rate(redis_keyspace_misses_total{tier="cache"}[5m]) + rate(redis_keyspace_hits_total{tier="cache"}[5m])) > 0.2
+    and sum by (namespace, name) (rate(redis_evicted_keys_total{tier="cache"}[5m])) > 0
+  for: 15m
+  labels: {severity: warning}
+  annotations:
+    summary: "The cache of {{ $labels.namespace }}/{{ $labels.name }} evicts keys and misses {{ $value | humanizePercentage }} of its lookups"
+    description: "Each miss is a query to the database."
+- alert: ScalableAppBacklogGrowing
+  expr: >-
+    max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"}) > 100
+    and max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"})
+    > max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"} offset 2m)
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "The backlog of the queue {{ $labels.queue }} of {{ $labels.namespace }}/{{ $labels.name }} keeps growing"
+    description: "{{ $value }} messages wait, and they arrive faster than the workers acknowledge them."
+- alert: ScalableAppVolumeAlmostFull
+  expr: >-
+    max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_used_bytes / kubelet_volume_stats_capacity_bytes)
+    * on (namespace, persistentvolumeclaim) group_left (name)
+    group by (namespace, name, persistentvolumeclaim) (
+      label_replace(up{tier=~"database|sharding|cache|queue", name!=""}, "persistentvolumeclaim", "data-$1", "pod", "(.+)")) > 0.9
+  for: 10m
+  labels: {severity: critical}
+  annotations:
+    summary: "The PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full"
+    description: "Its server stops accepting writes when the volume is full."
