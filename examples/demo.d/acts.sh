@@ -9,11 +9,11 @@ prepare() {
     step "$actTitle" tests/setup/install build cluster
 }
 
+# Without optimization, as for the tests, because that compiles much faster.
 compile() {
-    step "$actTitle: configure" cmake --preset release -DBUILD_TESTING=OFF &&
-        step "$actTitle: compile (release)" cmake --build "$build" -j "$(nproc)" \
-            --target "${binaries[@]}" kubectl-scalableapp shop || return
-    outcome="operator $(du -h "$(built scalableapp-operator "$build")" | cut -f1)"
+    step "$actTitle: configure" cmake --preset dev -B "$build" -DBUILD_TESTING=OFF &&
+        step "$actTitle: compile" cmake --build "$build" -j "$(nproc)" \
+            --target "${binaries[@]}" kubectl-scalableapp shop
 }
 
 raise() {
@@ -196,7 +196,7 @@ loseZone() {
     sed "s,zone: ZONE,zone: $zone," examples/demo.d/zone.yaml | kube apply -f - | sed 's/^/   /' || return
     awaitPause=4 await 240 "the run has a verdict" zoneJudged zoneStatus || return
     besideEnds
-    judged=$("$cluster" exec -- "$(built kubectl-scalableapp "$build")" chaos report lose-a-zone-1 -n shop -o text)
+    judged=$(plugin chaos report lose-a-zone-1 -o text)
     # The verdict, what was predicted beside what was seen, and what happened when.
     echo "   ${judged//$'\n'/$'\n'   }"
     await 60 "its nodes are Ready" nodesBack zoneStatus || return

@@ -13,6 +13,7 @@ finish() {
     trap '' INT TERM
     stopStep
     besideEnds
+    closePage
     [ -z "$liveOutput" ] || printf '\r\e[K'
     if [ -n "$keep" ] && clusterIsUp; then
         [ -z "$dark" ] || "$cluster" zone on "$dark"

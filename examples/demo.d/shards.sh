@@ -4,17 +4,6 @@
 
 ordered=0 refused=0
 
-plugin() {
-    local program
-    program=$(built kubectl-scalableapp "$build")
-    [ -x "$program" ] || program=kubectl-scalableapp
-    if [ -n "$kubeconfig" ]; then
-        "$program" -n shop --kubeconfig "$kubeconfig" "$@"
-    else
-        "$cluster" exec -- "$program" -n shop "$@"
-    fi
-}
-
 conditionOfShop() {
     inShop get scalableapp shop -o "jsonpath={.status.conditions[?(@.type==\"$1\")].$2}" 2>/dev/null
 }

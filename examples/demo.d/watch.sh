@@ -54,3 +54,14 @@ stopClient() {
 clientRuns() {
     inShop logs "$1" 2>/dev/null | grep -q '"second":'
 }
+
+plugin() {
+    local program
+    program=$(built kubectl-scalableapp "$build")
+    [ -x "$program" ] || program=kubectl-scalableapp
+    if [ -n "$kubeconfig" ]; then
+        "$program" -n shop --kubeconfig "$kubeconfig" "$@"
+    else
+        "$cluster" exec -- "$program" -n shop "$@"
+    fi
+}
