@@ -8,6 +8,7 @@ namespace {
 
 constexpr int64_t kHour = 3600;
 constexpr size_t kMostHeaders = 16;
+constexpr int64_t kMaxAddedRate = 10000;
 
 void readTarget(Fields& spec, ChaosTarget& out) {
     spec.object(
@@ -36,19 +37,59 @@ void readTarget(Fields& spec, ChaosTarget& out) {
         Absent::AllDefaults);
 }
 
+void readRamp(Fields& from, ChaosRamp& out) {
+    std::optional<int64_t> step;
+    from.require("stepRequestsPerSecond", "say how many requests per second each step adds");
+    from.integer("stepRequestsPerSecond", step, 1, kMaxAddedRate,
+                 "Requests per second that each step adds, on top of `load.requestsPerSecond` and "
+                 "the earlier steps.");
+    out.stepRequestsPerSecond = step.value_or(out.stepRequestsPerSecond);
+    from.integer("steps", out.steps, 1, 50, "Maximum number of steps.");
+    from.integer("stepSeconds", out.stepSeconds, 5, 600, "Duration of each step, in seconds.");
+    from.integer("maxP99Milliseconds", out.maxP99Milliseconds, 1, 2000,
+                 "The ramp ends after a step whose 99th percentile of latency exceeds this many "
+                 "milliseconds.");
+    from.integer("maxErrorPercent", out.maxErrorPercent, 0, 99,
+                 "The ramp ends after a step in which more than this percentage of the added "
+                 "requests failed.");
+    from.rule(out.stepRequestsPerSecond * out.steps <= kMaxAddedRate,
+              "`stepRequestsPerSecond` times `steps` must be at most 10000: lower either",
+              {"self.stepRequestsPerSecond * self.steps <= 10000"});
+    from.rule(out.stepSeconds * out.steps <= kHour,
+              "`stepSeconds` times `steps` must be at most 3600: lower either",
+              {"self.stepSeconds * self.steps <= 3600"});
+}
+
+void readBurst(Fields& from, ChaosBurst& out) {
+    from.requiredText("queue", out.queue, {1, 40}, "name one of the application's `queue.queues`",
+                      "Name of the queue in the application's `queue.queues`. One of the "
+                      "application's workers must consume it.");
+    from.integer("messages", out.messages, 1, kMaxBurstMessages,
+                 "Number of messages. At most half of the queue's `maxLength`.");
+    from.requiredText("body", out.body, {1, kMaxBurstBodyLength},
+                      "give a message that the workers can safely process many times",
+                      "Body of every message. The application's own workers process it. Visible to "
+                      "anyone who can read the experiment or its pods.");
+    from.text("contentType", out.contentType, {1, 63},
+              "AMQP content type of the messages, such as `application/json`. Defaults to none.");
+}
+
 void readFault(Fields& spec, ChaosFault& out) {
     spec.require("fault", "say what is done");
     spec.object("fault", "The fault to inject.", [&](Fields& from) {
         from.require("type", "say what is done, for example `PodKill`");
-        from.oneOf("type", out.type,
-                   {"PodKill", "ContainerKill", "NodeDrain", "NodeStop", "ZoneOutage",
-                    "NetworkPartition", "OperatorKill", "LoadStep"},
-                   "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their "
-                   "container. `NodeDrain` cordons a node and evicts the application's pods from "
-                   "it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the "
-                   "application's pods from `target.zone` and keeps them out. `NetworkPartition` "
-                   "isolates the pods in `target.zone`. `OperatorKill` kills the operator's "
-                   "leader. `LoadStep` adds request load.");
+        from.oneOf(
+            "type", out.type,
+            {"PodKill", "ContainerKill", "NodeDrain", "NodeStop", "ZoneOutage", "NetworkPartition",
+             "OperatorKill", "LoadStep", "LoadRamp", "QueueBurst"},
+            "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their "
+            "container. `NodeDrain` cordons a node and evicts the application's pods from "
+            "it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the "
+            "application's pods from `target.zone` and keeps them out. `NetworkPartition` "
+            "isolates the pods in `target.zone`. `OperatorKill` kills the operator's "
+            "leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until "
+            "latency or errors exceed a bound. `QueueBurst` publishes messages to one of "
+            "the application's queues and times its workers.");
         from.integer("graceSeconds", out.graceSeconds, 1, kHour,
                      "Termination grace period of the pods, in seconds. Defaults to their own, as "
                      "in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is "
@@ -62,6 +103,12 @@ void readFault(Fields& spec, ChaosFault& out) {
                    "through the driver.");
         from.integer("requestsPerSecond", out.requestsPerSecond, 1, 10000,
                      "Requests per second that a `LoadStep` adds.");
+        from.object("ramp", "Steps and bounds of a `LoadRamp`.",
+                    [&](Fields& ramp) { readRamp(ramp, out.ramp.emplace()); });
+        from.object("burst",
+                    "Messages of a `QueueBurst`. `durationSeconds` limits how long the run waits "
+                    "for the workers. Published messages cannot be withdrawn.",
+                    [&](Fields& burst) { readBurst(burst, out.burst.emplace()); });
         from.serverRule(
             "`graceSeconds` may only be set when `type` is `PodKill`, `NodeDrain`, `ZoneOutage` or "
             "`OperatorKill`",
@@ -74,6 +121,14 @@ void readFault(Fields& spec, ChaosFault& out) {
              "'OperatorKill'])"});
         from.serverRule("`requestsPerSecond` must be set when `type` is `LoadStep`, and only then",
                         {"has(self.requestsPerSecond) == (self.type == 'LoadStep')"});
+        from.serverRule("`ramp` must be set when `type` is `LoadRamp`, and only then",
+                        {"has(self.ramp) == (self.type == 'LoadRamp')"});
+        from.serverRule(
+            "`durationSeconds` may not be set when `type` is `LoadRamp`: set `ramp.steps` and "
+            "`ramp.stepSeconds` instead",
+            {"!has(self.durationSeconds) || self.type != 'LoadRamp'"});
+        from.serverRule("`burst` must be set when `type` is `QueueBurst`, and only then",
+                        {"has(self.burst) == (self.type == 'QueueBurst')"});
         from.serverRule("`method` may only be set when `type` is `ZoneOutage`",
                         {"!has(self.method) || self.type == 'ZoneOutage'"});
     });
@@ -175,6 +230,12 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
             from.integer("lostWrites", out.lostWrites, 0, 1000000,
                          "Maximum number of acknowledged writes that may be missing when all "
                          "records are read back at the end. Requires `load.writesPerSecond`.");
+            from.integer("minRequestsPerSecond", out.minRequestsPerSecond, 1, 2 * kMaxAddedRate,
+                         "Minimum total request rate of the highest step of a `LoadRamp` that "
+                         "stays within its bounds.");
+            from.integer("backlogClearedSeconds", out.backlogClearedSeconds, 1, kHour,
+                         "Maximum time from the first message of a `QueueBurst` until no more "
+                         "messages wait in the queue than before, in seconds.");
             from.object(
                 "autoscaling", "Expected behavior of the web tier's autoscaler.",
                 [&](Fields& scaling) {

@@ -40,15 +40,39 @@ struct ChaosTarget {
     bool operator==(const ChaosTarget&) const = default;
 };
 
+struct ChaosRamp {
+    int64_t stepRequestsPerSecond = 1;  // what each step adds to the previous one
+    int64_t steps = 10;
+    int64_t stepSeconds = 20;
+    int64_t maxP99Milliseconds = 500;
+    int64_t maxErrorPercent = 1;
+    bool operator==(const ChaosRamp&) const = default;
+};
+
+inline constexpr int64_t kMaxBurstMessages = 50000;
+inline constexpr size_t kMaxBurstBodyLength = 4096;
+
+struct ChaosBurst {
+    std::string queue = {};  // a name in the application's `queue.queues`
+    int64_t messages = 100;
+    std::string body = {};
+    std::optional<std::string> contentType = {};
+    bool operator==(const ChaosBurst&) const = default;
+};
+
 struct ChaosFault {
     std::string type = "PodKill";
     std::optional<int64_t> graceSeconds;       // empty: the fault's own default
     std::optional<int64_t> durationSeconds;    // of a fault that lasts; empty: 60
     std::string method;                        // ZoneOutage: "" or Composite, Power
     std::optional<int64_t> requestsPerSecond;  // LoadStep: what is added
+    std::optional<ChaosRamp> ramp = {};        // LoadRamp
+    std::optional<ChaosBurst> burst = {};      // QueueBurst
     bool operator==(const ChaosFault&) const = default;
 
-    int64_t lasts() const { return durationSeconds.value_or(60); }
+    int64_t lasts() const {
+        return ramp ? ramp->steps * ramp->stepSeconds : durationSeconds.value_or(60);
+    }
 };
 
 struct ChaosSteadyState {
@@ -96,6 +120,8 @@ struct ChaosExpectations {
     std::optional<int64_t> lostWrites;  // acknowledged, and not there at the end
     ChaosAutoscaling autoscaling;
     ChaosQueue queue;
+    std::optional<int64_t> minRequestsPerSecond = {};   // LoadRamp
+    std::optional<int64_t> backlogClearedSeconds = {};  // QueueBurst
     bool operator==(const ChaosExpectations&) const = default;
 };
 

@@ -170,12 +170,68 @@ spec:
                   items:
                     type: object
                     properties:
-                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, Isolation]}
+                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, BurstPod, Isolation]}
                       name: {description: "Name of the changed object.", type: string, maxLength: 253}
                       uid: {description: "UID of the changed object.", type: string, maxLength: 64}
                       state: {description: "State of the change.", type: string, enum: [Pending, Applied, Reverted]}
                       appliedAt: {<<: *time, description: "When the change was observed to be in effect."}
                       revertedAt: {<<: *time, description: "When the change was observed to be reverted."}
+                ramp:
+                  description: "Results of a `LoadRamp`."
+                  type: object
+                  properties:
+                    heldRequestsPerSecond: {<<: *count, description: "Total request rate of the highest step that stayed within the bounds. Unset if no step did."}
+                    firstTier: {description: "The tier that gave way first, or `Unknown`. Unset if no step exceeded a bound.", type: string, maxLength: 63}
+                    evidence: {description: "The observation that `firstTier` is based on, or why the tier is unknown.", type: string, maxLength: 1024}
+                    cpuObserved: {description: "Whether CPU use could be read from the metrics API.", type: boolean}
+                    steps:
+                      description: "The completed steps, up to the first one that did not hold."
+                      type: array
+                      maxItems: 50
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        properties:
+                          requestsPerSecond: {<<: *count, description: "Total request rate, including `load.requestsPerSecond`."}
+                          requests: {<<: *count, description: "Added requests that were measured."}
+                          failed: {<<: *count, description: "Added requests that failed."}
+                          p99Microseconds: {<<: *count, description: "99th percentile of the latency of the successful added requests."}
+                          outcome: {description: "`Held`, the bound that was exceeded, or `NotMeasured` if the load generator fell behind.", type: string, enum: [Held, Latency, Errors, NotMeasured]}
+                    strains:
+                      description: "Signs of overload in the application's pods since the ramp started."
+                      type: array
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        properties:
+                          tier: {description: "Tier of the pod.", type: string, maxLength: 63}
+                          kind: {description: "What was observed.", type: string, enum: [Restarted, NotReady, CPULimit]}
+                          from: {<<: *time, description: "When it began."}
+                          to: {<<: *time, description: "When it was last observed."}
+                          message: {description: "The first observation, with the name of the pod.", type: string, maxLength: 1024}
+                burst:
+                  description: "Results of a `QueueBurst`."
+                  type: object
+                  properties:
+                    workersBefore: {<<: *count, description: "Desired replicas of all workers before the burst."}
+                    workersPeak: {<<: *count, description: "Highest desired replica count of all workers during the burst."}
+                    queue:
+                      description: "What the broker reported. Times count from the first message."
+                      type: object
+                      properties:
+                        published: {<<: *count, description: "Messages that the broker confirmed."}
+                        publishMilliseconds: {<<: *count, description: "Time until the last confirmation."}
+                        backlogBefore: {<<: *count, description: "Messages that waited before the burst."}
+                        backlogPeak: {<<: *count, description: "Highest number of waiting messages that was read."}
+                        backlogLast: {<<: *count, description: "Messages that waited at the last reading."}
+                        waitingMilliseconds: {<<: *count, description: "Last time at which the backlog was known to exist."}
+                        clearedMilliseconds: {<<: *count, description: "Time until no more messages waited than before. Unset if that was not observed."}
+                        consumersBefore: {<<: *count, description: "Consumers of the queue before the burst."}
+                        consumersPeak: {<<: *count, description: "Highest number of consumers during the burst."}
+                        moreConsumersMilliseconds: {<<: *count, description: "Time until the queue had more consumers than before."}
+                        deadLettered: {<<: *count, description: "Growth of the dead-letter queue during the burst. Unset if it could not be read."}
+                        problem: {description: "Why publishing or the last reading failed.", type: string, maxLength: 1024}
                 scaling:
                   description: "Observed behavior and timing of the autoscaler."
                   type: object
