@@ -3,6 +3,7 @@
 // it finds goes to its standard output as JSON lines. Log-ins come by the environment alone, where a
 // pod has them from Secrets.
 #include <CLI/CLI.hpp>
+#include <atomic>
 #include <cstdlib>
 #include <functional>
 #include <iostream>
@@ -30,6 +31,9 @@ struct Flags {
     std::string queueLeader;
     std::string database;
     std::vector<int> shards;
+    int burstMessages = 0;
+    std::string burstQueue;
+    std::string burstContentType;
 };
 
 // The process's exit code when it is to end now.
@@ -58,6 +62,15 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
                    "a record without an acknowledgement by then has failed")
         ->check(CLI::Range(100, 60000))
         ->capture_default_str();
+    auto* queue = app.add_option("--burst-queue", flags.burstQueue,
+                                 "instead of writing records, publish $BURST_BODY to this existing "
+                                 "queue and time its consumers")
+                      ->excludes("--writes-per-second", "--messages-per-second");
+    queue->needs(app.add_option("--burst-messages", flags.burstMessages, "how many times")
+                     ->check(CLI::Range(1, 50000))
+                     ->needs(queue));
+    app.add_option("--burst-content-type", flags.burstContentType, "content type of the messages")
+        ->needs(queue);
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& wanted) {
@@ -178,6 +191,35 @@ base::Status fill(Ledgers& ledgers, const Flags& flags) {
     return added;
 }
 
+// The process's exit code.
+int burst(const Flags& flags) {
+    const char* uri = std::getenv("QUEUE_URL");
+    const char* body = std::getenv("BURST_BODY");
+    if (uri == nullptr || body == nullptr) {
+        std::cerr << "scalableapp-ledger: --burst-queue needs $QUEUE_URL and $BURST_BODY\n";
+        return 2;
+    }
+    auto queue = chaos::ledger::rabbitQueue(
+        uri, {.queue = flags.burstQueue, .body = body, .contentType = flags.burstContentType});
+    if (!queue) {
+        std::cerr << "scalableapp-ledger: $QUEUE_URL " << queue.error().message << '\n';
+        return 2;
+    }
+    static std::atomic<bool> stopped = false;  // static: the signal thread outlives this call
+    chaos::probe::stopOnSignal([] { stopped = true; });
+    const chaos::ledger::BurstPace pace{.now = [] { return base::systemClock().steady(); },
+                                        .wait =
+                                            [](std::chrono::milliseconds pause) {
+                                                std::this_thread::sleep_for(pause);
+                                                return !stopped;
+                                            }};
+    const auto progress = chaos::ledger::runBurst(
+        {.messages = flags.burstMessages, .duration = std::chrono::seconds(flags.durationSeconds)},
+        **queue, writeLine, pace);
+    writeLine(chaos::probe::writeEnd(progress.problem.empty() ? "Finished" : progress.problem));
+    return progress.problem.empty() ? 0 : 1;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -186,6 +228,9 @@ int main(int argc, char** argv) {
         return *code;
     }
     chaos::probe::blockStopSignals();  // each store starts a thread that resolves its host name
+    if (flags.burstMessages > 0) {
+        std::_Exit(burst(flags));
+    }
     Ledgers ledgers(flags);
     if (auto filled = fill(ledgers, flags); !filled) {
         std::cerr << "scalableapp-ledger: " << filled.error().message << '\n';

@@ -12,6 +12,7 @@
 #include <functional>
 #include <mutex>
 #include <random>
+#include <set>
 #include <thread>
 
 #include "chaos/ledger/address.h"
@@ -60,6 +61,26 @@ struct Login {
     std::string user;
     std::string password;
 };
+
+base::Result<Login> loginOf(std::string uri) {
+    amqp_connection_info info;
+    amqp_default_connection_info(&info);
+    if (amqp_parse_url(uri.data(), &info) != AMQP_STATUS_OK || info.ssl != 0) {
+        return base::fail("is no AMQP URI: amqp://USER:PASSWORD@HOST:5672/VHOST");
+    }
+    const std::string vhost = info.vhost;
+    return Login{.host = info.host,
+                 .port = info.port,
+                 .vhost = vhost.empty() ? "/" : vhost,  // nobody names one ""
+                 .user = info.user,
+                 .password = info.password};
+}
+
+// One of several is as good as another; the next call may get another one.
+std::string anyAddress(Address& name) {
+    auto all = name.all();
+    return all.substr(0, all.find(','));
+}
 
 struct Said {
     Outcome outcome = Outcome::Ok;
@@ -147,7 +168,7 @@ base::Status statusOf(const Said& said, const char* what) {
     return said.ok() ? base::Status() : base::fail(std::string(what) + ": " + said.problem);
 }
 
-// Publishes one message at a time, each confirmed before the next.
+// Each call returns once the broker has confirmed what it published.
 class Publisher {
   public:
     bool isOpen() const { return channel_.isOpen(); }
@@ -157,18 +178,28 @@ class Publisher {
         if (!opened.ok()) {
             return opened;
         }
+        lastTag_ = 0;
         amqp_confirm_select(channel_.state(), kChannel);
         return channel_.check();
     }
 
-    Said publish(const std::string& queue, const std::string& text, SteadyTime deadline) {
+    Said publish(const std::string& queue, const std::string& text, SteadyTime deadline,
+                 int64_t copies = 1, const std::string& contentType = "") {
         amqp_basic_properties_t durable{};
         durable._flags = AMQP_BASIC_DELIVERY_MODE_FLAG;
         durable.delivery_mode = AMQP_DELIVERY_PERSISTENT;
-        int sent = amqp_basic_publish(channel_.state(), kChannel, amqp_empty_bytes, bytes(queue), 1,
-                                      0, &durable, bytes(text));
-        if (sent != AMQP_STATUS_OK) {
-            return broken(sent);
+        if (!contentType.empty()) {
+            durable._flags |= AMQP_BASIC_CONTENT_TYPE_FLAG;
+            durable.content_type = bytes(contentType);
+        }
+        std::set<uint64_t> unconfirmed;
+        for (int64_t copy = 0; copy < copies; ++copy) {
+            int sent = amqp_basic_publish(channel_.state(), kChannel, amqp_empty_bytes,
+                                          bytes(queue), 1, 0, &durable, bytes(text));
+            if (sent != AMQP_STATUS_OK) {
+                return broken(sent);
+            }
+            unconfirmed.insert(++lastTag_);
         }
         bool returned = false;
         for (;;) {
@@ -184,7 +215,14 @@ class Publisher {
             }
             auto method = frame.payload.method.id;
             if (method == AMQP_BASIC_ACK_METHOD && !returned) {
-                return {};
+                const auto* ack = static_cast<amqp_basic_ack_t*>(frame.payload.method.decoded);
+                unconfirmed.erase(ack->multiple != 0 ? unconfirmed.begin()
+                                                     : unconfirmed.lower_bound(ack->delivery_tag),
+                                  unconfirmed.upper_bound(ack->delivery_tag));
+                if (unconfirmed.empty()) {
+                    return {};
+                }
+                continue;
             }
             returned = returned || method == AMQP_BASIC_RETURN_METHOD;
             if (method != AMQP_BASIC_RETURN_METHOD) {
@@ -206,6 +244,7 @@ class Publisher {
     }
 
     Channel channel_;
+    uint64_t lastTag_ = 0;  // the broker numbers the messages of a channel from 1
 };
 
 class RabbitLine final : public Line {
@@ -225,6 +264,58 @@ class RabbitLine final : public Line {
     Publisher publisher_;
 };
 
+class RabbitQueue final : public BurstQueue {
+  public:
+    RabbitQueue(Login login, BurstTarget target)
+        : login_(std::move(login)), target_(std::move(target)), name_(login_.host) {}
+
+    base::Status publish(int64_t messages) override {
+        const auto deadline = Clock::now() + 10s;
+        auto said =
+            publisher_.isOpen() ? Said() : publisher_.open(login_, anyAddress(name_), deadline);
+        if (said.ok()) {
+            said = publisher_.publish(target_.queue, target_.body, deadline, messages,
+                                      target_.contentType);
+        }
+        return statusOf(said, "cannot publish to the queue");
+    }
+
+    base::Result<QueueDepth> depth() override { return depthOf(target_.queue); }
+
+    base::Result<int64_t> deadLetters() override {
+        const auto dead = depthOf(target_.queue + ".dead");
+        if (!dead) {
+            return base::failWith(dead.error());
+        }
+        return dead->waiting;
+    }
+
+  private:
+    base::Result<QueueDepth> depthOf(const std::string& queue) {
+        auto said = reader_.isOpen()
+                        ? Said()
+                        : reader_.open(login_, anyAddress(name_), 0, Clock::now() + 3s);
+        if (said.ok()) {
+            amqp_maybe_release_buffers(reader_.state());
+            // A passive declaration only reports on the queue.
+            const auto* found = amqp_queue_declare(reader_.state(), kChannel, bytes(queue), 1, 0, 0,
+                                                   0, amqp_empty_table);
+            said = reader_.check();
+            if (said.ok() && found != nullptr) {
+                return QueueDepth{.waiting = found->message_count,
+                                  .consumers = found->consumer_count};
+            }
+        }
+        return base::fail("cannot read the length of queue " + queue + ": " + said.problem);
+    }
+
+    Login login_;
+    BurstTarget target_;
+    Address name_;
+    Publisher publisher_;
+    Channel reader_;
+};
+
 }  // namespace
 
 struct Rabbit::Impl {
@@ -242,11 +333,7 @@ struct Rabbit::Impl {
     bool consumed = false;
     std::jthread consumer;
 
-    // One of several is as good as another; the next call may get another one.
-    std::string address() const {
-        auto all = name->all();
-        return all.substr(0, all.find(','));
-    }
+    std::string address() const { return anyAddress(*name); }
     Said open(Publisher& publisher, SteadyTime deadline) const {
         return publisher.open(login, address(), deadline);
     }
@@ -315,19 +402,12 @@ Rabbit::~Rabbit() = default;
 
 base::Result<std::unique_ptr<Rabbit>> Rabbit::at(const std::string& uri,
                                                  const std::string& leader) {
-    std::string text = uri;
-    amqp_connection_info info;
-    amqp_default_connection_info(&info);
-    if (amqp_parse_url(text.data(), &info) != AMQP_STATUS_OK || info.ssl != 0) {
-        return base::fail("is no AMQP URI: amqp://USER:PASSWORD@HOST:5672/VHOST");
+    auto login = loginOf(uri);
+    if (!login) {
+        return base::failWith(login.error());
     }
-    const std::string vhost = info.vhost;
     auto impl = std::make_unique<Impl>();
-    impl->login = {.host = info.host,
-                   .port = info.port,
-                   .vhost = vhost.empty() ? "/" : vhost,  // nobody names one ""
-                   .user = info.user,
-                   .password = info.password};
+    impl->login = std::move(*login);
     impl->name = std::make_unique<Address>(impl->login.host);
     std::array<char, 40> name{};
     std::snprintf(name.data(), name.size(), "scalableapp-ledger-%08x", std::random_device()());
@@ -416,6 +496,15 @@ base::Status Rabbit::remove(SteadyTime deadline) {
         opened = channel.check();
     }
     return statusOf(opened, "cannot remove the ledger's queue");
+}
+
+base::Result<std::unique_ptr<BurstQueue>> rabbitQueue(const std::string& uri, BurstTarget target) {
+    auto login = loginOf(uri);
+    if (!login) {
+        return base::failWith(login.error());
+    }
+    return std::unique_ptr<BurstQueue>(
+        std::make_unique<RabbitQueue>(std::move(*login), std::move(target)));
 }
 
 }  // namespace chaos::ledger

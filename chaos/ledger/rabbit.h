@@ -14,6 +14,7 @@
 #include <memory>
 #include <string>
 
+#include "chaos/ledger/burst.h"
 #include "chaos/ledger/store.h"
 
 namespace chaos::ledger {
@@ -38,5 +39,14 @@ class Rabbit final : public Store {
     explicit Rabbit(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> impl_;
 };
+
+struct BurstTarget {
+    std::string queue = {};  // its name in RabbitMQ
+    std::string body = {};
+    std::string contentType = {};  // empty: none
+};
+
+// One of the application's own queues. It is never created, consumed or deleted here.
+base::Result<std::unique_ptr<BurstQueue>> rabbitQueue(const std::string& uri, BurstTarget target);
 
 }  // namespace chaos::ledger

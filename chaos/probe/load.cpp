@@ -15,6 +15,7 @@
 #include <deque>
 #include <optional>
 
+#include "chaos/probe/ramp.h"
 #include "chaos/probe/turns.h"
 
 namespace chaos::probe {
@@ -86,6 +87,9 @@ struct Load::Impl {
         return std::chrono::duration_cast<Micros>(time - start);
     }
     Micros intendedOf(int64_t index) const {
+        if (options.stepSeconds > 0) {
+            return dueInRamp(index, options.requestsPerSecond, options.stepSeconds);
+        }
         return Micros(index * 1'000'000 / options.requestsPerSecond);
     }
 

@@ -38,6 +38,7 @@ struct LoadOptions {
     std::string path = "/";
     Headers headers{};  // these replace the default Host and User-Agent
     int requestsPerSecond = 100;
+    int64_t stepSeconds = 0;  // the rate rises by `requestsPerSecond` this often; 0: never
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
     int newConnectionEvery = 5;

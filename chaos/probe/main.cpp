@@ -13,6 +13,8 @@
 
 namespace {
 
+constexpr int kMaxRate = 10000;
+
 struct Flags {
     std::string url;
     std::vector<std::string> headers;
@@ -21,6 +23,9 @@ struct Flags {
     int timeoutMilliseconds = 2000;
     std::vector<std::string> views;
     int viewRequestsPerSecond = 5;
+    int stepSeconds = 0;
+    int maxP99Milliseconds = 500;
+    int maxErrorPercent = 1;
 };
 
 // The process's exit code when it is to end now.
@@ -31,7 +36,7 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     app.add_option("--url", flags.url, "http://HOST[:PORT][/PATH] to load")->required();
     app.add_option("--header", flags.headers, "NAME: VALUE, sent with every request; repeatable");
     app.add_option("--requests-per-second", flags.requestsPerSecond, "how many")
-        ->check(CLI::Range(1, 10000))
+        ->check(CLI::Range(1, kMaxRate))
         ->capture_default_str();
     app.add_option("--duration-seconds", flags.durationSeconds, "for how long")
         ->check(CLI::Range(1, 90000))
@@ -45,6 +50,18 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
         "NAME=URL: another URL to probe meanwhile, reported under that name; repeatable");
     app.add_option("--view-requests-per-second", flags.viewRequestsPerSecond, "at each of them")
         ->check(CLI::Range(1, 1000))
+        ->capture_default_str();
+    auto* ramp = app.add_option("--step-seconds", flags.stepSeconds,
+                                "add --requests-per-second again this often, until a step exceeds "
+                                "a bound")
+                     ->check(CLI::Range(1, 600));
+    app.add_option("--max-p99-milliseconds", flags.maxP99Milliseconds, "latency bound of a step")
+        ->check(CLI::Range(1, 60000))
+        ->needs(ramp)
+        ->capture_default_str();
+    app.add_option("--max-error-percent", flags.maxErrorPercent, "error bound of a step")
+        ->check(CLI::Range(0, 99))
+        ->needs(ramp)
         ->capture_default_str();
     try {
         app.parse(argc, argv);
@@ -63,6 +80,18 @@ base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
         .viewRequestsPerSecond = flags.viewRequestsPerSecond,
         .timeout = std::chrono::milliseconds(flags.timeoutMilliseconds),
         .duration = std::chrono::seconds(flags.durationSeconds)};
+    if (flags.stepSeconds > 0) {
+        const int steps = (flags.durationSeconds + flags.stepSeconds - 1) / flags.stepSeconds;
+        if (const int peak = steps * flags.requestsPerSecond; peak > kMaxRate) {
+            return base::fail("--step-seconds " + std::to_string(flags.stepSeconds) +
+                              " would reach " + std::to_string(peak) +
+                              " requests per second, at most " + std::to_string(kMaxRate) +
+                              " are allowed: lower --requests-per-second or --duration-seconds");
+        }
+        out.ramp = chaos::probe::Ramp{.stepSeconds = flags.stepSeconds,
+                                      .maxP99 = std::chrono::milliseconds(flags.maxP99Milliseconds),
+                                      .maxErrorPercent = flags.maxErrorPercent};
+    }
     auto url = chaos::probe::parseUrl(flags.url);
     if (!url) {
         return base::fail("--url " + url.error().message);

@@ -110,6 +110,33 @@ std::optional<ReadBack> readBackOf(const base::Json& line) {
     return out;
 }
 
+using BurstCount = std::pair<const char*, int64_t BurstProgress::*>;
+using OptionalBurstCount = std::pair<const char*, std::optional<int64_t> BurstProgress::*>;
+constexpr std::array kBurstCounts{
+    BurstCount{"published", &BurstProgress::published},
+    BurstCount{"publishMilliseconds", &BurstProgress::publishMilliseconds},
+    BurstCount{"backlogBefore", &BurstProgress::backlogBefore},
+    BurstCount{"backlogPeak", &BurstProgress::backlogPeak},
+    BurstCount{"backlogLast", &BurstProgress::backlogLast},
+    BurstCount{"waitingMilliseconds", &BurstProgress::waitingMilliseconds},
+    BurstCount{"consumersBefore", &BurstProgress::consumersBefore},
+    BurstCount{"consumersPeak", &BurstProgress::consumersPeak}};
+constexpr std::array kOptionalBurstCounts{
+    OptionalBurstCount{"clearedMilliseconds", &BurstProgress::clearedMilliseconds},
+    OptionalBurstCount{"moreConsumersMilliseconds", &BurstProgress::moreConsumersMilliseconds},
+    OptionalBurstCount{"deadLettered", &BurstProgress::deadLettered}};
+
+BurstProgress burstOf(const base::Json& json) {
+    BurstProgress out{.problem = base::textAt(json, "/problem")};
+    for (const auto& [field, member] : kBurstCounts) {
+        out.*member = base::intAt(json, std::string("/") + field).value_or(0);
+    }
+    for (const auto& [field, member] : kOptionalBurstCounts) {
+        out.*member = base::intAt(json, std::string("/") + field);
+    }
+    return out;
+}
+
 // Null: there are too many.
 Series* seriesOf(const std::string& view, Series& all) {
     if (view.empty()) {
@@ -149,6 +176,10 @@ bool takeLine(const base::Json& line, Series& all) {
     }
     if (auto end = base::stringAt(line, "/end")) {
         series.end = *end;
+        return true;
+    }
+    if (const auto* burst = base::at(line, "/burst")) {
+        series.burst = burstOf(*burst);
         return true;
     }
     if (base::at(line, "/readBack") != nullptr) {
@@ -252,6 +283,19 @@ std::string writeReadBack(const ReadBack& found, const std::string& view) {
         line["problem"] = found.problem;
     }
     return written(std::move(line), view);
+}
+
+std::string writeBurst(const BurstProgress& progress) {
+    base::Json burst{{"problem", progress.problem}};
+    for (const auto& [field, member] : kBurstCounts) {
+        burst[field] = progress.*member;
+    }
+    for (const auto& [field, member] : kOptionalBurstCounts) {
+        if (const auto& value = progress.*member) {
+            burst[field] = *value;
+        }
+    }
+    return base::dumpJson(base::Json{{"burst", burst}});
 }
 
 std::string writeEnd(const std::string& reason) {

@@ -109,6 +109,23 @@ struct ReadBack {
     bool operator==(const ReadBack&) const = default;
 };
 
+// How far a queue burst has got (ledger/burst.h). Times count from its first message.
+struct BurstProgress {
+    int64_t published = 0;  // confirmed by the broker
+    int64_t publishMilliseconds = 0;
+    int64_t backlogBefore = 0;
+    int64_t backlogPeak = 0;
+    int64_t backlogLast = 0;
+    int64_t waitingMilliseconds = 0;  // the last time that the backlog was known to be there
+    std::optional<int64_t> clearedMilliseconds = {};
+    int64_t consumersBefore = 0;
+    int64_t consumersPeak = 0;
+    std::optional<int64_t> moreConsumersMilliseconds = {};
+    std::optional<int64_t> deadLettered = {};  // empty: the dead letters could not be counted
+    std::string problem = {};
+    bool operator==(const BurstProgress&) const = default;
+};
+
 struct View;
 
 // One probe's whole output as far as it could be read.
@@ -119,6 +136,7 @@ struct Series {
     std::optional<ReadBack> readBack;  // the last one
     int malformed = 0;                 // lines that are no line of a probe
     std::vector<View> views;           // in the order in which they were named
+    std::optional<BurstProgress> burst = {};  // the last one
 
     // Wall time at which a second began, by the probe's anchor. Precondition: header.
     base::WallTime startOf(const Second& second) const;
@@ -135,6 +153,7 @@ std::string writeViews(const std::vector<std::string>& names);
 std::string writeHeader(const Header& header, const std::string& view = "");
 std::string writeSecond(const Second& second, const std::string& view = "");
 std::string writeReadBack(const ReadBack& found, const std::string& view = "");
+std::string writeBurst(const BurstProgress& progress);
 std::string writeEnd(const std::string& reason);
 
 // Never fails as a whole: a log may be cut anywhere. A last line without its newline is not counted

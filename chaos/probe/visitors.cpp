@@ -15,16 +15,18 @@ struct Visitors::Impl {
         One(Impl& owner, std::string view, const Url& url, int rate)
             : all(owner),
               name(std::move(view)),
+              ramp(name.empty() ? owner.options.ramp : std::nullopt),
               header{.startedAt = {},
                      .target = textOf(url),
                      .requestsPerSecond = rate,
                      .timeout = owner.options.timeout},
-              recorder([this](const Second& second) { all.say(writeSecond(second, name)); }),
+              recorder([this](const Second& second) { record(second); }),
               load({.host = url.host,
                     .port = url.port,
                     .path = url.path,
                     .headers = owner.options.headers,
                     .requestsPerSecond = rate,
+                    .stepSeconds = ramp ? ramp->stepSeconds : 0,
                     .timeout = owner.options.timeout,
                     .duration = owner.options.duration},
                    recorder, owner.clock) {}
@@ -36,8 +38,22 @@ struct Visitors::Impl {
             });
         }
 
+        void record(const Second& second) {
+            all.say(writeSecond(second, name));
+            if (!ramp) {
+                return;
+            }
+            seconds.push_back(second);
+            if ((second.second + 1) % ramp->stepSeconds == 0 &&
+                judgeSteps(*ramp, seconds).back().outcome != StepOutcome::Held) {
+                load.stop();
+            }
+        }
+
         Impl& all;
         std::string name;  // empty: the visitors
+        std::optional<Ramp> ramp;
+        std::vector<Second> seconds;  // only of a ramp
         Header header;
         Recorder recorder;
         Load load;

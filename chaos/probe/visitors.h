@@ -13,11 +13,13 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/clock.h"
 #include "chaos/probe/headers.h"
+#include "chaos/probe/ramp.h"
 #include "chaos/probe/url.h"
 
 namespace chaos::probe {
@@ -35,6 +37,8 @@ struct VisitorOptions {
     int viewRequestsPerSecond = 5;  // at each
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
+    // Each step adds `requestsPerSecond` at `url`, until one does not hold.
+    std::optional<Ramp> ramp{};
 };
 
 class Visitors {
