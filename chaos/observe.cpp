@@ -123,6 +123,7 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
     using Part = ApiResult<void> (Observer::*)(const run::Run&, run::Seen&, const std::stop_token&);
     const std::pair<bool, Part> parts[] = {{needs.otherRuns, &Observer::lookAtOtherRuns},
                                            {needs.app, &Observer::lookAtApp},
+                                           {needs.cpu, &Observer::lookAtCpu},
                                            {needs.pods, &Observer::lookAtPods},
                                            {needs.capacity, &Observer::lookAtCapacity},
                                            {needs.nodes, &Observer::lookAtNodes},
@@ -209,6 +210,31 @@ ApiResult<void> Observer::lookAtPods(const run::Run& run, run::Seen& seen,
     return nameRoles(client_, run, seen.pods, stop);
 }
 
+// The metrics API is optional, and so is the permission to read it: a run goes on without either.
+ApiResult<void> Observer::lookAtCpu(const run::Run& run, run::Seen& seen,
+                                    const std::stop_token& stop) {
+    const auto text =
+        client_.getRaw("/apis/metrics.k8s.io/v1beta1/namespaces/" + run.namespace_ +
+                           "/pods?labelSelector=" + api::kAppLabel + "%3D" + run.spec.app,
+                       stop);
+    const auto metrics = base::parseJson(text ? *text : "");
+    if (!metrics) {
+        return {};
+    }
+    auto pods = client_.list(
+        kPods, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
+    if (!pods) {
+        return base::failWith(pods.error());
+    }
+    seen.cpu.emplace();
+    for (const auto& pod : pods->items) {
+        if (auto use = topology::cpuUseOf(pod->json(), *metrics)) {
+            seen.cpu->push_back(std::move(*use));
+        }
+    }
+    return {};
+}
+
 ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
                                          const std::stop_token& stop) {
     auto budgets = sums(client_, kDisruptionBudgets, run, "/status/desiredHealthy", stop);
@@ -225,7 +251,8 @@ ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
             seen.desired[tier] += replicas;
         }
     }
-    if (!run.spec.expectations.autoscaling.asks() && !run.spec.fault.requestsPerSecond) {
+    if (!run.spec.expectations.autoscaling.asks() && !run.spec.fault.requestsPerSecond &&
+        !run.spec.fault.ramp) {
         return {};
     }
     auto scalers = client_.list(

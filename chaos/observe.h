@@ -36,6 +36,8 @@ class Observer {
                                     const std::stop_token& stop);
     kube::ApiResult<void> lookAtPods(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop);
+    kube::ApiResult<void> lookAtCpu(const run::Run& run, run::Seen& seen,
+                                    const std::stop_token& stop);
     kube::ApiResult<void> lookAtCapacity(const run::Run& run, run::Seen& seen,
                                          const std::stop_token& stop);
     kube::ApiResult<void> lookAtNodes(const run::Run& run, run::Seen& seen,

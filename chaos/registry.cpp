@@ -3,6 +3,7 @@
 #include "chaos/faults/faults.h"
 #include "chaos/topology/topology.h"
 #include "chaos/verdict/expectations.h"
+#include "chaos/verdict/throughput.h"
 
 namespace chaos {
 
@@ -16,8 +17,8 @@ const std::vector<topology::Tier>& topology::tiers() {
 
 const std::vector<const faults::Fault*>& faults::all() {
     static const std::vector<const Fault*> all{
-        &podKill(),    &containerKill(),    &nodeDrain(),    &nodeStop(),
-        &zoneOutage(), &networkPartition(), &operatorKill(), &loadStep()};
+        &podKill(),          &containerKill(), &nodeDrain(), &nodeStop(), &zoneOutage(),
+        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(), &queueBurst()};
     return all;
 }
 
@@ -45,7 +46,9 @@ const std::vector<verdict::Expectation>& verdict::expectations() {
         {"maxWriteOutageSeconds", asksWriteOutage, judgeWriteOutage},
         {"lostWrites", asksLostWrites, judgeLostWrites},
         {"queue", asksQueue, judgeQueue},
-        {"autoscaling", asksAutoscaling, judgeAutoscaling}};
+        {"autoscaling", asksAutoscaling, judgeAutoscaling},
+        {"minRequestsPerSecond", asksMinRate, judgeMinRate},
+        {"backlogClearedSeconds", asksBacklogCleared, judgeBacklogCleared}};
     return all;
 }
 

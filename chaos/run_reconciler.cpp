@@ -116,6 +116,8 @@ base::Result<run::Run> parseRun(const base::Json& object) {
         scaling.scaling = scaling.scaling == "Required" ? "Ignore" : scaling.scaling;
         scaling.reactWithinSeconds.reset();
         scaling.settleWithinSeconds.reset();
+        out.spec.expectations.minRequestsPerSecond.reset();
+        out.spec.expectations.backlogClearedSeconds.reset();
         auto& failover = out.spec.expectations.failover;
         failover = failover == "Required" ? "Ignore" : failover;
         if (!verdict::asksAnything(out.spec)) {

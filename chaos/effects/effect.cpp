@@ -107,20 +107,42 @@ std::string nothingHinders(const Effect&, const Scene&) {
     return "";
 }
 
-MaybeAction startLoad(const Effect& effect, const Scene& scene) {
-    const auto& run = scene.run;
-    if (!scene.seen.step.uid.empty()) {
-        return std::nullopt;
-    }
+probes::PodRequest faultPod(const Effect& effect, const run::Run& run) {
     probes::PodRequest pod;
     pod.name = effect.name;
     pod.namespace_ = run.namespace_;
     pod.runName = run.name;
     pod.runUid = run.uid;
+    pod.lifetime = std::chrono::seconds(run.spec.fault.lasts());
+    return pod;
+}
+
+MaybeAction startLoad(const Effect& effect, const Scene& scene) {
+    const auto& run = scene.run;
+    if (!scene.seen.step.uid.empty()) {
+        return std::nullopt;
+    }
+    auto pod = faultPod(effect, run);
     pod.url = probes::urlOf(run.spec.app, run.namespace_, run.spec.load.path);
     pod.headers = probes::headersOf(scene.seen.app.value_or(topology::App{}), run.spec.load);
-    pod.requestsPerSecond = static_cast<int>(run.spec.fault.requestsPerSecond.value_or(0));
-    pod.lifetime = std::chrono::seconds(run.spec.fault.lasts());
+    pod.ramp = run.spec.fault.ramp;
+    pod.requestsPerSecond = static_cast<int>(
+        pod.ramp ? pod.ramp->stepRequestsPerSecond : run.spec.fault.requestsPerSecond.value_or(0));
+    return run::CreateProbe{std::move(pod)};
+}
+
+MaybeAction startBurst(const Effect& effect, const Scene& scene) {
+    const auto& spec = scene.run.spec;
+    if (!scene.seen.step.uid.empty() || !spec.fault.burst || !scene.seen.app) {
+        return std::nullopt;
+    }
+    const auto queue = scene.seen.app->queues.find(spec.fault.burst->queue);
+    if (queue == scene.seen.app->queues.end()) {
+        return std::nullopt;
+    }
+    auto pod = faultPod(effect, scene.run);
+    pod.ledger = probes::Ledger{.app = spec.app, .burst = spec.fault.burst};
+    pod.ledger->burst->queue = queue->second.nameInBroker;
     return run::CreateProbe{std::move(pod)};
 }
 
@@ -156,6 +178,7 @@ constexpr Kind kKinds[] = {{kNodeMark, mark, unmark, unmarkable},
                            {kNodePower, off<run::SwitchPower>, on<run::SwitchPower>, unswitchable},
                            {kNodeCable, off<run::SwitchCable>, on<run::SwitchCable>, unswitchable},
                            {kLoadPod, startLoad, stopLoad, nothingHinders},
+                           {kBurstPod, startBurst, stopLoad, nothingHinders},
                            {kIsolation, isolate, reconnect, nothingHinders}};
 
 const Kind* kindOf(const Effect& effect) {

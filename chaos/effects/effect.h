@@ -28,6 +28,7 @@ inline constexpr const char* kNodeMark = "NodeMark";
 inline constexpr const char* kNodePower = "NodePower";
 inline constexpr const char* kNodeCable = "NodeCable";
 inline constexpr const char* kLoadPod = "LoadPod";
+inline constexpr const char* kBurstPod = "BurstPod";
 inline constexpr const char* kIsolation = "Isolation";
 
 // The next action to bring it into force; empty: it is in force, as far as can be seen.

@@ -72,6 +72,10 @@ class Fault {
     virtual bool targetsReturn() const { return false; }
     // Pods that have to go although they are no targets, because the fault keeps a place empty.
     virtual std::vector<topology::Pod> intruders(const Scene&) const { return {}; }
+    // For a fault with results of its own: `watch` at every look from the injection until the
+    // observation ends, then `conclude` once, with the log of its pod.
+    virtual void watch(const Scene&, run::Status&) const {}
+    virtual void conclude(const Scene&, run::Status&) const {}
     // Why nothing proves that the fault was there; empty: it was. `step`: of a pod of its own.
     virtual std::string unproved(const run::Run& run, const probe::Series& step) const;
 };

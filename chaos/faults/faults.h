@@ -14,6 +14,8 @@ const Fault& zoneOutage();
 const Fault& networkPartition();
 const Fault& operatorKill();
 const Fault& loadStep();
+const Fault& loadRamp();
+const Fault& queueBurst();
 const Fault& nothing();
 
 }  // namespace chaos::faults

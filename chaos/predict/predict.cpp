@@ -62,6 +62,21 @@ std::optional<Refusal> untimed(const api::ChaosExperimentSpec& spec) {
     return std::nullopt;
 }
 
+std::optional<Refusal> withoutItsFault(const api::ChaosExperimentSpec& spec) {
+    const auto& asked = spec.expectations;
+    for (const auto& [field, isSet, type] :
+         {std::tuple("minRequestsPerSecond", asked.minRequestsPerSecond.has_value(), "LoadRamp"),
+          std::tuple("backlogClearedSeconds", asked.backlogClearedSeconds.has_value(),
+                     "QueueBurst")}) {
+        if (isSet && spec.fault.type != type) {
+            return Refusal{"Contradiction",
+                           std::string("spec.expectations.") + field + " is measured by " + type +
+                               ", and spec.fault.type is " + spec.fault.type + ": leave it out"};
+        }
+    }
+    return std::nullopt;
+}
+
 // A ledger's table is the application's to carry: about 60 bytes a row.
 constexpr int64_t kMostWrites = 5'000'000;
 
@@ -160,6 +175,9 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
             "spec.expectations is empty, so nothing could be proved: set one of " + names};
     }
     if (auto refusal = withoutPrimary(spec)) {
+        return refusal;
+    }
+    if (auto refusal = withoutItsFault(spec)) {
         return refusal;
     }
     if (auto refusal = unwritten(spec)) {

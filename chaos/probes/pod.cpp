@@ -65,6 +65,11 @@ base::Json visitorArgs(const PodRequest& request) {
         base::Json::array({"--url=" + literal(request.url),
                            "--requests-per-second=" + std::to_string(request.requestsPerSecond),
                            "--duration-seconds=" + std::to_string(request.lifetime.count())});
+    if (const auto& ramp = request.ramp) {
+        args.push_back("--step-seconds=" + std::to_string(ramp->stepSeconds));
+        args.push_back("--max-p99-milliseconds=" + std::to_string(ramp->maxP99Milliseconds));
+        args.push_back("--max-error-percent=" + std::to_string(ramp->maxErrorPercent));
+    }
     for (const auto& [name, value] : request.headers) {
         args.push_back("--header=" + name + ": " + literal(value));
     }
@@ -78,7 +83,20 @@ base::Json visitorArgs(const PodRequest& request) {
     return args;
 }
 
+base::Json burstArgs(const api::ChaosBurst& burst, std::chrono::seconds duration) {
+    auto args = base::Json::array({"--burst-queue=" + literal(burst.queue),
+                                   "--burst-messages=" + std::to_string(burst.messages),
+                                   "--duration-seconds=" + std::to_string(duration.count())});
+    if (burst.contentType) {
+        args.push_back("--burst-content-type=" + literal(*burst.contentType));
+    }
+    return args;
+}
+
 base::Json ledgerArgs(const PodRequest& request) {
+    if (request.ledger->burst) {
+        return burstArgs(*request.ledger->burst, request.lifetime);
+    }
     auto args = base::Json::array(
         {"--writes-per-second=" + std::to_string(request.ledger->writesPerSecond),
          "--messages-per-second=" + std::to_string(request.ledger->messagesPerSecond),
@@ -105,7 +123,7 @@ base::Json logIns(const Ledger& ledger) {
         add("DATABASE_URL",
             ledger.databaseSecret.empty() ? ledger.app + "-database" : ledger.databaseSecret);
     }
-    if (ledger.messagesPerSecond > 0) {
+    if (ledger.messagesPerSecond > 0 || ledger.burst) {
         add("QUEUE_URL", ledger.app + "-queue");
     }
     return out;
@@ -118,8 +136,12 @@ base::Json container(const PodRequest& request) {
     out["args"] = ledger ? ledgerArgs(request) : visitorArgs(request);
     if (ledger) {
         out["env"] = logIns(*request.ledger);
+        if (const auto& burst = request.ledger->burst) {
+            out["env"].push_back({{"name", "BURST_BODY"}, {"value", literal(burst->body)}});
+        }
     }
-    const char* cpus = !ledger && request.requestsPerSecond > kRateOfOneCpu ? "2" : "1";
+    const auto peakRate = request.requestsPerSecond * (request.ramp ? request.ramp->steps : 1);
+    const char* cpus = !ledger && peakRate > kRateOfOneCpu ? "2" : "1";
     out["resources"] = {{"requests", {{"cpu", "50m"}, {"memory", "24Mi"}}},
                         {"limits", {{"cpu", cpus}, {"memory", "128Mi"}}}};
     out["securityContext"] = {{"allowPrivilegeEscalation", false},

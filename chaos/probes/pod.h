@@ -23,6 +23,7 @@
 #include <string>
 #include <vector>
 
+#include "api/chaos.h"
 #include "base/json_fwd.h"
 
 namespace chaos::probes {
@@ -46,6 +47,8 @@ struct Ledger {
         databaseSecret{};    // the application's own, such as the pooler's; empty: the direct one
     std::string database{};  // in place of that Secret's
     std::vector<int64_t> shards{};  // each gets a few writes as well
+    // In place of all records. Its `queue` is the name in RabbitMQ.
+    std::optional<api::ChaosBurst> burst{};
 };
 
 struct PodRequest {
@@ -57,6 +60,7 @@ struct PodRequest {
     std::string url{};
     std::map<std::string, std::string> headers{};
     int requestsPerSecond = 100;
+    std::optional<api::ChaosRamp> ramp{};  // each of its steps adds `requestsPerSecond`
     std::vector<Place> places{};
     int placeRequestsPerSecond = 5;  // at each of them
     std::optional<Ledger> ledger{};
@@ -71,7 +75,7 @@ inline constexpr const char* kRunLabel = "scalableapp.dev/chaos-run";
 inline constexpr const char* kContainer = "probe";
 
 std::string podName(const std::string& runName);
-// The pod that adds a LoadStep's load.
+// The pod that adds the load of a LoadStep, a LoadRamp or a QueueBurst.
 std::string stepName(const std::string& runName);
 std::string ledgerName(const std::string& runName);
 // What visitors of an application ask for.

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
+#include "chaos/report/throughput.h"
 #include "chaos/run/compare.h"
 #include "chaos/verdict/expectations.h"
 
@@ -273,6 +274,14 @@ std::string zones(const base::Json& document) {
     return out + "</table>\n";
 }
 
+std::string throughput(const base::Json& document) {
+    std::string rows;
+    for (const auto& [name, value] : throughputLines(document)) {
+        rows += "<tr>" + cell(name) + cell(value) + "</tr>";
+    }
+    return rows.empty() ? "" : "<h2>Throughput</h2><table>" + rows + "</table>\n";
+}
+
 std::string scaling(const base::Json& document) {
     if (base::at(document, "/scaling") == nullptr) {
         return "";
@@ -357,7 +366,7 @@ std::string html(const base::Json& document) {
                              : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
                                    "</div><div class=\"narrow\">" +
                                    timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
-            comparison(document) + phases(document) +
+            throughput(document) + comparison(document) + phases(document) +
             ledger(document, "/measurements/writes", "Written into the database") +
             ledger(document, "/measurements/messages", "Sent through the queue") + views(document) +
             zones(document) + scaling(document) + events(document) +

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdio>
 
+#include "chaos/report/throughput.h"
 #include "chaos/run/compare.h"
 #include "chaos/verdict/expectations.h"
 
@@ -15,7 +16,7 @@ constexpr std::array kParts{
     "primary",      "newPrimary",   "observedUntil", "revertedAt", "completedAt", "seed",
     "driver",       "aborted",      "probeProblem",  "intruders",  "prediction",  "comparison",
     "targets",      "evidence",     "effects",       "scaling",    "readiness",   "gaps",
-    "clockProblem", "measurements", "series",        "timeline"};
+    "clockProblem", "measurements", "series",        "timeline",   "ramp",        "burst"};
 
 std::string xmlCase(const std::string& suite, const std::string& reason, bool broken) {
     auto end = std::min(reason.find(" holds"), reason.find(" is broken"));
@@ -65,9 +66,9 @@ std::string viewLines(const base::Json& document) {
     return out;
 }
 
-// Of the application's data, as people ask for it: how long, and how many.
-std::vector<std::pair<std::string, std::string>> ledgerLines(const base::Json& document) {
-    std::vector<std::pair<std::string, std::string>> out;
+// Of the application's throughput and data, as people ask for it: how long, and how many.
+std::vector<std::pair<std::string, std::string>> figureLines(const base::Json& document) {
+    auto out = throughputLines(document);
     auto tell = [&](const char* pointer, const char* gap, const char* lost) {
         if (const auto* of = base::at(document, pointer)) {
             auto longest = base::intAt(*of, "/longestGapMilliseconds").value_or(0);
@@ -85,7 +86,7 @@ std::vector<std::pair<std::string, std::string>> ledgerLines(const base::Json& d
 }
 
 std::string xmlProperties(const base::Json& document) {
-    auto properties = ledgerLines(document);
+    auto properties = figureLines(document);
     if (auto summary = errorSummary(document); !summary.empty()) {
         properties.emplace(properties.begin(), "errors", summary);
     }
@@ -219,9 +220,9 @@ std::string text(const base::Json& document) {
                padded(base::textAt(line, "/predicted"), 18) +
                padded(base::textAt(line, "/observed"), found.empty() ? 0 : 18) + found + "\n";
     }
-    const auto ledger = ledgerLines(document);
-    out += ledger.empty() ? "" : "\n";
-    for (const auto& [name, value] : ledger) {
+    const auto figures = figureLines(document);
+    out += figures.empty() ? "" : "\n";
+    for (const auto& [name, value] : figures) {
         out += padded(name, 36) + value + "\n";
     }
     const auto& timeline = base::arrayAt(document, "/timeline");

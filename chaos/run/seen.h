@@ -17,6 +17,7 @@
 #include "chaos/probe/samples.h"
 #include "chaos/probes/pod.h"
 #include "chaos/run/status.h"
+#include "chaos/topology/cpu.h"
 #include "chaos/topology/tenant.h"
 #include "chaos/topology/topology.h"
 
@@ -131,6 +132,8 @@ struct Seen {
     std::optional<topology::App> app;  // empty: no such ScalableApp
     std::vector<topology::Pod> pods;   // all of the application
     std::vector<topology::Node> nodes;
+    // Of the pods with a CPU limit; empty: the metrics API did not answer.
+    std::optional<std::vector<topology::CpuUse>> cpu = {};
     // Everybody on the nodes that were asked about (Needs::tenantsOf), by node.
     std::map<std::string, std::vector<topology::Tenant>> tenants;
     bool tenantsRefused = false;  // asked, and the API server does not show pods of all namespaces
@@ -142,7 +145,7 @@ struct Seen {
     std::vector<topology::Pod> operators;  // of the operator; role "Leader" on the one that leads
     std::string otherRun;                  // a run of the same app that goes first
     ProbeSeen probe;
-    ProbeSeen step;                        // the pod of a LoadStep
+    ProbeSeen step;                        // the pod that adds a fault's load
     ProbeSeen ledger;                      // the pod that writes into the application's data
     std::optional<std::string> policyUid;  // of the run's NetworkPolicy
     std::optional<probe::Series> series;   // empty: could not be read
@@ -181,6 +184,7 @@ struct Needs {
     bool series = false;
     bool tail = false;
     bool stepTail = false;
+    bool cpu = false;
 };
 
 }  // namespace chaos::run

@@ -12,6 +12,8 @@ constexpr std::array kPhases{"Pending",   "Predicting", "SteadyState", "Injectin
 constexpr std::array kVerdicts{"Resilient", "Degraded", "Failed", "Inconclusive"};
 constexpr std::array kHits{"Pending", "Accepted", "Deleting", "Dead", "Missed"};
 constexpr std::array kStates{"Pending", "Applied", "Reverted"};
+constexpr std::array kStepOutcomes{"Held", "Latency", "Errors", "NotMeasured"};
+constexpr std::array kStrainKinds{"Restarted", "NotReady", "CPULimit"};
 
 // The definition's bound on texts; what an API server says may be longer.
 constexpr size_t kMaxText = 1024;
@@ -389,6 +391,57 @@ void fields(IO& io, Scaling& x) {
 }
 
 template <class IO>
+void fields(IO& io, RampStep& x) {
+    io.number("requestsPerSecond", x.requestsPerSecond);
+    io.number("requests", x.requests);
+    io.number("failed", x.failed);
+    io.number("p99Microseconds", x.p99Microseconds);
+    io.word("outcome", x.outcome, kStepOutcomes);
+}
+
+template <class IO>
+void fields(IO& io, Strain& x) {
+    io.text("tier", x.tier);
+    io.word("kind", x.kind, kStrainKinds);
+    io.time("from", x.from);
+    io.time("to", x.to);
+    io.text("message", x.message);
+}
+
+template <class IO>
+void fields(IO& io, RampResult& x) {
+    io.list("steps", x.steps);
+    io.number("heldRequestsPerSecond", x.heldRequestsPerSecond);
+    io.text("firstTier", x.firstTier);
+    io.text("evidence", x.evidence);
+    io.boolean("cpuObserved", x.cpuObserved);
+    io.list("strains", x.strains);
+}
+
+template <class IO>
+void fields(IO& io, probe::BurstProgress& x) {
+    io.number("published", x.published);
+    io.number("publishMilliseconds", x.publishMilliseconds);
+    io.number("backlogBefore", x.backlogBefore);
+    io.number("backlogPeak", x.backlogPeak);
+    io.number("backlogLast", x.backlogLast);
+    io.number("waitingMilliseconds", x.waitingMilliseconds);
+    io.number("clearedMilliseconds", x.clearedMilliseconds);
+    io.number("consumersBefore", x.consumersBefore);
+    io.number("consumersPeak", x.consumersPeak);
+    io.number("moreConsumersMilliseconds", x.moreConsumersMilliseconds);
+    io.number("deadLettered", x.deadLettered);
+    io.text("problem", x.problem);
+}
+
+template <class IO>
+void fields(IO& io, BurstResult& x) {
+    io.number("workersBefore", x.workersBefore);
+    io.number("workersPeak", x.workersPeak);
+    io.object("queue", x.queue);
+}
+
+template <class IO>
 void fields(IO& io, Readiness& x) {
     io.time("time", x.time);
     io.text("zone", x.zone);
@@ -462,6 +515,8 @@ void fields(IO& io, Status& x) {
     io.list("evidence", x.evidence);
     io.list("effects", x.effects);
     io.object("scaling", x.scaling);
+    io.object("ramp", x.ramp);
+    io.object("burst", x.burst);
     io.list("readiness", x.readiness);
     io.list("gaps", x.gaps);
     io.object("measurements", x.measurements);

@@ -18,6 +18,7 @@
 #include "api/condition.h"
 #include "base/clock.h"
 #include "base/json_fwd.h"
+#include "chaos/probe/ramp.h"
 #include "chaos/probe/samples.h"
 
 namespace chaos::run {
@@ -252,6 +253,45 @@ struct Scaling {
     bool operator==(const Scaling&) const = default;
 };
 
+struct RampStep {
+    int64_t requestsPerSecond = 0;  // the run's steady load included
+    int64_t requests = 0;           // these three: of the added requests only
+    int64_t failed = 0;
+    int64_t p99Microseconds = 0;
+    probe::StepOutcome outcome = probe::StepOutcome::Held;
+    bool operator==(const RampStep&) const = default;
+};
+
+// A sign that a tier is overloaded, from when it was first seen until it was last seen.
+enum class StrainKind { Restarted, NotReady, CpuLimit };
+struct Strain {
+    std::string tier = {};
+    StrainKind kind = StrainKind::Restarted;
+    base::WallTime from = {};
+    base::WallTime to = {};
+    std::string message = {};
+    bool operator==(const Strain&) const = default;
+};
+inline constexpr size_t kMaxStrains = 64;
+
+inline constexpr const char* kUnknownTier = "Unknown";
+struct RampResult {
+    std::vector<RampStep> steps;
+    std::optional<int64_t> heldRequestsPerSecond;  // empty: no step held
+    std::string firstTier;                         // empty: no step exceeded a bound
+    std::string evidence;                          // for `firstTier`
+    bool cpuObserved = false;                      // the metrics API answered
+    std::vector<Strain> strains;
+    bool operator==(const RampResult&) const = default;
+};
+
+struct BurstResult {
+    int64_t workersBefore = 0;  // desired replicas of all workers
+    int64_t workersPeak = 0;
+    std::optional<probe::BurstProgress> queue;  // empty until the burst is over
+    bool operator==(const BurstResult&) const = default;
+};
+
 // Ready pods of a zone from then on.
 struct Readiness {
     base::WallTime time;
@@ -334,6 +374,8 @@ struct Status {
     std::vector<Evidence> evidence;
     std::vector<Effect> effects;
     std::optional<Scaling> scaling;
+    std::optional<RampResult> ramp;
+    std::optional<BurstResult> burst;
     std::vector<Readiness> readiness;
     std::vector<Gap> gaps;
     std::optional<Measurements> measurements;

@@ -112,6 +112,7 @@ bool Turn::stillWithoutPower(const topology::Pod& pod) const {
 }
 
 void Turn::watchCapacity() {
+    fault_->watch(scene(), status());
     int64_t serving = 0;
     auto subjects = fault_->subjects(scene());
     // Once the fault is over, a pod that came back with its node is as good as a new one.
@@ -150,7 +151,8 @@ void Turn::watchCapacity() {
 
 void Turn::beginScaling() {
     auto asked = seen_.desired.find("web");
-    bool wanted = fault_->needs().step || spec_.expectations.autoscaling.asks();
+    const bool addsRequests = fault_->needs().step && !spec_.fault.burst;
+    bool wanted = addsRequests || spec_.expectations.autoscaling.asks();
     if (wanted && asked != seen_.desired.end()) {
         run::beginScaling(status(), asked->second);
     }
@@ -297,6 +299,7 @@ void Turn::measureAndJudge() {
         }
     }
     finishScaling(status(), series, step);
+    fault_->conclude(scene(), status());
     status().series = columns(series);
     status().comparison = compare(status());
     if (!status().aborted.empty()) {

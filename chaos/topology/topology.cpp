@@ -70,6 +70,34 @@ std::string healthHostOf(const base::Json& app) {
     return "";
 }
 
+void readPodTimes(const base::Json& pod, Pod& out) {
+    base::WallTime time;
+    if (base::parseTime(base::textAt(pod, "/metadata/creationTimestamp"), time)) {
+        out.createdAt = time;
+    }
+    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
+        if (base::stringAt(condition, "/type") == "Ready" &&
+            base::parseTime(base::textAt(condition, "/lastTransitionTime"), time)) {
+            out.readyChangedAt = time;
+        }
+    }
+}
+
+void readAppQueues(const base::Json& app, App& out) {
+    for (const auto& queue : base::arrayAt(app, "/spec/queue/queues")) {
+        const auto name = base::textAt(queue, "/name");
+        out.queues[name] = {
+            .nameInBroker = base::stringAt(queue, "/brokerName").value_or(name),
+            .maxLength = base::intAt(queue, "/maxLength").value_or(api::MessageQueue().maxLength)};
+    }
+    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
+        const auto queue = out.queues.find(base::textAt(worker, "/queue"));
+        if (queue != out.queues.end()) {
+            queue->second.hasWorkers = true;
+        }
+    }
+}
+
 void readTiers(const base::Json& app, App& out) {
     auto number = [&](const char* pointer, int64_t otherwise) {
         return base::intAt(app, pointer).value_or(otherwise);
@@ -154,6 +182,7 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     out.ready = readyPod(pod);
     out.ended = endedPod(pod);
     readContainer(pod, out);
+    readPodTimes(pod, out);
     base::WallTime deletion;
     if (base::parseTime(base::stringAt(pod, "/metadata/deletionTimestamp").value_or(""),
                         deletion)) {
@@ -185,6 +214,7 @@ App parseApp(const base::Json& app) {
     const auto* reconciling = api::findCondition(conditions, "Reconciling");
     out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
     readTiers(app, out);
+    readAppQueues(app, out);
     return out;
 }
 

@@ -61,6 +61,8 @@ struct Pod {
     bool ended = false;  // phase Succeeded or Failed, or every container terminated
     // When the delete was accepted: the server's deletionTimestamp less the grace it granted.
     std::optional<base::WallTime> deletedAt;
+    std::optional<base::WallTime> createdAt = {};
+    std::optional<base::WallTime> readyChangedAt = {};
 
     bool serving() const { return ready && !deletedAt; }
 };
@@ -94,6 +96,13 @@ struct MemberSet {
     std::string binding = {};  // the Secret that the application logs in with
 };
 
+// An item of the application's spec.queue.queues.
+struct AppQueue {
+    std::string nameInBroker;
+    int64_t maxLength = 0;
+    bool hasWorkers = false;
+};
+
 struct App {
     std::string name;
     std::string namespace_;
@@ -116,6 +125,7 @@ struct App {
     // By the spec: a run may be created before the application has a status.
     bool hasDatabase = false;
     bool hasQueue = false;
+    std::map<std::string, AppQueue> queues = {};  // by name
     std::vector<MemberSet> sets;
     std::map<int64_t, int64_t> shards;  // the cluster of each that has left the database `app`
     std::optional<base::WallTime> readySince;

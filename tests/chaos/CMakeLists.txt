@@ -1,15 +1,15 @@
 sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_test.cpp url_test.cpp
-        load_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp support/flaky_server.cpp ../e2e/support/process.cpp
+        load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp support/flaky_server.cpp ../e2e/support/process.cpp
         LINK sa_probe Boost::headers)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(chaos_probe_test scalableapp-probe)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
-sa_test(chaos_ledger_test SOURCES ledger_test.cpp ledger_queue_test.cpp support/postgres.cpp support/rabbit.cpp
+sa_test(chaos_ledger_test SOURCES ledger_test.cpp ledger_queue_test.cpp burst_test.cpp support/postgres.cpp support/rabbit.cpp
         ../e2e/support/process.cpp LINK sa_ledger PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
         machine_test.cpp sight_test.cpp isolation_test.cpp window_test.cpp measure_test.cpp exclusion_test.cpp steady_test.cpp
         scaling_test.cpp topology_test.cpp places_test.cpp cron_test.cpp decide_test.cpp defects_test.cpp power_test.cpp ledger_run_test.cpp
-        LINK sa_chaos)
+        throughput_test.cpp LINK sa_chaos)
 # By hand: it measures time, which tests do not.
 add_executable(chaos_stopwatch stopwatch.cpp support/flaky_server.cpp)
 sa_batch(chaos_stopwatch)  # as the tests that share a source with it

@@ -421,7 +421,7 @@ TEST(Definition, TakesEveryWordThatARunMayWrite) {
     };
     for (const char* kind :
          {chaos::effects::kNodeMark, chaos::effects::kNodePower, chaos::effects::kNodeCable,
-          chaos::effects::kLoadPod, chaos::effects::kIsolation}) {
+          chaos::effects::kLoadPod, chaos::effects::kBurstPod, chaos::effects::kIsolation}) {
         EXPECT_TRUE(listed(kind)) << kind;
     }
     for (const auto* fault : chaos::faults::all()) {

@@ -40,6 +40,11 @@ class World {
     std::chrono::milliseconds probeClock{0};  // how far it is ahead of ours
     // What the ledger says, in which all is well, to be spoiled.
     std::function<void(probe::Series&, const World&)> ledger;
+    // The log of the pod that adds a fault's load, when it has run for so many seconds.
+    std::function<probe::Series(base::WallTime start, int64_t seconds)> stepLog;
+    std::chrono::seconds stepLasts{0};
+    std::map<std::string, int64_t> desired;
+    std::optional<std::vector<topology::CpuUse>> cpu;
     std::string otherRun;
     int crashAfterWrite = -1;
     int crashAfterAction = -1;
@@ -53,6 +58,8 @@ class World {
     int acted = 0;
     bool probeThere = false;
     int probesMade = 0;
+    std::optional<probes::PodRequest> stepPod;  // the last one that was created
+    int stepPodsMade = 0;
     std::vector<run::Phase> phases;
     std::vector<run::Note> notes;
 
@@ -129,6 +136,16 @@ class World {
                     {run.spec.load.messagesPerSecond ? run::kMessages : run::kWrites, ledgerLog()});
             }
         }
+        seen.desired = desired;
+        seen.cpu = needs.cpu ? cpu : std::nullopt;
+        if (needs.step && stepStart_) {
+            const auto ran = std::chrono::floor<std::chrono::seconds>(now - *stepStart_);
+            seen.step.uid = "step";
+            seen.step.ended = ran >= stepLasts;
+            const auto lines = stepLog(*stepStart_, std::min(ran, stepLasts).count());
+            seen.stepSeries = needs.series ? std::optional(lines) : std::nullopt;
+            seen.stepTail = needs.stepTail ? std::optional(lines) : std::nullopt;
+        }
         seen.results = results_;
         return seen;
     }
@@ -199,7 +216,11 @@ class World {
             }
             results_.push_back(result);
         } else if (const auto* create = std::get_if<run::CreateProbe>(&action)) {
-            if (create->pod.ledger) {
+            if (stepLog && create->pod.name == probes::stepName(run.name)) {
+                stepPod = create->pod;
+                stepStart_ = now;
+                ++stepPodsMade;
+            } else if (create->pod.ledger) {
                 ledgerUid_ = "ledger";
                 ledgerCreated_ = now;
             } else if (!probeThere) {
@@ -209,6 +230,10 @@ class World {
                 ++probesMade;
             }
         } else if (const auto* remove = std::get_if<run::RemoveProbe>(&action)) {
+            if (remove->uid == "step") {
+                stepStart_.reset();
+                return;
+            }
             bool ofLedger = remove->uid == ledgerUid_;
             ledgerUid_ = ofLedger ? "" : ledgerUid_;
             probeThere = probeThere && ofLedger;
@@ -252,6 +277,7 @@ class World {
     std::vector<run::ActionResult> results_;
     std::vector<std::pair<std::string, base::WallTime>> deaths_;
     std::vector<std::pair<base::WallTime, topology::Pod>> births_;
+    std::optional<base::WallTime> stepStart_;
     std::string ledgerUid_;  // empty: there is none
     base::WallTime ledgerCreated_;
     int64_t born_ = 0;

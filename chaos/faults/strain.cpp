@@ -1,0 +1,102 @@
+#include "chaos/faults/strain.h"
+
+#include <algorithm>
+
+namespace chaos::faults {
+namespace {
+
+using run::Strain;
+using run::StrainKind;
+
+constexpr int64_t kSaturatedPercent = 90;
+// metrics-server samples every 15 s by default, and each node at another moment.
+constexpr std::chrono::seconds kCpuSampleInterval{15};
+// Pod timestamps have whole seconds, and come from the clocks of different nodes.
+constexpr std::chrono::seconds kPodTimePrecision{2};
+// An unready pod extends its strain only this often, because each change is a status write.
+constexpr std::chrono::seconds kExtendEvery{2};
+
+std::chrono::seconds precisionOf(const Strain& strain) {
+    return strain.kind == StrainKind::CpuLimit ? kCpuSampleInterval : kPodTimePrecision;
+}
+
+// Workers answer no requests, and may be busy at any request rate.
+const topology::Tier* requestTier(const std::string& label) {
+    return label == "workers" ? nullptr : topology::tierLabelled(label);
+}
+
+void addStrain(Strain strain, std::vector<Strain>& strains) {
+    for (auto& known : strains) {
+        // After a longer pause it is a new strain: the tier had recovered in between.
+        if (known.tier == strain.tier && known.kind == strain.kind &&
+            strain.from <= known.to + 2 * precisionOf(strain)) {
+            if (strain.to >= known.to + kExtendEvery) {
+                known.to = strain.to;
+            }
+            return;
+        }
+    }
+    if (strains.size() < run::kMaxStrains) {
+        strains.push_back(std::move(strain));
+    }
+}
+
+}  // namespace
+
+void noteStrains(const run::Seen& seen, base::WallTime since, std::vector<Strain>& strains) {
+    for (const auto& pod : seen.pods) {
+        const auto* tier = requestTier(pod.tier);
+        // Pods that an autoscaler adds or removes are unready without being overloaded.
+        if (tier == nullptr || pod.deletedAt || !pod.createdAt || *pod.createdAt > since) {
+            continue;
+        }
+        if (const auto started = pod.container.startedAt;
+            pod.container.restarts > 0 && started && *started > since) {
+            addStrain({tier->name, StrainKind::Restarted, *started, *started,
+                       "pod " + pod.name + " restarted"},
+                      strains);
+        }
+        if (!pod.ready && pod.readyChangedAt && *pod.readyChangedAt > since) {
+            addStrain({tier->name, StrainKind::NotReady, *pod.readyChangedAt, seen.now,
+                       "pod " + pod.name + " became unready"},
+                      strains);
+        }
+    }
+    if (!seen.cpu) {
+        return;
+    }
+    for (const auto& use : *seen.cpu) {
+        const auto* tier = requestTier(use.tier);
+        if (tier != nullptr && use.at > since && use.percentOfLimit >= kSaturatedPercent) {
+            addStrain({tier->name, StrainKind::CpuLimit, use.at, use.at,
+                       "pod " + use.pod + " used " + std::to_string(use.percentOfLimit) +
+                           " % of its CPU limit"},
+                      strains);
+        }
+    }
+}
+
+FirstTier firstToGiveWay(const run::RampResult& ramp, base::WallTime from, base::WallTime to) {
+    auto strains = ramp.strains;
+    std::erase_if(strains, [&](const Strain& strain) {
+        return strain.to + precisionOf(strain) < from || strain.from > to + precisionOf(strain);
+    });
+    if (strains.empty()) {
+        return {run::kUnknownTier,
+                std::string("no pod restarted or became unready in that step, and ") +
+                    (ramp.cpuObserved ? "none was seen near a CPU limit"
+                                      : "CPU use could not be read from pods.metrics.k8s.io")};
+    }
+    const auto& first = *std::ranges::min_element(strains, {}, &Strain::from);
+    for (const auto& other : strains) {
+        if (other.tier != first.tier &&
+            other.from - first.from < std::max(precisionOf(first), precisionOf(other))) {
+            return {run::kUnknownTier, first.tier + " and " + other.tier +
+                                           " showed strain too close together to order them: " +
+                                           first.message + ", and " + other.message};
+        }
+    }
+    return {first.tier, first.message};
+}
+
+}  // namespace chaos::faults
