@@ -45,6 +45,23 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
         ->check(CLI::Range(suite::kMinRate, suite::kMaxRate).description(""))
         ->type_name("N")
         ->capture_default_str();
+    auto* body = command
+                     ->add_option("--burst-body", flags->options.load.burstBody,
+                                  "enable queue-burst with this message, which the application's "
+                                  "workers will process")
+                     ->type_name("TEXT");
+    command
+        ->add_option("--burst-queue", flags->options.load.burstQueue,
+                     "queue for the burst, if several have workers")
+        ->type_name("NAME")
+        ->needs(body);
+    command
+        ->add_option("--burst-messages", flags->options.load.burstMessages,
+                     "number of messages in the burst")
+        ->check(CLI::Range(int64_t{1}, api::kMaxBurstMessages).description(""))
+        ->type_name("N")
+        ->needs(body)
+        ->capture_default_str();
     command
         ->add_option("--ready-timeout", flags->options.readyTimeoutSeconds,
                      "seconds to wait for the application to be Ready before each experiment")

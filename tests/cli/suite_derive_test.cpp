@@ -163,11 +163,33 @@ TEST(SuiteDerive, CoversEveryTierOfTheLastStage) {
                     {"cdn-pod", "load-balancer-pod", "web-pod", "cache-replica", "pooler-pod",
                      "database-replica", "queue-replica", "worker-pod: SinglePointOfFailure",
                      "cache-primary", "sessions-primary: SharedTier", "database-primary",
-                     "cluster-1-primary", "queue-primary", "node", "zone", "load-step"}));
+                     "cluster-1-primary", "queue-primary", "node", "zone", "load-step",
+                     "queue-burst: NoBurstBody"}));
     EXPECT_EQ(base::intAt(derived(app, "cluster-1-primary").spec, "/target/cluster"), 1);
     EXPECT_EQ(base::intAt(derived(app, "queue-primary").spec, "/expectations/queue/lostMessages"),
               0);
     EXPECT_EQ(base::intAt(derived(app, "load-step").spec, "/fault/requestsPerSecond"), 200);
+}
+
+TEST(SuiteDerive, BurstsOnlyWithTheUsersMessage) {
+    const auto app = appWithTiers(
+        "queue: {queues: [{name: a}, {name: b}, {name: idle}]}, workers: [{name: a, queue: a}, "
+        "{name: b, queue: b, replicas: 2}]");
+    const auto subject = *subjectOf(app, {});
+    const auto burst = [&](const Load& load) { return derive(subject, load).back(); };
+    EXPECT_THAT(burst({}).skip->message, HasSubstr("--burst-body"));
+    EXPECT_THAT(burst({.burstBody = "x"}).skip->message, HasSubstr("--burst-queue"));
+
+    const auto scaled = burst({.burstBody = "x", .burstQueue = "a", .burstMessages = 501});
+    expectAccepted(app, subject.app, scaled);
+    EXPECT_EQ(base::textAt(scaled.spec, "/fault/burst/body"), "x");
+    // Ten workers clear 500 messages in 60 s, and take up to 150 s to start.
+    EXPECT_EQ(base::intAt(scaled.spec, "/expectations/backlogClearedSeconds"), 270);
+    expectAccepted(app, subject.app, burst({.burstBody = "x", .burstQueue = "b"}));
+
+    EXPECT_TRUE(checkBurst(subject, {.burstBody = "x", .burstQueue = "a"}));
+    EXPECT_THAT(checkBurst(subject, {.burstBody = "x", .burstQueue = "idle"}).error().message,
+                HasSubstr("choose from a, b"));
 }
 
 TEST(SuiteDerive, NeverKillsTheOnlyPodOfATier) {

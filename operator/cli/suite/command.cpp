@@ -52,6 +52,9 @@ int suiteOfApp(const NamedApp& app, const Flags& flags) {
     if (!subject) {
         return complain(subject.error().message, kFailed);
     }
+    if (const auto fits = checkBurst(*subject, flags.options.load); !fits) {
+        return complain(fits.error().message);
+    }
     const auto experiments = selectExperiments(derive(*subject, flags.options.load), flags.only);
     if (!experiments) {
         return complain("--only: " + experiments.error().message);

@@ -26,6 +26,8 @@ constexpr int64_t kScaleDownSeconds = 180;
 constexpr int64_t kRecordsPerSecond = 20;
 constexpr int64_t kLoadStepFactor = 5;
 constexpr int64_t kAbortErrorPercent = 50;
+// For workers whose spec does not say how fast they are.
+constexpr int64_t kDefaultDrainSeconds = 300;
 
 int64_t recoverySeconds(const Group& group) {
     return std::min(group.startupSeconds + kSchedulingSeconds, kMaxRecoverySeconds);
@@ -260,6 +262,70 @@ Experiment loadStepExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
+std::vector<std::string> queuesWithWorkers(const Subject& subject) {
+    std::vector<std::string> names;
+    for (const auto& worker : subject.app.workers) {
+        if (!worker.queue.empty() && std::ranges::find(names, worker.queue) == names.end()) {
+            names.push_back(worker.queue);
+        }
+    }
+    return names;
+}
+
+std::string commaSeparated(const std::vector<std::string>& names) {
+    std::string out;
+    for (const auto& name : names) {
+        out += (out.empty() ? "" : ", ") + name;
+    }
+    return out;
+}
+
+// What `scaling` promises for that many messages, plus the time to start the workers.
+int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t messages) {
+    for (const auto& worker : subject.app.workers) {
+        if (worker.queue == queue && worker.followsBacklog()) {
+            const auto& scaling = worker.scaling;
+            const auto perRound =
+                std::max<int64_t>(1, scaling.maxReplicas * scaling.messagesPerWorker);
+            const auto rounds = (messages + perRound - 1) / perRound;
+            return std::min(rounds * scaling.drainTargetSeconds + worker.health.startupSeconds +
+                                kSchedulingSeconds,
+                            kMaxRecoverySeconds);
+        }
+    }
+    return kDefaultDrainSeconds;
+}
+
+// Precondition: `queues` is not empty.
+Experiment queueBurstExperiment(const Subject& subject, const Load& load,
+                                const std::vector<std::string>& queues) {
+    Experiment out{.name = "queue-burst",
+                   .action = "publish " + std::to_string(load.burstMessages) + " messages at once",
+                   .spec = {}};
+    if (load.burstBody.empty()) {
+        out.skip = Skip{"NoBurstBody",
+                        "the application's workers would process the messages: pass --burst-body "
+                        "with a message that is safe to process many times"};
+        return out;
+    }
+    if (load.burstQueue.empty() && queues.size() > 1) {
+        out.skip =
+            Skip{"NoBurstQueue", "several queues have workers: pass --burst-queue with one of " +
+                                     commaSeparated(queues)};
+        return out;
+    }
+    const auto& queue = load.burstQueue.empty() ? queues.front() : load.burstQueue;
+    const auto seconds = drainSeconds(subject, queue, load.burstMessages);
+    const Json burst{{"queue", queue}, {"messages", load.burstMessages}, {"body", load.burstBody}};
+    out.action += " to queue " + queue;
+    out.spec = commonSpec(subject, load, {{"tier", "Web"}},
+                          {{"type", "QueueBurst"}, {"burst", burst}, {"durationSeconds", seconds}},
+                          seconds);
+    out.spec["expectations"]["backlogClearedSeconds"] = seconds;
+    out.spec["expectations"]["webErrorPercent"] = kErrorPercent;
+    return out;
+}
+
 }  // namespace
 
 std::vector<Experiment> derive(const Subject& subject, const Load& load) {
@@ -283,10 +349,33 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     if (subject.app.web.autoscaling) {
         out.push_back(loadStepExperiment(subject, load));
     }
+    if (const auto queues = queuesWithWorkers(subject); !queues.empty()) {
+        out.push_back(queueBurstExperiment(subject, load, queues));
+    }
     for (size_t position = 0; position < out.size(); ++position) {
         out[position].position = position;
     }
     return out;
+}
+
+base::Status checkBurst(const Subject& subject, const Load& load) {
+    if (load.burstBody.empty()) {
+        return {};
+    }
+    if (load.burstBody.size() > api::kMaxBurstBodyLength) {
+        return base::fail("--burst-body has " + std::to_string(load.burstBody.size()) +
+                          " bytes: use at most " + std::to_string(api::kMaxBurstBodyLength));
+    }
+    const auto queues = queuesWithWorkers(subject);
+    if (queues.empty()) {
+        return base::fail(
+            "--burst-body: no worker of this application consumes a queue: leave it out");
+    }
+    if (!load.burstQueue.empty() && std::ranges::find(queues, load.burstQueue) == queues.end()) {
+        return base::fail("--burst-queue \"" + base::oneLine(load.burstQueue) +
+                          "\" is not a queue with workers: choose from " + commaSeparated(queues));
+    }
+    return {};
 }
 
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,

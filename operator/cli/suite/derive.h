@@ -28,6 +28,10 @@ inline constexpr int64_t kMaxRate = 2500;
 struct Load {
     std::string path = "/";
     int64_t requestsPerSecond = 50;
+    // The application's workers process a burst, so there is none without a body from the user.
+    std::string burstBody = {};
+    std::string burstQueue = {};  // empty: the only queue that has workers
+    int64_t burstMessages = 100;
 };
 
 struct Skip {
@@ -43,8 +47,11 @@ struct Experiment {
     size_t position = 0;  // in the whole suite, also after a selection
 };
 
-// Pods first, then primaries, a node, a zone and the load step.
+// Pods first, then primaries, a node, a zone, the load step and the queue burst.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
+
+// Fails if the burst options do not fit the application.
+base::Status checkBurst(const Subject& subject, const Load& load);
 
 // Those that `names` lists, in the suite's order; all if it is empty.
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,
