@@ -49,4 +49,23 @@ TEST_F(DataChaos, TheQueueLosesItsLeaderAndAWorker) {
     survives("worker-kill");
 }
 
+TEST_F(DataChaos, AQueueBurstTimesTheWorkers) {
+    shopWith(
+        "  database: {replicas: 0}\n"
+        "  queue: {replicas: 1, queues: [{name: orders}]}\n"
+        "  workers: [{name: orders, queue: orders, args: [worker, --handling-milliseconds=50], "
+        "replicas: 1}]\n");
+    const auto run = survives("queue-burst");
+    const auto result = [&](const std::string& name) {
+        return base::intAt(run, "/status/burst/queue/" + name).value_or(-1);
+    };
+    EXPECT_EQ(result("published"), 200);
+    EXPECT_GT(result("backlogPeak"), 0);
+    // One worker takes at least 50 ms for each message, one at a time.
+    EXPECT_GE(result("clearedMilliseconds"), 9000);
+    EXPECT_EQ(result("consumersPeak"), 1);
+    EXPECT_GT(result("deadLettered"), 0);
+    EXPECT_EQ(base::intAt(run, "/status/burst/workersPeak"), 1);
+}
+
 }  // namespace
