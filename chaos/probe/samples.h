@@ -131,11 +131,11 @@ struct View;
 // One probe's whole output as far as it could be read.
 struct Series {
     std::optional<Header> header;
-    std::vector<Second> seconds;       // ascending, no second twice
-    std::string end;                   // why the probe ended; empty while it runs
-    std::optional<ReadBack> readBack;  // the last one
-    int malformed = 0;                 // lines that are no line of a probe
-    std::vector<View> views;           // in the order in which they were named
+    std::vector<Second> seconds;              // ascending, no second twice
+    std::string end;                          // why the probe ended; empty while it runs
+    std::optional<ReadBack> readBack;         // the last one
+    int malformed = 0;                        // lines that are no line of a probe
+    std::vector<View> views;                  // in the order in which they were named
     std::optional<BurstProgress> burst = {};  // the last one
 
     // Wall time at which a second began, by the probe's anchor. Precondition: header.

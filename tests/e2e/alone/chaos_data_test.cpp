@@ -53,8 +53,8 @@ TEST_F(DataChaos, AQueueBurstTimesTheWorkers) {
     shopWith(
         "  database: {replicas: 0}\n"
         "  queue: {replicas: 1, queues: [{name: orders}]}\n"
-        "  workers: [{name: orders, queue: orders, args: [worker, --handling-milliseconds=50], "
-        "replicas: 1}]\n");
+        "  workers: [{name: orders, queue: orders, args: [worker], replicas: 1, "
+        "env: [{name: HANDLING_MILLISECONDS, value: \"50\"}]}]\n");
     const auto run = survives("queue-burst");
     const auto result = [&](const std::string& name) {
         return base::intAt(run, "/status/burst/queue/" + name).value_or(-1);
