@@ -146,11 +146,17 @@ spec:
                   message: "`durationSeconds` may not be set when `type` is `PodKill`, `ContainerKill` or `OperatorKill`: they do not last"
                 - rule: "has(self.requestsPerSecond) == (self.type == 'LoadStep')"
                   message: "`requestsPerSecond` must be set when `type` is `LoadStep`, and only then"
+                - rule: "has(self.ramp) == (self.type == 'LoadRamp')"
+                  message: "`ramp` must be set when `type` is `LoadRamp`, and only then"
+                - rule: "!has(self.durationSeconds) || self.type != 'LoadRamp'"
+                  message: "`durationSeconds` may not be set when `type` is `LoadRamp`: set `ramp.steps` and `ramp.stepSeconds` instead"
+                - rule: "has(self.burst) == (self.type == 'QueueBurst')"
+                  message: "`burst` must be set when `type` is `QueueBurst`, and only then"
                 - rule: "!has(self.method) || self.type == 'ZoneOutage'"
                   message: "`method` may only be set when `type` is `ZoneOutage`"
                 properties:
                   type:
-                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load."
+                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until latency or errors exceed a bound. `QueueBurst` publishes messages to one of the application's queues and times its workers."
                     type: string
                     enum:
                     - PodKill
@@ -161,6 +167,8 @@ spec:
                     - NetworkPartition
                     - OperatorKill
                     - LoadStep
+                    - LoadRamp
+                    - QueueBurst
                   graceSeconds:
                     description: "Termination grace period of the pods, in seconds. Defaults to their own, as in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is equivalent to a crash."
                     type: integer
@@ -185,6 +193,80 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 10000
+                  ramp:
+                    description: "Steps and bounds of a `LoadRamp`."
+                    type: object
+                    required:
+                    - stepRequestsPerSecond
+                    x-kubernetes-validations:
+                    - rule: "self.stepRequestsPerSecond * self.steps <= 10000"
+                      message: "`stepRequestsPerSecond` times `steps` must be at most 10000: lower either"
+                    - rule: "self.stepSeconds * self.steps <= 3600"
+                      message: "`stepSeconds` times `steps` must be at most 3600: lower either"
+                    properties:
+                      stepRequestsPerSecond:
+                        description: "Requests per second that each step adds, on top of `load.requestsPerSecond` and the earlier steps."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 10000
+                      steps:
+                        description: Maximum number of steps.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 50
+                        default: 10
+                      stepSeconds:
+                        description: Duration of each step, in seconds.
+                        type: integer
+                        format: int32
+                        minimum: 5
+                        maximum: 600
+                        default: 20
+                      maxP99Milliseconds:
+                        description: The ramp ends after a step whose 99th percentile of latency exceeds this many milliseconds.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 2000
+                        default: 500
+                      maxErrorPercent:
+                        description: The ramp ends after a step in which more than this percentage of the added requests failed.
+                        type: integer
+                        format: int32
+                        minimum: 0
+                        maximum: 99
+                        default: 1
+                  burst:
+                    description: "Messages of a `QueueBurst`. `durationSeconds` limits how long the run waits for the workers. Published messages cannot be withdrawn."
+                    type: object
+                    required:
+                    - queue
+                    - body
+                    properties:
+                      queue:
+                        description: "Name of the queue in the application's `queue.queues`. One of the application's workers must consume it."
+                        type: string
+                        minLength: 1
+                        maxLength: 40
+                      messages:
+                        description: "Number of messages. At most half of the queue's `maxLength`."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 50000
+                        default: 100
+                      body:
+                        description: "Body of every message. The application's own workers process it. Visible to anyone who can read the experiment or its pods."
+                        type: string
+                        minLength: 1
+                        maxLength: 4096
+                      contentType:
+                        description: "AMQP content type of the messages, such as `application/json`. Defaults to none."
+                        type: string
+                        minLength: 1
+                        maxLength: 63
               steadyState:
                 description: Conditions that must hold before the fault. Otherwise the fault is not injected.
                 type: object
@@ -340,6 +422,18 @@ spec:
                     format: int32
                     minimum: 0
                     maximum: 1000000
+                  minRequestsPerSecond:
+                    description: "Minimum total request rate of the highest step of a `LoadRamp` that stays within its bounds."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 20000
+                  backlogClearedSeconds:
+                    description: "Maximum time from the first message of a `QueueBurst` until no more messages wait in the queue than before, in seconds."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 3600
                   autoscaling:
                     description: "Expected behavior of the web tier's autoscaler."
                     type: object

@@ -5926,6 +5926,19 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
+              monitoring:
+                description: Optional metrics and logs.
+                type: object
+                minProperties: 0
+                properties:
+                  exporters:
+                    description: Adds a Prometheus exporter on port 9187 to each pod of the database, the pooler and the cache. A change restarts those pods, one at a time.
+                    type: boolean
+                    default: false
+                  requestLogs:
+                    description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it. A change rolls out their pods."
+                    type: boolean
+                    default: false
           status:
             description: Observed state, written by the operator.
             type: object

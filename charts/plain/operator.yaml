@@ -121,6 +121,9 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
+  - apiGroups: [metrics.k8s.io]
+    resources: [pods]  # a LoadRamp names the tier that reached its CPU limit
+    verbs: [list]
   - apiGroups: [apps]
     resources: [deployments, statefulsets]
     verbs: [list]

@@ -20,7 +20,7 @@ RESTART_AFTER_SECONDS = 5
 
 # Passwords come from the environment. PostgreSQL and PgBouncer admit this user on their Unix sockets.
 ARGUMENTS = {
-    "postgres": ["--config.file=/dev/null", "--log.level=warn"],
+    "postgres": ["--config.file=/dev/stdin", "--log.level=warn"],
     "pgbouncer": [f"--pgBouncer.connectionString=host={paths.WORK} port=5432 user=pgbouncer dbname=pgbouncer sslmode=disable",
                   "--log.level=warn"],
     # Its login may only run INFO and PING.
@@ -66,7 +66,8 @@ def main() -> None:
     # One request at a time, so that callers cannot use up the server's connections or this container's memory.
     threading.Thread(target=http.server.HTTPServer((paths.LISTEN, PORT), Request).serve_forever, daemon=True).start()
     while True:
-        code = subprocess.call(command, env={**ENVIRONMENT, **os.environ})
+        # PostgreSQL's exporter logs an error unless it gets a configuration, even an empty one.
+        code = subprocess.run(command, env={**ENVIRONMENT, **os.environ}, input=b"{}", check=False).returncode
         logging.error("the exporter ended with code %d: restarting it in %d s", code, RESTART_AFTER_SECONDS)
         time.sleep(RESTART_AFTER_SECONDS)
 
