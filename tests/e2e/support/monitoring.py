@@ -93,17 +93,29 @@ def check_rollout_is_silent(server: prometheus.Prometheus) -> None:
     assert not server.query(f'max_over_time({FIRING[:-1]}, alertname!="ScalableAppVolumeAlmostFull"}}[1h])')
 
 
+@contextlib.contextmanager
+def replay_stopped(standby: str) -> Iterator[None]:
+    """By a signal, because Patroni undoes pg_wal_replay_pause()."""
+    def send(signal: str) -> None:
+        script = f"kill -{signal} $(psql -U postgres -Atc \"select pid from pg_stat_activity where backend_type = 'startup'\")"
+        subprocess.run(["kubectl", "exec", "-n", NAMESPACE, standby, "-c", "postgres", "--", "sh", "-c", script], check=True)
+
+    send("STOP")
+    try:
+        yield
+    finally:
+        send("CONT")
+
+
 def plant_faults(server: prometheus.Prometheus) -> None:
-    standby = server.query('patroni_replica{name="shop"} == 1')[0]["metric"]["pod"]
-    subprocess.run(["kubectl", "exec", "-n", NAMESPACE, standby, "-c", "postgres", "--", "psql", "-U", "postgres", "-c",
-                    "select pg_wal_replay_pause()"], check=True)
     subprocess.run(["kubectl", "patch", "-n", NAMESPACE, "scalableapp/shop", "--type=json", "-p",
                     '[{"op": "replace", "path": "/spec/workers/0/replicas", "value": 0}]'], check=True)
     for address in addresses("web"):
         urllib.request.urlopen(f"http://{address}:8080/trouble?errors=30", b"", timeout=30).close()
     expected = {"ScalableAppErrorRateHigh", "ScalableAppReplicationLagHigh", "ScalableAppBacklogGrowing"}
-    until_none(240, "alerts that do not fire",
-               lambda: expected - {one["metric"]["alertname"] for one in server.query(f"max_over_time({FIRING}[1h])")})
+    with replay_stopped(server.query('patroni_replica{name="shop"} == 1')[0]["metric"]["pod"]):
+        until_none(240, "alerts that do not fire",
+                   lambda: expected - {one["metric"]["alertname"] for one in server.query(f"max_over_time({FIRING}[1h])")})
 
 
 def main() -> None:

@@ -69,9 +69,10 @@ def kubelet_jobs(folder: pathlib.Path) -> Iterator[Any]:
     for name, key in tls.items():
         (folder / name).write_bytes(base64.b64decode(given[key]))
     nodes = [node["metadata"]["name"] for node in kubectl("get", "nodes")["items"]]
+    used = {"source_labels": ["__name__"], "regex": "container_(cpu|memory).*|kubelet_volume.*", "action": "keep"}
     for path in ("metrics", "metrics/cadvisor"):
         yield {"job_name": path, "scheme": "https", "tls_config": {name: str(folder / name) for name in tls}, "scrape_interval": "8s",
-               "metric_relabel_configs": [{"source_labels": ["__name__"], "regex": "container_(cpu|memory).*|kubelet_volume.*", "action": "keep"}],
+               "metric_relabel_configs": [used],
                "static_configs": [{"targets": [urllib.parse.urlsplit(given["server"]).netloc],
                                    "labels": {"__metrics_path__": f"/api/v1/nodes/{node}/proxy/{path}", "node": node}} for node in nodes]}
 
