@@ -953,6 +953,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
+                      required:
+                      - requestsPerSecond
                       properties:
                         requestsPerSecond:
                           description: "Total request rate, including `load.requestsPerSecond`."
@@ -989,6 +991,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
+                      required:
+                      - tier
                       properties:
                         tier:
                           description: Tier of the pod.

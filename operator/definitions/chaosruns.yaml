@@ -191,6 +191,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       items:
                         type: object
+                        required: [requestsPerSecond]
                         properties:
                           requestsPerSecond: {<<: *count, description: "Total request rate, including `load.requestsPerSecond`."}
                           requests: {<<: *count, description: "Added requests that were measured."}
@@ -204,6 +205,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       items:
                         type: object
+                        required: [tier]
                         properties:
                           tier: {description: "Tier of the pod.", type: string, maxLength: 63}
                           kind: {description: "What was observed.", type: string, enum: [Restarted, NotReady, CPULimit]}
