@@ -126,12 +126,23 @@ Values parseBroker(std::string_view text) {
     return out;
 }
 
-// `reading` is shell code, and runs with the arguments that `prepare` sets.
-std::vector<std::string> repeated(const std::string& prepare, std::string_view reading) {
-    return {"/bin/sh", "-c",
-            prepare + "i=0; while [ $((i += 1)) -le " + std::to_string(kReadingsPerCommand) +
-                " ]; do\n" + std::string(reading) + "\nprintf '" + std::string(kEndOfReading) +
-                "'; sleep " + std::to_string(kSecondsBetweenReadings) + "; done"};
+// The scripts take the number of readings, the seconds between them and the text that ends each.
+std::vector<std::string> withArguments(std::vector<std::string> command) {
+    command.insert(command.end(),
+                   {std::to_string(kReadingsPerCommand), std::to_string(kSecondsBetweenReadings),
+                    std::string(kEndOfReading)});
+    return command;
+}
+
+std::vector<std::string> shellScript(const std::string& script) {
+    return withArguments({"/bin/sh", "-c", script, "sh"});
+}
+
+// The login replaces the arguments with those of redis-cli.
+std::string redisScript() {
+    return std::string("left=$1 pause=$2 end=$3; shift 3; ") + remote::kAsRedisApplication +
+           remote::kAsRedisAdmin +
+           R"(while [ $((left -= 1)) -ge 0 ]; do redis-cli "$@" info; printf %s "$end"; sleep "$pause"; done)";
 }
 
 }  // namespace
@@ -155,25 +166,21 @@ std::optional<Source> sourceOf(const base::Json& pod) {
             .port = plan::kBrokerMetricsPort, .path = plan::kBacklogPath, .parse = parseBroker};
     }
     if (tier == plan::kCacheTier) {
-        const auto login = std::string(remote::kAsRedisApplication) + remote::kAsRedisAdmin;
-        return Source{.container = "redis",
-                      .command = repeated(login, R"(redis-cli "$@" info)"),
-                      .parse = parseRedis};
+        return Source{
+            .container = "redis", .command = shellScript(redisScript()), .parse = parseRedis};
     }
     if (tier == plan::kPoolerTier) {
-        return Source{
-            .container = "pgbouncer",
-            .command = {plan::kBundlePython, "-I", "-c", std::string(kLoadPgbouncerPy),
-                        std::to_string(kReadingsPerCommand),
-                        std::to_string(kSecondsBetweenReadings), std::string(kEndOfReading)},
-            .parse = parseFields};
+        return Source{.container = "pgbouncer",
+                      .command = withArguments(
+                          {plan::kBundlePython, "-I", "-c", std::string(kLoadPgbouncerPy)}),
+                      .parse = parseFields};
     }
     // These tiers also have the pods of Jobs.
     const bool isMember = base::textAt(pod, "/metadata/ownerReferences/0/kind") == "StatefulSet" &&
                           base::textAt(pod, "/spec/containers/0/name") == "postgres";
     if ((tier == plan::kDatabaseTier || tier == plan::kShardingTier) && isMember) {
         return Source{.container = "postgres",
-                      .command = repeated("", kLoadPostgresSh),
+                      .command = shellScript(std::string(kLoadPostgresSh)),
                       .parse = parsePostgres};
     }
     return std::nullopt;
