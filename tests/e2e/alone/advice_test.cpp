@@ -16,8 +16,7 @@ constexpr std::chrono::seconds kMeasured{20};
 class Advice : public VisitedTest {
   protected:
     // The metrics API lags behind the load, so the first answers may name nothing.
-    void follow(const std::string& id) {
-        Json step;
+    void awaitAdvice(const std::string& id, Json& step) {
         std::string answer;
         ASSERT_TRUE(eventually(120s, "the advice is " + id, [&] {
             answer = plugin({"advise", "shop", "--seconds", "15", "-o", "json"}).out;
@@ -32,6 +31,15 @@ class Advice : public VisitedTest {
             return base::textAt(step, "/id") == id;
         })) << answer;
         std::cout << "advice: " << base::dumpJson(step) << "\n";
+    }
+
+    void follow(const std::string& id) {
+        Json step;
+        ASSERT_NO_FATAL_FAILURE(awaitAdvice(id, step));
+        take(step);
+    }
+
+    void take(const Json& step) {
         const auto patched = kubectl(
             {"patch", "scalableapp", "shop", "--type=json", "-p", base::dumpJson(step["patch"])});
         ASSERT_TRUE(patched.ok()) << patched.err;
@@ -58,6 +66,26 @@ class Advice : public VisitedTest {
         return rateOf([this] { return tally().ok; });
     }
 
+    // With twelve requests in flight. At a fixed rate above its capacity the shop serves none in time.
+    double readsServed() const {
+        const auto pods = readyPods("shop");
+        std::vector<std::string> curl{"exec",           "--", "curl",       "--silent",
+                                      "--noproxy",      "*",  "--parallel", "--parallel-immediate",
+                                      "--parallel-max", "12", "--max-time", "60"};
+        for (size_t i = 0; i < 300; ++i) {
+            curl.push_back("http://" + base::textAt(pods.at(i % pods.size()), "/status/podIP") +
+                           ":8080/products");
+        }
+        const auto begin = std::chrono::steady_clock::now();
+        const auto answers = power(curl, 200s).out;
+        const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
+        double served = 0;
+        for (size_t at = 0; (at = answers.find("\"products\":", at + 1)) != std::string::npos;) {
+            ++served;
+        }
+        return served / took.count();
+    }
+
     static void expectGain(double before, double after) {
         std::cout << "a second: " << before << " before, " << after << " after\n";
         EXPECT_GT(after, before * 1.25);
@@ -77,21 +105,29 @@ TEST_F(Advice, MoreWebPodsServeMore) {
 }
 
 TEST_F(Advice, StandbysServeMoreReads) {
+    if (!havePower()) {
+        GTEST_SKIP() << "needs the local cluster, in whose network curl runs";
+    }
     apply(appYaml("shop", "replicas: 4") +
           "  database: {replicas: 0, resources: {requests: {cpu: 100m}, limits: {cpu: 250m}}}\n");
     ASSERT_TRUE(becomesReady("shop", 300s));
     ASSERT_NO_FATAL_FAILURE(sendVisitors({.path = "/products", .requestsPerSecond = 40}));
-    // Stands in for a large catalogue: each read now costs the server about 10 ms.
+    // Stands in for a large catalogue: each read now costs the server 10 to 20 ms.
     sql("alter table products enable row level security, force row level security;"
         "create policy costly on products using ((select count(*) from generate_series(1, 100000)) "
         "> 0)");
-    const double before = served();
-    ASSERT_NO_FATAL_FAILURE(follow("DatabaseReads"));
-    ASSERT_TRUE(plugin({"restart", "shop", "--tier", "web"}).ok());
+    Json step;
+    ASSERT_NO_FATAL_FAILURE(awaitAdvice("DatabaseReads", step));
     ASSERT_TRUE(kubectl({"delete", "pod", "visitors"}).ok());
+    readsServed();  // until the requests that were waiting are gone
+    const double before = readsServed();
+    ASSERT_NO_FATAL_FAILURE(take(step));
+    ASSERT_TRUE(plugin({"restart", "shop", "--tier", "web"}).ok());
+    ASSERT_TRUE(isSeen("shop"));
     ASSERT_TRUE(kubectl({"rollout", "status", "deployment/shop-web"}, "", 180s).ok());
-    ASSERT_NO_FATAL_FAILURE(sendVisitors({.path = "/products", .requestsPerSecond = 40}));
-    expectGain(before, served());
+    ASSERT_TRUE(becomesReady("shop"));
+    readsServed();  // opens the connections
+    expectGain(before, readsServed());
 }
 
 TEST_F(Advice, MoreWorkersHandleMoreOrders) {
