@@ -49,7 +49,7 @@ deploy() {
     sed "s,image: shop:1,image: $shopImage," examples/demo.d/shop.yaml | kube apply -f - | sed 's/^/   /' || return
     await 240 "the shop is Ready" shopReady shopStatus || return
     inShop get scalableapp shop | sed 's/^/   /'
-    startClient visitor / 20 3600
+    startClient visitor / 5 3600
     await 60 "a visitor is served" visitorRuns shopStatus || return
     outcome="$(readyCount) pods in $(readyPods | while read -r pod _; do zoneOfPod "$pod"; echo; done | grep . | sort -u | wc -l) zones"
 }
@@ -131,14 +131,6 @@ primaryOf() {
     inShop get scalableapp shop -o 'jsonpath={.status.database.primary}' 2>/dev/null
 }
 
-primaryJudged() {
-    runDone lose-the-primary-1
-}
-
-primaryStatus() {
-    echo "$(runPhase lose-the-primary-1): $(lastOf lose-the-primary-1); primary: $(primaryOf)"
-}
-
 # writesOf RUN: what became of the records that the run wrote.
 writesOf() {
     local writes=.status.measurements.writes
@@ -146,16 +138,16 @@ writesOf() {
         awk 'NF == 3 { printf "%.1f s without writes, %d of %d acknowledged writes lost", $1 / 1000, $2, $3 }'
 }
 
+# Inconclusive means that the run could not measure, here usually for lack of CPU. It is repeated once.
 losePrimary() {
-    local before
-    before=$(primaryOf)
-    title "$actTitle: $before"
-    kube apply -f examples/demo.d/experiment.yaml | sed 's/^/   /' || return
-    # Each question costs processor time that the run's own probes need.
-    awaitPause=4 await 300 "the run has a verdict" primaryJudged primaryStatus || return
-    inShop get chaosruns | sed 's/^/   /'
-    inShop get chaosrun lose-the-primary-1 -o 'jsonpath={range .status.reasons[*]}{@}{"\n"}{end}' | sed 's/^/   /'
-    outcome="$verdict; $(writesOf lose-the-primary-1)"
+    local run
+    title "$actTitle: $(primaryOf)"
+    for run in lose-the-primary-{1,2}; do
+        plugin chaos run -f examples/demo.d/experiment.yaml 2>&1 | sed -u 's/^/   /'
+        runDone "$run" || return
+        [ "$verdict" = Inconclusive ] || break
+    done
+    outcome="$verdict; $(writesOf "$run")"
     [ "$verdict" != Resilient ] || good "$outcome"
     [ "$verdict" = Resilient ]
 }

@@ -39,7 +39,7 @@ closePage() {
 gameDay() {
     local scorecard=$build/scorecard.html
     title "$actTitle"
-    plugin chaos suite shop --only web-pod,cache-primary --rate 20 -o html 2>&1 >"$scorecard" | sed 's/^/   /'
+    plugin chaos suite shop --only web-pod,cache-primary --rate 20 -o html 2>&1 >"$scorecard" | sed -u 's/^/   /'
     local code=${PIPESTATUS[0]}
     outcome="scorecard in ${scorecard#"$PWD/"}"
     [ "$code" = 0 ] && good "$outcome"

@@ -52,6 +52,13 @@ const plan::Failure* explained(const std::string& reason, const Where& where) {
                : plan::failureIn(reason, plan::toldIn(where.message).cause);
 }
 
+// The name in `NodeNotReady "kn6": ...`.
+std::string subjectIn(const std::string& cause) {
+    const size_t open = cause.find('"');
+    return open == std::string::npos ? ""
+                                     : cause.substr(open + 1, cause.find('"', open + 1) - open - 1);
+}
+
 std::string ofFailure(const plan::Failure& failure, const Where& where) {
     auto told = plan::toldIn(where.message);
     bool fromLog = failure.source == plan::Source::Log;
@@ -72,8 +79,9 @@ std::string ofFailure(const plan::Failure& failure, const Where& where) {
     plan::fillIn(command, "$LOGS", logs);
     plan::fillIn(command, "$POD",
                  where.pod == nullptr ? all : textAt(*where.pod, "/metadata/name"));
-    plan::fillIn(command, "$NODE",
-                 where.pod == nullptr ? "" : textAt(*where.pod, "/spec/nodeName"));
+    plan::fillIn(
+        command, "$NODE",
+        where.pod == nullptr ? subjectIn(told.cause) : textAt(*where.pod, "/spec/nodeName"));
     return (fix.empty() ? "see why" : fix) + ": " + command;
 }
 

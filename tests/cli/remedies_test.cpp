@@ -30,6 +30,12 @@ TEST(Remedies, NameTheCommandWithWhatItIsAbout) {
     EXPECT_EQ(cli::remedyFor("RollingOut", kShopsWeb), "") << "nothing is to be done";
 }
 
+TEST(Remedies, NameTheLostNodeWithoutAPod) {
+    auto where = kShopsWeb;
+    where.message = "web: NodeNotReady \"kn6\": the node does not answer (1 pod, since 13:47:28Z)";
+    EXPECT_EQ(cli::remedyFor("NodeNotReady", where), "see why: kubectl describe node kn6");
+}
+
 TEST(Remedies, NameTheFieldsOfTheTier) {
     cli::Where edges{.namespace_ = "ns", .app = "shop", .tier = "cdn"};
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", edges), HasSubstr("`cdn.image`"));
