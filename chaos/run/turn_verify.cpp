@@ -138,14 +138,19 @@ void Turn::watchCapacity() {
     // An autoscaler may ask for fewer meanwhile: then fewer are whole.
     auto wanted =
         std::min(status().readyBefore, fault_->wanted(scene()).value_or(status().readyBefore));
+    const bool onlyLoad = fault_->needs().step;
+    const auto ready = to_string(serving) + " of " + to_string(wanted) + " ready";
     if (serving < wanted && status().wholeAt) {
         status().wholeAt.reset();
-        tell("the tier has lost its redundancy again: " + to_string(serving) + " of " +
-             to_string(wanted) + " ready");
+        tell(std::string("the tier has lost its redundancy") + (onlyLoad ? ": " : " again: ") +
+             ready);
     } else if (serving >= wanted && !status().wholeAt) {
         status().wholeAt = now();
-        tell("the tier has recovered: " + to_string(serving) + " of " + to_string(wanted) +
-             " ready without the targets");
+        if (!onlyLoad) {
+            tell("the tier has recovered: " + ready + " without the targets");
+        } else if (status().readyLowest < wanted) {  // otherwise there was nothing to recover from
+            tell("the tier has recovered: " + ready);
+        }
     }
 }
 

@@ -274,6 +274,16 @@ TEST(LoadStep, WhosePodHasAnotherClockProvesNothing) {
     }
 }
 
+TEST(Timeline, ReportsARecoveryOnlyAfterALoss) {
+    for (const auto& [fault, lost] : {std::pair{"LoadStep", false}, {"PodKill", true}}) {
+        Cluster cluster;
+        prepare(cluster, faultCase(fault));
+        cluster.drive();
+        const auto timeline = base::dumpJson(cluster.runs()[0].at("status").at("timeline"));
+        EXPECT_EQ(timeline.find("the tier has recovered") != std::string::npos, lost) << timeline;
+    }
+}
+
 TEST(Pause, NothingBeginsWhileItIsSet) {
     Cluster cluster;
     prepare(cluster, faultCase("PodKill"));
