@@ -19,6 +19,8 @@ std::vector<test::SpecField> fields() {
     auto out = test::specFields(test::specSchema(E2E_CRDS));
     std::erase_if(out, test::isOfDataTier);  // a hundred databases would cost much
     std::erase_if(out, test::isOfRunningJob);
+    // It changes only the pods of the data tiers.
+    std::erase_if(out, [](const auto& field) { return field.path == "monitoring.exporters"; });
     // The same code builds these as the web container's and the init containers' fields.
     std::erase_if(out, [](const test::SpecField& field) {
         return field.path.starts_with("web.sidecars[].env") ||
