@@ -335,6 +335,12 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 1000
+                  cpuMillicores:
+                    description: "CPU request of each pod that the run starts, in millicores. Raise it if runs on busy nodes end as `ProbeBlind`. Defaults to 50."
+                    type: integer
+                    format: int32
+                    minimum: 10
+                    maximum: 1000
                   path:
                     description: Path of the requests.
                     type: string

@@ -113,6 +113,7 @@ probes::PodRequest faultPod(const Effect& effect, const run::Run& run) {
     pod.namespace_ = run.namespace_;
     pod.runName = run.name;
     pod.runUid = run.uid;
+    pod.cpuMillicores = run.spec.load.cpuMillicores;
     pod.lifetime = std::chrono::seconds(run.spec.fault.lasts());
     return pod;
 }

@@ -14,6 +14,7 @@ constexpr int64_t kGrace = 5;
 constexpr int64_t kLedgerGrace = 40;
 // Above this rate the views' threads get a CPU of their own: a throttled probe sees nothing.
 constexpr int kRateOfOneCpu = 2000;
+constexpr int64_t kDefaultMillicores = 50;
 
 base::Json isOneOf(const char* label, const char* operation, const std::set<std::string>& values) {
     return {{"key", label}, {"operator", operation}, {"values", values}};
@@ -142,7 +143,8 @@ base::Json container(const PodRequest& request) {
     }
     const auto peakRate = request.requestsPerSecond * (request.ramp ? request.ramp->steps : 1);
     const char* cpus = !ledger && peakRate > kRateOfOneCpu ? "2" : "1";
-    out["resources"] = {{"requests", {{"cpu", "50m"}, {"memory", "24Mi"}}},
+    const auto requested = std::to_string(request.cpuMillicores.value_or(kDefaultMillicores)) + "m";
+    out["resources"] = {{"requests", {{"cpu", requested}, {"memory", "24Mi"}}},
                         {"limits", {{"cpu", cpus}, {"memory", "128Mi"}}}};
     out["securityContext"] = {{"allowPrivilegeEscalation", false},
                               {"readOnlyRootFilesystem", true},

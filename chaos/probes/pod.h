@@ -64,6 +64,7 @@ struct PodRequest {
     std::vector<Place> places{};
     int placeRequestsPerSecond = 5;  // at each of them
     std::optional<Ledger> ledger{};
+    std::optional<int64_t> cpuMillicores{};  // its CPU request; empty: the default
     std::chrono::seconds lifetime{300};
     std::set<std::string> nearZones{};
     std::set<std::string> avoidNodes{};

@@ -240,6 +240,7 @@ probes::PodRequest Turn::probeRequest() const {
     pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
     pod.headers = probes::headersOf(*seen_.app, spec_.load);
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
+    pod.cpuMillicores = spec_.load.cpuMillicores;
     const bool cutsOff = fault_->takesZone() && !fault_->kills();
     pod.places =
         probes::placesOf(*seen_.app, seen_.pods, spec_.load.path, cutsOff ? spec_.target.zone : "");

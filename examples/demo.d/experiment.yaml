@@ -7,6 +7,6 @@ spec:
   app: shop
   target: {tier: Database, role: Primary}
   fault: {type: PodKill, graceSeconds: 1}
-  load: {requestsPerSecond: 20, writesPerSecond: 20}
+  load: {requestsPerSecond: 20, writesPerSecond: 20, cpuMillicores: 300}
   steadyState: {holdSeconds: 5}
   expectations: {webErrorPercent: 1, failover: Required, maxWriteOutageSeconds: 15, lostWrites: 0}

@@ -187,6 +187,9 @@ void readLoad(Fields& spec, ChaosLoad& out) {
                 "messagesPerSecond", out.messagesPerSecond, 1, 1000,
                 "Messages per second that the run publishes to and consumes from the application's "
                 "brokers. It uses its own queue and deletes it afterwards. Defaults to none.");
+            from.integer("cpuMillicores", out.cpuMillicores, 10, 1000,
+                         "CPU request of each pod that the run starts, in millicores. Raise it if "
+                         "runs on busy nodes end as `ProbeBlind`. Defaults to 50.");
             from.text("path", out.path, {1, 1024}, "Path of the requests.");
             from.serverRule("`path` must begin with '/'", {"self.startsWith('/')", "path"});
             from.text("host", out.host, {1, 260},

@@ -89,6 +89,7 @@ struct ChaosLoad {
     std::map<std::string, std::string> headers;
     std::optional<int64_t> writesPerSecond;    // of a ledger in the database; empty: there is none
     std::optional<int64_t> messagesPerSecond;  // the same through the queue
+    std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
     bool operator==(const ChaosLoad&) const = default;
 };
 

@@ -222,6 +222,14 @@ base::Json ledgerPodOf(const World& world) {
     return probes::probePod(std::get<run::CreateProbe>(step.actions.at(1)).pod);
 }
 
+TEST(DatabaseRun, ItsPodsRequestTheCpuOfTheSpec) {
+    constexpr const char* kRequest = "/spec/containers/0/resources/requests/cpu";
+    DatabaseWorld world;
+    EXPECT_EQ(base::textAt(ledgerPodOf(world), kRequest), "50m");
+    world.run.spec.load.cpuMillicores = 300;
+    EXPECT_EQ(base::textAt(ledgerPodOf(world), kRequest), "300m");
+}
+
 TEST(DatabaseRun, TheLedgerWritesThroughThePoolerWhichMayBeTheTarget) {
     DatabaseWorld world;
     world.app->sets[0].binding = "shop-pooler";

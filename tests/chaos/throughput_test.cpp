@@ -44,6 +44,7 @@ void setUpRamp(World& world, int64_t slowFrom, int64_t lateMs = 0) {
 TEST(LoadRampRun, ReportsTheRateThatHeldAndTheTierAtItsCpuLimit) {
     World world;
     setUpRamp(world, 20);
+    world.run.spec.load.cpuMillicores = 200;
     world.eachLook = [](World& w) {
         const bool late = w.run.status.intentAt && w.now > *w.run.status.intentAt + 22s;
         w.cpu = {{"shop-pg-0", "database", late ? 97 : 40, w.now},
@@ -60,6 +61,7 @@ TEST(LoadRampRun, ReportsTheRateThatHeldAndTheTierAtItsCpuLimit) {
     EXPECT_THAT(report::text(reportOf(world)), HasSubstr("Database: pod shop-pg-0 used 97 %"));
     EXPECT_THAT(report::html(reportOf(world)), HasSubstr("<td>step to 350 per second</td>"));
     EXPECT_THAT(base::dumpJson(probes::probePod(*world.stepPod)), HasSubstr("--step-seconds=10"));
+    EXPECT_EQ(world.stepPod->cpuMillicores, 200);
 }
 
 TEST(LoadRampRun, FailsBelowTheExpectedRateAndDoesNotGuessATier) {
