@@ -5,6 +5,7 @@
 #include "chaos/run/compare.h"
 #include "chaos/run/measure.h"
 #include "chaos/run/scaling.h"
+#include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
 #include "chaos/verdict/verdict.h"
 
@@ -177,7 +178,8 @@ bool Turn::seenEnough() const {
     if (!s.wholeAt) {
         return false;
     }
-    auto last = std::max(*s.wholeAt, s.revertedAt.value_or(*s.wholeAt));
+    // The measurements count a recovery as lasting only from the end of the last observation gap.
+    auto last = std::max(lastingSince(s, *s.wholeAt).latest, s.revertedAt.value_or(*s.wholeAt));
     for (const auto& evidence : s.evidence) {
         if (evidence.hit != Hit::Dead && evidence.hit != Hit::Missed) {
             return false;

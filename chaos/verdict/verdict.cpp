@@ -39,6 +39,13 @@ std::optional<Gate> blindGate(const run::Status& status) {
         if (&phase == &all.after && !all.wholeAfterDeleteMilliseconds) {
             continue;
         }
+        if (&phase == &all.after && phase.seconds + phase.missingSeconds == 0) {
+            auto gap = run::unwatched(status);
+            return Gate{kProbeBlind,
+                        "the run ended before any request after the recovery was measured: raise "
+                        "spec.safety.abortAfterSeconds" +
+                            (gap.empty() ? "" : "; " + gap)};
+        }
         // What was usual before the fault shows in most of its seconds.
         bool unusual =
             &phase == &all.before && phase.missingSeconds > phase.seconds / kUsualPerBlind;

@@ -232,6 +232,31 @@ World awayWhileItRecovers(int64_t limitSeconds) {
     return world;
 }
 
+TEST(SightInARun, AGapAfterTheRecoveryExtendsTheObservation) {
+    World world;
+    bool away = false;
+    world.eachLook = [&away](World& w) {
+        const auto& wholeAt = w.run.status.wholeAt;
+        if (!away && wholeAt && w.now >= *wholeAt + 4s) {
+            away = true;
+            w.now += 15s;
+        }
+    };
+    world.runToEnd();
+    ASSERT_EQ(world.run.status.gaps.size(), 1U);
+    EXPECT_GT(world.run.status.measurements->after.seconds, 0);
+    EXPECT_EQ(world.run.status.verdict, Verdict::Resilient) << world.run.status.reasons[0];
+}
+
+TEST(Sight, ARunThatEndsWithItsRecoveryNamesTheTimeLimit) {
+    auto status = recoveredInAGap();
+    status.observedUntil = status.gaps.back().to;
+    auto judgement = judged(status, restoredWithin(60));
+    EXPECT_EQ(judgement.reason, "ProbeBlind");
+    EXPECT_NE(judgement.reasons[0].find("spec.safety.abortAfterSeconds"), std::string::npos)
+        << judgement.reasons[0];
+}
+
 TEST(SightInARun, ARecoveryThatNobodySawIsNotTimedByTheReturn) {
     auto open = awayWhileItRecovers(10);
     EXPECT_EQ(open.run.status.verdict, Verdict::Inconclusive);

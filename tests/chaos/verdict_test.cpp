@@ -195,8 +195,8 @@ INSTANTIATE_TEST_SUITE_P(
                     s.measurements->before.seconds = 7;
                     s.measurements->before.missingSeconds = 2;
                 }},
-        Planted{"nothing seen after", Verdict::Inconclusive, "ProbeBlind", "0 of 0 seconds after",
-                [](Status& s) { s.measurements->after = {}; }},
+        Planted{"nothing seen after", Verdict::Inconclusive, "ProbeBlind",
+                "before any request after", [](Status& s) { s.measurements->after = {}; }},
         Planted{"a probe that died", Verdict::Inconclusive, "ProbeFailed", "OOMKilled",
                 [](Status& s) { s.probeProblem = "OOMKilled"; }}),
     [](const auto& one) { return one.param.reason + std::to_string(one.index); });
