@@ -382,6 +382,7 @@ TEST(Machine, AnAutoscalerThatGrewIsWatchedUntilItAsksForFewerWhereThatIsSoon) {
         seen.desired["web"] = asked;
         seen.probe.uid = status.probePodUid;
         seen.now = *status.revertedAt + after;
+        seen.lastLook = seen.now - 1s;  // an observation gap would extend the run
         run.status.abortAt = seen.now + 1min;
         status.scaling->peak = status.scaling->last = grown;
         return run::next(run, seen).status.observedUntil.has_value();
