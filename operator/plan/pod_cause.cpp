@@ -73,6 +73,22 @@ std::string httpStatusIn(const std::string& message) {
     return at == std::string::npos ? "" : base::oneLine(message.substr(at + kBefore.size(), 3));
 }
 
+// The message of the newest probe failure. Around a restart, probes fail because the container is
+// stopping or not listening yet, so there the newest HTTP response is the better evidence.
+std::string probeFailureOf(const Json& pod, const Json& status) {
+    if (base::at(status, "/lastState/terminated") != nullptr ||
+        base::at(status, "/state/terminated") != nullptr) {
+        for (const auto& event : base::arrayAt(pod, "/events")) {
+            auto message = textAt(event, "/message");
+            if (textAt(event, "/reason") == "Unhealthy" && !httpStatusIn(message).empty()) {
+                return message;
+            }
+        }
+    }
+    const auto* newest = eventOf(pod, "Unhealthy");
+    return newest == nullptr ? "" : textAt(*newest, "/message");
+}
+
 PodCause unanswered(const Json& pod, const Json& status) {
     const auto* container = specOf(pod, textAt(status, "/name", kWebContainer));
     const auto& all = base::arrayAt(pod, "/spec/containers");
@@ -86,8 +102,7 @@ PodCause unanswered(const Json& pod, const Json& status) {
         probe = "/startupProbe/httpGet";
     }
     std::string path = container == nullptr ? "" : textAt(*container, probe + "/path");
-    const auto* event = eventOf(pod, "Unhealthy");
-    std::string message = event == nullptr ? "" : textAt(*event, "/message");
+    std::string message = probeFailureOf(pod, status);
     bool firstStart = base::boolAt(status, "/started") == false &&
                       base::at(status, "/state/running") != nullptr &&
                       base::at(status, "/lastState/terminated") == nullptr;

@@ -264,6 +264,26 @@ TEST(Failures, AProgramThatItsProbeEndedDidNotEndByItself) {
     EXPECT_THAT(told(pod(crashed(itself))), HasSubstr("exit code 1"));
 }
 
+TEST(Failures, AProbeThatFailsDuringARestartDoesNotHideTheHttpStatus) {
+    auto end = terminated("Error", 143);
+    end["finishedAt"] = "2026-01-01T00:01:00Z";
+    const Json notFound{
+        {"reason", "Unhealthy"},
+        {"message", "Startup probe failed: HTTP probe failed with statuscode: 404"}};
+    for (const char* newest : {"Startup probe failed: dial tcp: connect: connection refused",
+                               "Startup probe failed: read: connection reset by peer",
+                               "Startup probe errored: container is in CONTAINER_EXITED state"}) {
+        auto restarted = warned("Unhealthy", newest, crashed(end));
+        restarted["events"].push_back(notFound);
+        EXPECT_THAT(told(restarted), HasSubstr("correct `web.health.path`")) << newest;
+    }
+    // Without a restart, the server really has stopped listening.
+    auto closed = warned("Unhealthy", "Readiness probe failed: connect: connection refused",
+                         {{"started", true}, {"state", {{"running", Json::object()}}}});
+    closed["events"].push_back(notFound);
+    EXPECT_THAT(told(closed), HasSubstr("nothing listens there"));
+}
+
 TEST(Failures, NameTheContainerWhereThereAreSeveral) {
     auto one = pod(waiting("PodInitializing", ""));
     auto migrate = crashed(terminated("Error", 3));
