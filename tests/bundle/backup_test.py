@@ -1,8 +1,10 @@
 """Backups, restores and rehearsals with real pgBackRest, PostgreSQL and S3."""
 import glob
+import http.server
 import json
 import os
 import shutil
+import threading
 import time
 import unittest
 from typing import Any
@@ -16,10 +18,12 @@ class Backups(Lab):
     repository: dict[str, Any]
     source: dict[str, Any]
     secrets: dict[str, dict[str, Any]] = {}
+    environment: dict[str, str] = {}
     stored: str
 
     def pod(self, name: str, prefix: str = "") -> Pod:
         out = Pod(self, name, HOSTS.get(name, "127.0.0.1"))
+        out.environment.update(self.environment)
         for mount, secret in {"ca": self.authority, **self.secrets}.items():
             out.mount(prefix + mount, secret)
         return out
@@ -152,6 +156,51 @@ class OnAVolume(Backups):
             self.assertFalse(get("backup", "/status")["running"])
 
 
+class Retention(Backups):
+    repository, source = OnAVolume.repository, OnAVolume.source
+
+    def backdate(self, days: int) -> None:
+        """pgBackRest dates a backup by this function of the server."""
+        self.primary.sql("CREATE OR REPLACE FUNCTION pg_catalog.clock_timestamp() RETURNS timestamptz LANGUAGE sql AS "
+                         f"$$SELECT pg_catalog.real_clock() - interval '{days} days'$$", database="postgres")
+
+    def test_old_backups_expire_but_the_retention_period_stays_covered(self) -> None:
+        self.start_primary()
+        self.primary.sql("ALTER FUNCTION pg_catalog.clock_timestamp RENAME TO real_clock", database="postgres")
+        self.backdate(30)
+        self.start_backup_pod()
+        self.await_first_backup()
+        folder = self.backup.path("repository/backup/app")
+        (oldest,) = glob.glob(folder + "/*F")
+        self.backdate(20)
+        self.assertEqual(self.ask("now")["type"], "Full")
+        (still_needed,) = glob.glob(folder + "/*F")
+        self.assertNotEqual(still_needed, oldest)
+        self.insert(2)
+        before_newest = self.moment()
+        self.insert(3)
+        self.backdate(0)
+        self.assertEqual(self.ask("now")["type"], "Full")
+        self.assertEqual(self.ask("list")["count"], 2)
+        self.assertEqual(self.restore(before_newest), "1,2")
+
+
+class PodIdentityAgent(http.server.BaseHTTPRequestHandler):
+    """Exchanges a ServiceAccount token for keys, as the agent of EKS Pod Identity does."""
+
+    def do_GET(self) -> None:
+        if self.headers["Authorization"] != "token-of-the-account":
+            self.send_error(403)
+            return
+        # The test's S3 server refuses every session token.
+        body = json.dumps({"AccessKeyId": "test-id", "SecretAccessKey": "test-key", "Token": "",
+                           "Expiration": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 3600))}).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+
 class InABucket(Backups):
     bucket = {"endpoint": "https://s3:9000", "bucket": "backups", "region": "us-east-1", "path": "ns/shop/uid", "secretName": "keys"}
     repository = {"id": "bucket", "s3": bucket, "encryptionSecretName": "passphrase"}
@@ -165,14 +214,34 @@ class InABucket(Backups):
     def await_problem(self, pattern: str) -> None:
         eventually("the backup pod reports " + pattern, lambda: pattern in json.dumps(get("backup", "/status").get("problem")))
 
-    def test_bad_input_is_named_and_the_bucket_alone_restores(self) -> None:
+    def setUp(self) -> None:
+        super().setUp()
         self.store = Pod(self, "s3")
-        key, certificate = self.self_signed("s3")
+        key, self.certificate = self.self_signed("s3")
         self.store.write("tls.key", key)
-        self.store.write("tls.crt", certificate)
+        self.store.write("tls.crt", self.certificate)
         os.mkdir(self.store.path("buckets"))
         self.start_store()
-        self.secrets = {"s3": {"AWS_ACCESS_KEY_ID": "test-id", "AWS_SECRET_ACCESS_KEY": "test-key\n", "ca.crt": certificate},
+
+    def test_a_pod_identity_replaces_the_keys(self) -> None:
+        agent = http.server.ThreadingHTTPServer(("127.0.0.1", 0), PodIdentityAgent)
+        threading.Thread(target=agent.serve_forever, daemon=True).start()
+        self.addCleanup(agent.server_close)
+        self.addCleanup(agent.shutdown)
+        self.environment = {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"http://127.0.0.1:{agent.server_port}/v1/credentials",
+                            "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE": self.store.write("token", "token-of-the-account")}
+        keyless = {**self.bucket, "secretName": ""}
+        self.repository = {**self.repository, "s3": keyless}
+        self.secrets = {"s3": {"ca.crt": self.certificate}, "encryption": PASSPHRASE}
+        os.mkdir(self.store.path("buckets/backups"))
+        self.start_primary()
+        self.start_backup_pod()
+        self.await_first_backup()
+        self.insert(2)
+        self.assertEqual(self.restore(s3=keyless), "1,2")
+
+    def test_bad_input_is_named_and_the_bucket_alone_restores(self) -> None:
+        self.secrets = {"s3": {"AWS_ACCESS_KEY_ID": "test-id", "AWS_SECRET_ACCESS_KEY": "test-key\n", "ca.crt": self.certificate},
                         "encryption": PASSPHRASE}
         self.start_primary()
         self.start_backup_pod()
