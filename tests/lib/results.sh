@@ -2,6 +2,7 @@
 #
 #   resultsOf results/*.xml >table         lines "<passed|failed|skipped> <test>"
 #   slowestOf COUNT results/*.xml          lines "<seconds> <test>", the slowest first
+#   passedIn LOG...                        the names of the tests that passed, from ctest's output
 #   failureLogs FOLDER results/*.xml       FOLDER/<test>.log for every failed test
 #   failureText LOG                        what it says was wrong, in a few lines: a log may be gone with its machine
 #
@@ -30,6 +31,10 @@ slowestOf() {
     local count=$1
     shift
     sed -nE 's/.*<testcase name="([^"]*)".* time="([0-9]+)(\.[0-9]*)?".*/\2 \1/p' "$@" | sort -rn | head -n "$count"
+}
+
+passedIn() {
+    sed -nE 's/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: ([^ ]+) \.* +Passed .*/\1/p' "$@"
 }
 
 failureLogs() {

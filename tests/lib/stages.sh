@@ -52,10 +52,26 @@ choice() {
     fi
 }
 
-names() {
+# pending STAGE: lines "<position> <name>" of the chosen tests, without those that the file of --resume lists.
+pending() {
     local chosen
     mapfile -t chosen < <(choice)
-    ctest --test-dir "$build" -N -L "$(label "$1")" "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p'
+    ctest --test-dir "$build" -N -L "$(label "$1")" "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
+        awk 'FILENAME != "-" { passed[$2]; next } !($0 in passed) { print FNR, $0 }' "${resume:-/dev/null}" -
+}
+
+names() {
+    pending "$1" | cut -d ' ' -f 2-
+}
+
+# recordPasses LOG...: adds to the file of --resume. It reads ctest's log, because an interrupted ctest writes no JUnit file.
+recordPasses() {
+    [ -n "${resume:-}" ] || return 0
+    local commit new
+    commit=$(git describe --always --dirty 2>/dev/null) || commit=unknown
+    new=$(passedIn "$@" 2>/dev/null | awk -v commit="$commit" '
+        FILENAME != "-" { known[$2]; next } !($0 in known) { print commit, $0 }' "$resume" -)
+    [ -z "$new" ] || echo "$new" >>"$resume"
 }
 
 matches() {
@@ -142,6 +158,7 @@ cleanUp() {
     trap '' INT TERM
     stopStep
     stopSoak
+    recordPasses "$LOGS"/*-tests-*.log "$LOGS/soak.log"
     if [ -n "$operatorIsOurs" ] && [ -z "$keep" ]; then
         operatorIsOurs=
         must "Operator away (Helm)" uninstallOperator
@@ -183,6 +200,8 @@ testsOf() {
     local stage=$1 folder=$2 parallel=$3 environment chosen
     shift 3
     mapfile -t chosen < <(choice)
+    # By position: the names of thousands of tests exceed the size of a regular expression that ctest accepts.
+    [ ! -s "${resume:-}" ] || chosen+=(-I "0,0,0,$(pending "$stage" | cut -d ' ' -f 1 | paste -sd ,)")
     mapfile -t environment < <(testEnvironment)
     env "${environment[@]}" ctest --test-dir "$folder" -L "$(label "$stage")" "${chosen[@]}" -j "$parallel" \
         --no-tests=error --test-output-size-passed 100000 --test-output-size-failed 1000000 \
@@ -250,6 +269,7 @@ summary() {
         bad "failed: ${line% *}"
         note "        log: ${line##* }"
     done
+    [ ! -s "${resume:-}" ] || note "$resume lists $(wc -l <"$resume") passed tests; this run skipped those of earlier runs"
     [ $((passed + failed)) -gt 0 ] || bad "nothing was executed${filter:+: no test matches '$filter' (--list shows the names)}"
     trap - EXIT
     echo "$passed passed, $failed failed$([ $skipped = 0 ] || echo ", $skipped skipped")"
