@@ -22,6 +22,7 @@ imagePullCredentialsVerificationPolicy: NeverVerify
 evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%", imagefs.inodesFree: "0%", memory.available: "0%"}
 kubeReserved: {memory: @RESERVED@}  # leaves 4 GiB of the machine's memory to each node
 nodeStatusUpdateFrequency: 2s
+nodeStatusReportFrequency: 5m     # the default, unless the line above is set; the lease is the heartbeat
 nodeLeaseDurationSeconds: 8
 syncFrequency: 10s
 maxPods: 60

@@ -6,4 +6,4 @@ clientConnection: {kubeconfig: /etc/kubernetes/proxy.conf}
 clusterCIDR: @PODS@
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}  # not writable per namespace
 nodePortAddresses: [primary]
-nftables: {syncPeriod: 10s, minSyncPeriod: 100ms}
+nftables: {minSyncPeriod: 100ms}
