@@ -12,6 +12,7 @@ import data_directory
 import diverged_wal
 import first_member
 import handover
+import missed_reload
 import paths
 import programs
 import time_zone
@@ -125,6 +126,7 @@ def prepare(file):
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))
     handover.guard(Ha)
+    missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
     avoid_huge_pages(Bootstrap)
     tags = {}

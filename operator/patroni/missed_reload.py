@@ -1,0 +1,36 @@
+"""Repeats a reload that Patroni drops. It writes a changed configuration only if PostgreSQL is running at that moment and answers
+a query. A change that arrives while the server starts would otherwise wait for the next restart, and nothing would report it."""
+import logging
+from typing import Any
+
+logger = logging.getLogger(__name__)
+
+
+def can_reload(postgresql: Any) -> bool:
+    return str(postgresql.state) == "running" and not postgresql.bootstrap.running_custom_bootstrap
+
+
+def guard(ha_class: Any, config_handler: Any) -> None:
+    """Both are Patroni's classes."""
+    run_cycle, reload_config = ha_class.run_cycle, config_handler.reload_config
+    missed = None
+
+    def guarded_reload(handler: Any, config: Any, sighup: bool = False) -> None:
+        nonlocal missed
+        running = can_reload(handler._postgresql)
+        # With sighup, Patroni writes the files even if the configuration equals the last one that it was given.
+        force, missed = running and missed is not None, config
+        reload_config(handler, config, sighup or force)
+        if running or str(handler._postgresql.state) == "stopped":  # a start writes the files
+            missed = None
+
+    def guarded_cycle(ha: Any) -> Any:
+        result = run_cycle(ha)
+        if missed is not None and can_reload(ha.state_handler):
+            try:
+                ha.state_handler.reload_config(missed)
+            except Exception:
+                logger.exception("could not apply the changed configuration")
+        return result
+
+    ha_class.run_cycle, config_handler.reload_config = guarded_cycle, guarded_reload
