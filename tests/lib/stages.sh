@@ -6,6 +6,7 @@ brokenSteps=()
 clusterIsOurs=   # we raised it: we take it down
 operatorIsOurs=  # likewise the Helm release on somebody's cluster
 soakPid=         # its tests, in the background
+commit=$(git describe --always --dirty 2>/dev/null) || commit=unknown
 
 # step, and remember it when it fails: it counts as a failure of its own.
 must() {
@@ -67,8 +68,7 @@ names() {
 # recordPasses LOG...: adds to the file of --resume. It reads ctest's log, because an interrupted ctest writes no JUnit file.
 recordPasses() {
     [ -n "${resume:-}" ] || return 0
-    local commit new
-    commit=$(git describe --always --dirty 2>/dev/null) || commit=unknown
+    local new
     new=$(passedIn "$@" 2>/dev/null | awk -v commit="$commit" '
         FILENAME != "-" { known[$2]; next } !($0 in known) { print commit, $0 }' "$resume" -)
     [ -z "$new" ] || echo "$new" >>"$resume"
@@ -212,9 +212,7 @@ runTests() {
     local stage=$1 parallel
     case $stage in
         cluster) parallel=1 ;;  # its tests raise and take down the one cluster of this machine
-        e2e) parallel=${jobs:-$((2 * $(nproc)))} ;;
-        unit) parallel=${jobs:-$(($(nproc) + 1))} ;;  # there is always one that waits for a server of its own
-        *) parallel=${jobs:-$(nproc)} ;;
+        *) parallel=${jobs:-$((2 * $(nproc)))} ;;  # about half of them wait for a server at any time
     esac
     mkdir -p "$LOGS/e2e"
     STEP_TAIL=0 step "Tests: $stage" testsOf "$stage" "$build" "$parallel"
