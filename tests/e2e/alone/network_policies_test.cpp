@@ -124,8 +124,7 @@ class NetworkPolicies : public FaultTest {
 
 TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     apply(
-        appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]",
-                "{scalableapp.dev/chaos: allowed}") +
+        appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]") +
         "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 60}]}\n"
         "  database: {replicas: 2}\n"
         "  cache: {purpose: CacheAndSession, memoryMiB: 64}\n"
@@ -181,12 +180,11 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
         std::this_thread::sleep_for(12s);  // longer than the interval of the frequent polls
         return !before.empty() && reconciles(prometheus) == before;
     }));
+}
 
-    // The policies let a run's ledger in. Nine idle servers of the other tiers take so much of two
-    // slow CPUs that the chaos controller cannot observe a steady state, so they go first.
-    becomes(R"({"spec":{"cache":null,"queue":null,"workers":null}})", 180s);
-    kubectl({"delete", "pods", "-l", "scalableapp.dev/tier in (cache,queue)", "--grace-period=1",
-             "--timeout=30s"});
+TEST_F(NetworkPolicies, LetTheLedgerOfARunReachTheDatabase) {
+    apply(appYaml("shop", "replicas: 2", "{scalableapp.dev/chaos: allowed}") + "  database: {}\n");
+    ASSERT_TRUE(becomesReady("shop", 240s));
     EXPECT_GT(
         base::intAt(survives("database-failover"), "/status/measurements/writes/acknowledged"), 0);
 }
