@@ -39,13 +39,14 @@ prepare() {
     fi
 }
 
-# The ctest label of a stage; what lint finds runs with unit as well.
+# The ctest label of a stage.
 label() {
     echo "^$1\$"
 }
 
-# Which tests of a stage: those that -k names, or all but the long ones.
+# choice STAGE: the tests that -k names, or all but the long ones. What lint shares with unit runs once.
 choice() {
+    [ "$1" != lint ] || ! wants unit || printf '%s\n' -LE "$(label unit)"
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
     elif [ -z "${long:-}" ]; then
@@ -56,7 +57,7 @@ choice() {
 # pending STAGE: lines "<position> <name>" of the chosen tests, without those that the file of --resume lists.
 pending() {
     local chosen
-    mapfile -t chosen < <(choice)
+    mapfile -t chosen < <(choice "$1")
     ctest --test-dir "$build" -N -L "$(label "$1")" "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
         awk 'FILENAME != "-" { passed[$2]; next } !($0 in passed) { print FNR, $0 }' "${resume:-/dev/null}" -
 }
@@ -93,7 +94,6 @@ nodesNeeded() {
 runStage() {
     local stage=$1
     case $stage in
-        lint) ! wants unit || return 0 ;;
         component) bringUp "$(nodesNeeded)" || return ;;
         e2e) bringUp 6 && prepareOperator || return ;;
         soak) endSoak; return ;;
@@ -199,7 +199,7 @@ testEnvironment() {
 testsOf() {
     local stage=$1 folder=$2 parallel=$3 environment chosen
     shift 3
-    mapfile -t chosen < <(choice)
+    mapfile -t chosen < <(choice "$stage")
     # By position: the names of thousands of tests exceed the size of a regular expression that ctest accepts.
     [ ! -s "${resume:-}" ] || chosen+=(-I "0,0,0,$(pending "$stage" | cut -d ' ' -f 1 | paste -sd ,)")
     mapfile -t environment < <(testEnvironment)
