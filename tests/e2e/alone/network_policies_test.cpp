@@ -126,7 +126,7 @@ TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     apply(
         appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]") +
         "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 60}]}\n"
-        "  database: {replicas: 2}\n"
+        "  database: {replicas: 1}\n"
         "  cache: {purpose: CacheAndSession, memoryMiB: 64}\n"
         "  queue: {queues: [{name: orders}]}\n"
         "  workers: [{name: orders, queue: orders, args: [worker], scaling: {minReplicas: 1}}]\n");
