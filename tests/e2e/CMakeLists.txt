@@ -44,46 +44,40 @@ target_compile_definitions(
                     E2E_PROBE="$<TARGET_FILE:scalableapp-probe>" E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image")
 add_dependencies(e2e_alone scalableapp-probe)
 
-# A test with servers uses about half of two CPUs, so two run at a time, before all others. Each lock is one lane: the tests
-# that start RabbitMQ or a whole application share one, because two of them would starve each other.
-set(database_lane TIMEOUT 1200 COST 200 PROCESSORS 2 RESOURCE_LOCK databases)
-set(application_lane TIMEOUT 1200 COST 200 PROCESSORS 2 RESOURCE_LOCK applications)
-add_library(e2e_writer STATIC servers/writer.cpp)
-target_link_libraries(e2e_writer PUBLIC e2e_support)
-target_compile_definitions(
-  e2e_writer PUBLIC E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples" E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>"
-                    E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image" E2E_S3_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/s3-server")
-file(GLOB databases CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} servers/*_test.cpp)
-set(applications causes examples live_page monitoring rotate verbs)
-list(TRANSFORM applications REPLACE ".+" "servers/\\0_test.cpp")
-list(REMOVE_ITEM databases ${applications} servers/stages_test.cpp)
-sa_test(e2e_databases LABEL e2e SOURCES ${databases} LINK e2e_writer PROPERTIES ${database_lane})
-sa_test(e2e_applications LABEL e2e SOURCES ${applications} LINK e2e_writer PROPERTIES ${application_lane})
-sa_test(e2e_stages LABEL e2e SOURCES servers/stages_test.cpp LINK e2e_writer PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE)
+# Databases, caches and queues take a processor each while they start: one such test at a time, the first
+# of all, with one other beside it.
+set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 3 RESOURCE_LOCK servers)
+file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
+sa_test(e2e_servers LABEL e2e SOURCES ${servers} servers/writer.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
+set_source_files_properties(
+  servers/backup_test.cpp PROPERTIES COMPILE_DEFINITIONS
+  "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/s3-server\"")
+target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                                               E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
 add_library(e2e_two_regions STATIC regions/two_regions.cpp)
 target_link_libraries(e2e_two_regions PUBLIC e2e_support)
 target_compile_definitions(e2e_two_regions PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                    E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
-sa_test(e2e_regions LABEL e2e SOURCES regions/regions_test.cpp LINK e2e_two_regions PROPERTIES ${application_lane})
+sa_test(e2e_regions LABEL e2e SOURCES regions/regions_test.cpp LINK e2e_two_regions PROPERTIES ${one_at_a_time})
 sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp LINK e2e_two_regions PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_region_faults PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
 
 # A run's probe that gets no processor proves nothing, so none runs beside servers that start. They follow the
-# longer lane, while other tests are left to run beside them.
-sa_test(e2e_chaos LABEL e2e SOURCES shared/chaos_test.cpp LINK e2e_support PROPERTIES TIMEOUT 420 COST 150 RESOURCE_LOCK databases)
+# servers at once, while other tests are left to run beside them.
+sa_test(e2e_chaos LABEL e2e SOURCES shared/chaos_test.cpp LINK e2e_support PROPERTIES TIMEOUT 420 COST 150 RESOURCE_LOCK servers)
 
 # The message queue has a client of its own: publishers and workers are programs that people write.
 add_executable(queue-client queue/main.cpp queue/client.cpp)
 pkg_check_modules(LIBRABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 target_link_libraries(queue-client PRIVATE PkgConfig::LIBRABBITMQ CLI11::CLI11 Threads::Threads)
 target_include_directories(queue-client PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-sa_test(e2e_queue LABEL e2e SOURCES queue/queue_test.cpp LINK e2e_support PROPERTIES ${application_lane})
+sa_test(e2e_queue LABEL e2e SOURCES queue/queue_test.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
 target_compile_definitions(e2e_queue PRIVATE E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image"
                                              E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
 add_dependencies(e2e_queue queue-client)
 
 # Its first run builds the first release from the git history.
-sa_test(e2e_upgrade LABEL e2e SOURCES upgrade/upgrade_test.cpp LINK e2e_writer PROPERTIES TIMEOUT 3000 RUN_SERIAL TRUE)
+sa_test(e2e_upgrade LABEL e2e SOURCES upgrade/upgrade_test.cpp servers/writer.cpp LINK e2e_support PROPERTIES TIMEOUT 3000 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_upgrade PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp"
                                                E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release")
