@@ -33,8 +33,9 @@ slowestOf() {
     sed -nE 's/.*<testcase name="([^"]*)".* time="([0-9]+)(\.[0-9]*)?".*/\2 \1/p' "$@" | sort -rn | head -n "$count"
 }
 
+# A name ends at its first blank: GoogleTest appends the value of a parameter.
 passedIn() {
-    sed -nE 's/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: ([^ ]+) \.* +Passed .*/\1/p' "$@"
+    sed -nE 's/^ *[0-9]+\/[0-9]+ +Test +#[0-9]+: ([^ ]+) .*Passed +[0-9.]+ sec$/\1/p' "$@"
 }
 
 failureLogs() {

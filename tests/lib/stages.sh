@@ -59,7 +59,7 @@ pending() {
     local chosen
     mapfile -t chosen < <(choice "$1")
     ctest --test-dir "$build" -N -L "$(label "$1")" "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
-        awk 'FILENAME != "-" { passed[$2]; next } !($0 in passed) { print FNR, $0 }' "${resume:-/dev/null}" -
+        awk 'FILENAME != "-" { passed[$2]; next } !($1 in passed) { print FNR, $0 }' "${resume:-/dev/null}" -
 }
 
 names() {
@@ -267,7 +267,7 @@ summary() {
         bad "failed: ${line% *}"
         note "        log: ${line##* }"
     done
-    [ ! -s "${resume:-}" ] || note "$resume lists $(wc -l <"$resume") passed tests; this run skipped those of earlier runs"
+    [ ! -s "${resume:-}" ] || note "passed in this run and earlier ones: $(wc -l <"$resume"), listed in $resume"
     [ $((passed + failed)) -gt 0 ] || bad "nothing was executed${filter:+: no test matches '$filter' (--list shows the names)}"
     trap - EXIT
     echo "$passed passed, $failed failed$([ $skipped = 0 ] || echo ", $skipped skipped")"
