@@ -6,7 +6,6 @@ brokenSteps=()
 clusterIsOurs=   # we raised it: we take it down
 operatorIsOurs=  # likewise the Helm release on somebody's cluster
 soakPid=         # its tests, in the background
-commit=$(git describe --always --dirty 2>/dev/null) || commit=unknown
 
 # step, and remember it when it fails: it counts as a failure of its own.
 must() {
@@ -69,10 +68,7 @@ names() {
 # recordPasses LOG...: adds to the file of --resume. It reads ctest's log, because an interrupted ctest writes no JUnit file.
 recordPasses() {
     [ -n "${resume:-}" ] || return 0
-    local new
-    new=$(passedIn "$@" 2>/dev/null | awk -v commit="$commit" '
-        FILENAME != "-" { known[$2]; next } !($0 in known) { print commit, $0 }' "$resume" -)
-    [ -z "$new" ] || echo "$new" >>"$resume"
+    passedIn "$@" 2>/dev/null | sort -u | awk -v commit="${commit:-unknown}" '{ print commit, $0 }' >>"$resume"
 }
 
 matches() {
