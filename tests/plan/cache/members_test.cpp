@@ -1,5 +1,8 @@
 // What a set of Redis keeps, whatever restarts first: real servers, started as pods start them.
+#include <filesystem>
+
 #include "plan/cache/fixture.h"
+#include "reconcile/ask.h"
 
 namespace {
 
@@ -165,6 +168,26 @@ TEST_F(CacheMembers, StrangerAtThePrimarysAddressIsNotCopied) {
     ASSERT_TRUE(members_->settled(1));
     EXPECT_NE(leader(), before);
     EXPECT_EQ(members_->keys(leader()), kKeys);
+}
+
+// HAProxy assumes that a server is up until its first check, and the kubelet probes immediately.
+TEST_F(CacheMembers, IsNotReadyBeforeItsRedisWasChecked) {
+    members_ = std::make_unique<Members>(Settings{.environment = {"CHECK_TIMEOUT=1000ms"}});
+    std::filesystem::create_directories(members_->folder(0));
+    const auto readiness = [&] {
+        const auto answer = reconcile::askAll(
+            {{.address = members_->address(0), .port = 6382, .path = "/ready"}}, {})[0];
+        return answer ? answer->status : 0;
+    };
+    members_->startProxy(0);
+    ASSERT_TRUE(eventually([&] {
+        EXPECT_NE(readiness(), 200);
+        return members_->log(0).find("Server named2/sentinel2 is DOWN") != std::string::npos;
+    }));
+    EXPECT_EQ(readiness(), 503);
+
+    members_->start();
+    EXPECT_TRUE(eventually([&] { return readiness() == 200; }));
 }
 
 }  // namespace
