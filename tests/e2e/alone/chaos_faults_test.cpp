@@ -127,38 +127,30 @@ TEST_F(NodeFaults, WhatCannotBeDoneHereIsRefusedAndNothingIsTouched) {
     EXPECT_TRUE(list("pods", "scalableapp.dev/chaos-run").empty());
 }
 
-// The chaos process in the cluster has a driver as long as this lives. Nothing of what is done
-// meanwhile may come so far that it is asked: it always fails.
-class WithDriver {
-  public:
-    explicit WithDriver(std::function<RunResult(std::vector<std::string>)> deployment)
-        : deployment_(std::move(deployment)) {
-        auto given = deployment_(
-            {"patch", kName, "--type=json", "-p",
-             R"([{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--power-command=/bin/false"},)"
-             R"({"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--shared-nodes"}])"});
-        EXPECT_TRUE(given.ok()) << given.err;
-        settle();
+// Gives the chaos process a power driver that always fails, so no run may get as far as calling it.
+// It uses Helm: after a `kubectl patch`, later upgrades would conflict on the container's `args`.
+class NodeFaultsWithDriver : public NodeFaults {
+  protected:
+    void installDriver() {
+        installed_ = true;
+        auto upgraded =
+            helm({"-n", kSystemNamespace, "upgrade", "scalableapp", E2E_CHART, "--reuse-values",
+                  "--set", "chaos.powerCommand=/bin/false,chaos.sharedNodes=true", "--wait"});
+        ASSERT_TRUE(upgraded.ok()) << upgraded.err;
     }
-    ~WithDriver() {
-        deployment_({"rollout", "undo", kName});
-        settle();
+    void TearDown() override {
+        if (installed_) {
+            auto back = helm({"-n", kSystemNamespace, "rollback", "scalableapp", "--wait"});
+            EXPECT_TRUE(back.ok()) << back.err;
+        }
+        NodeFaults::TearDown();
     }
-    WithDriver(const WithDriver&) = delete;
-    WithDriver& operator=(const WithDriver&) = delete;
 
   private:
-    static constexpr const char* kName = "deployment/scalableapp-chaos";
-
-    void settle() {
-        auto settled = deployment_({"rollout", "status", kName, "--timeout=90s"});
-        EXPECT_TRUE(settled.ok()) << settled.err;
-    }
-
-    std::function<RunResult(std::vector<std::string>)> deployment_;
+    bool installed_ = false;
 };
 
-TEST_F(NodeFaults, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepted) {
+TEST_F(NodeFaultsWithDriver, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepted) {
     auto podsOfOtherTests = [&] {
         std::istringstream names(cluster({"get", "pods", "--all-namespaces", "--no-headers", "-o",
                                           "custom-columns=NAMESPACE:.metadata.namespace"})
@@ -172,10 +164,7 @@ TEST_F(NodeFaults, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepted) {
     shop();
     apply(appYaml("store", "replicas: 6", "{scalableapp.dev/chaos: allowed}"));
     ASSERT_TRUE(becomesReady("store"));
-    WithDriver driver([](std::vector<std::string> args) {
-        args.insert(args.end(), {"-n", kSystemNamespace});
-        return cluster(std::move(args), "", 120s);
-    });
+    ASSERT_NO_FATAL_FAILURE(installDriver());
     auto power = [](const std::string& name, const std::string& zone) {
         return faulty(name, "type: ZoneOutage, method: Power, durationSeconds: 15",
                       "zone: " + zone);
