@@ -201,11 +201,14 @@ class Load {
 
 // --- the verdict ---
 
+// Without the pages of files: the kernel evicts those of the program at any time, which hides a leak.
 double residentKiB() {
     std::ifstream file("/proc/self/statm");
-    double pages = 0;
-    file >> pages >> pages;
-    return pages * static_cast<double>(::sysconf(_SC_PAGESIZE)) / 1024;
+    double size = 0;
+    double resident = 0;
+    double ofFiles = 0;
+    file >> size >> resident >> ofFiles;
+    return (resident - ofFiles) * static_cast<double>(::sysconf(_SC_PAGESIZE)) / 1024;
 }
 
 size_t openFiles() {
