@@ -11,6 +11,7 @@ target_include_directories(e2e_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(
   e2e_support PRIVATE KUBECTL_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>"
                       CHAOS_BINARY="$<TARGET_FILE:scalableapp-chaos>")
+target_compile_definitions(e2e_support PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
 add_dependencies(e2e_support kubectl-scalableapp scalableapp-chaos)
 
 file(GLOB shared CONFIGURE_DEPENDS shared/*_test.cpp)

@@ -127,30 +127,7 @@ TEST_F(NodeFaults, WhatCannotBeDoneHereIsRefusedAndNothingIsTouched) {
     EXPECT_TRUE(list("pods", "scalableapp.dev/chaos-run").empty());
 }
 
-// Gives the chaos process a power driver that always fails, so no run may get as far as calling it.
-// It uses Helm: after a `kubectl patch`, later upgrades would conflict on the container's `args`.
-class NodeFaultsWithDriver : public NodeFaults {
-  protected:
-    void installDriver() {
-        installed_ = true;
-        auto upgraded =
-            helm({"-n", kSystemNamespace, "upgrade", "scalableapp", E2E_CHART, "--reuse-values",
-                  "--set", "chaos.powerCommand=/bin/false,chaos.sharedNodes=true", "--wait"});
-        ASSERT_TRUE(upgraded.ok()) << upgraded.err;
-    }
-    void TearDown() override {
-        if (installed_) {
-            auto back = helm({"-n", kSystemNamespace, "rollback", "scalableapp", "--wait"});
-            EXPECT_TRUE(back.ok()) << back.err;
-        }
-        NodeFaults::TearDown();
-    }
-
-  private:
-    bool installed_ = false;
-};
-
-TEST_F(NodeFaultsWithDriver, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepted) {
+TEST_F(NodeFaults, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepted) {
     auto podsOfOtherTests = [&] {
         std::istringstream names(cluster({"get", "pods", "--all-namespaces", "--no-headers", "-o",
                                           "custom-columns=NAMESPACE:.metadata.namespace"})
@@ -164,7 +141,9 @@ TEST_F(NodeFaultsWithDriver, OthersOnTheNodesAreNotTakenAlongUnlessThatIsAccepte
     shop();
     apply(appYaml("store", "replicas: 6", "{scalableapp.dev/chaos: allowed}"));
     ASSERT_TRUE(becomesReady("store"));
-    ASSERT_NO_FATAL_FAILURE(installDriver());
+    // This driver always fails, so no run may get as far as calling it.
+    ASSERT_NO_FATAL_FAILURE(
+        changeChartValues({"--set", "chaos.powerCommand=/bin/false,chaos.sharedNodes=true"}));
     auto power = [](const std::string& name, const std::string& zone) {
         return faulty(name, "type: ZoneOutage, method: Power, durationSeconds: 15",
                       "zone: " + zone);

@@ -28,22 +28,15 @@ class NetworkPolicies : public FaultTest {
             {"podSelector", {{"matchLabels", {{"app", "prometheus"}}}}}};
         base::Json closed{
             {"enabled", true}, {"applications", true}, {"from", base::Json::array({scraper})}};
-        auto changed = helm({"-n", kSystemNamespace, "upgrade", "scalableapp", E2E_CHART,
-                             "--reuse-values", "--set", "chaos.networkPolicies=true", "--set-json",
-                             "networkPolicy=" + base::dumpJson(closed), "--wait"});
-        changed_ = true;
-        ASSERT_TRUE(changed.ok()) << changed.err;
+        changeChartValues({"--set", "chaos.networkPolicies=true", "--set-json",
+                           "networkPolicy=" + base::dumpJson(closed)});
     }
     void TearDown() override {
-        if (changed_) {
-            auto back = helm({"-n", kSystemNamespace, "rollback", "scalableapp", "--wait"});
-            EXPECT_TRUE(back.ok()) << back.err;
-        }
         if (!elsewhere_.empty()) {
             EXPECT_TRUE(power({"network-policies", "off"}).ok());
             cluster({"delete", "namespace", elsewhere_, "--wait=false"});
         }
-        ClusterTest::TearDown();
+        FaultTest::TearDown();
     }
 
     const std::string& elsewhere() const { return elsewhere_; }
@@ -119,7 +112,6 @@ class NetworkPolicies : public FaultTest {
 
   private:
     std::string elsewhere_;
-    bool changed_ = false;
 };
 
 TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {

@@ -36,6 +36,22 @@ void chaosInTheCluster(int replicas) {
 
 }  // namespace
 
+void FaultTest::TearDown() {
+    if (chartChanged_) {
+        auto back = helm({"-n", kSystemNamespace, "rollback", "scalableapp", "--wait"});
+        EXPECT_TRUE(back.ok()) << back.err;
+    }
+    ClusterTest::TearDown();
+}
+
+void FaultTest::changeChartValues(std::vector<std::string> options) {
+    options.insert(options.begin(), {"-n", kSystemNamespace, "upgrade", "scalableapp", E2E_CHART,
+                                     "--reuse-values", "--wait"});
+    chartChanged_ = true;
+    auto changed = helm(std::move(options));
+    ASSERT_TRUE(changed.ok()) << changed.err;
+}
+
 void FaultTest::shop() {
     apply(appYaml("shop", "replicas: 6, overrides: {tolerations: []}",
                   "{scalableapp.dev/chaos: allowed}"));

@@ -17,6 +17,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "e2e/support/cluster.h"
 #include "e2e/support/process.h"
@@ -25,6 +26,10 @@ namespace e2e {
 
 class FaultTest : public ClusterTest {
   protected:
+    void TearDown() override;
+    // Upgrades the operator's release with these Helm options until the test ends; once per test.
+    // After a `kubectl patch` instead, later upgrades would conflict on the patched field.
+    void changeChartValues(std::vector<std::string> options);
     // Six web pods that may be harmed, and that leave a dead node at once.
     void shop();
     // The first run of an experiment once it is over.
@@ -43,6 +48,9 @@ class FaultTest : public ClusterTest {
     // Marks and cordons of faults on any node.
     static std::string marks();
     [[nodiscard]] static testing::AssertionResult nothingIsMarked(std::chrono::seconds bound = 10s);
+
+  private:
+    bool chartChanged_ = false;
 };
 
 class ChaosBeside {
