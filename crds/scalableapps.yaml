@@ -338,7 +338,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   env:
-                    description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
+                    description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                     type: array
                     minItems: 0
                     maxItems: 128
@@ -352,7 +352,6 @@ spec:
                         message: "an environment variable must have exactly one of `value` and `valueFrom`"
                       properties:
                         name:
-                          description: Name of the variable.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -360,12 +359,10 @@ spec:
                           - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
-                          description: Literal value. For sensitive data, reference a Secret instead.
                           type: string
                           minLength: 0
                           maxLength: 32768
                         valueFrom:
-                          description: Source of the value.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -373,47 +370,39 @@ spec:
                             message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                           properties:
                             secretKeyRef:
-                              description: A key of a Secret in the same namespace.
                               type: object
                               required:
                               - name
                               - key
                               properties:
                                 name:
-                                  description: Name of the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 key:
-                                  description: Key within the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             configMapKeyRef:
-                              description: A key of a ConfigMap in the same namespace.
                               type: object
                               required:
                               - name
                               - key
                               properties:
                                 name:
-                                  description: Name of the ConfigMap.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 key:
-                                  description: Key within the ConfigMap.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             fieldRef:
-                              description: Selects a field of the pod.
                               type: object
                               required:
                               - fieldPath
                               properties:
                                 fieldPath:
-                                  description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                   type: string
                                   minLength: 1
                                   maxLength: 128
@@ -421,13 +410,11 @@ spec:
                                   - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                     message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                             resourceFieldRef:
-                              description: Selects a resource request or limit of the container.
                               type: object
                               required:
                               - resource
                               properties:
                                 resource:
-                                  description: Resource to select. CPU is in whole cores, memory in bytes.
                                   type: string
                                   enum:
                                   - limits.cpu
@@ -437,7 +424,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   envFrom:
-                    description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
+                    description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
                     type: array
                     minItems: 0
                     maxItems: 16
@@ -450,29 +437,24 @@ spec:
                         message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                       properties:
                         secretRef:
-                          description: A Secret in the same namespace.
                           type: object
                           required:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         configMapRef:
-                          description: A ConfigMap in the same namespace.
                           type: object
                           required:
                           - name
                           properties:
                             name:
-                              description: Name of the ConfigMap.
                               type: string
                               minLength: 1
                               maxLength: 253
                         prefix:
-                          description: Prefix added to each variable name.
                           type: string
                           minLength: 0
                           maxLength: 64
@@ -612,7 +594,7 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         env:
-                          description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
+                          description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                           type: array
                           minItems: 0
                           maxItems: 128
@@ -626,7 +608,6 @@ spec:
                               message: "an environment variable must have exactly one of `value` and `valueFrom`"
                             properties:
                               name:
-                                description: Name of the variable.
                                 type: string
                                 minLength: 1
                                 maxLength: 256
@@ -634,12 +615,10 @@ spec:
                                 - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
-                                description: Literal value. For sensitive data, reference a Secret instead.
                                 type: string
                                 minLength: 0
                                 maxLength: 32768
                               valueFrom:
-                                description: Source of the value.
                                 type: object
                                 minProperties: 0
                                 x-kubernetes-validations:
@@ -647,47 +626,39 @@ spec:
                                   message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                                 properties:
                                   secretKeyRef:
-                                    description: A key of a Secret in the same namespace.
                                     type: object
                                     required:
                                     - name
                                     - key
                                     properties:
                                       name:
-                                        description: Name of the Secret.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Key within the Secret.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                   configMapKeyRef:
-                                    description: A key of a ConfigMap in the same namespace.
                                     type: object
                                     required:
                                     - name
                                     - key
                                     properties:
                                       name:
-                                        description: Name of the ConfigMap.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Key within the ConfigMap.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                   fieldRef:
-                                    description: Selects a field of the pod.
                                     type: object
                                     required:
                                     - fieldPath
                                     properties:
                                       fieldPath:
-                                        description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                         type: string
                                         minLength: 1
                                         maxLength: 128
@@ -695,13 +666,11 @@ spec:
                                         - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                           message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                   resourceFieldRef:
-                                    description: Selects a resource request or limit of the container.
                                     type: object
                                     required:
                                     - resource
                                     properties:
                                       resource:
-                                        description: Resource to select. CPU is in whole cores, memory in bytes.
                                         type: string
                                         enum:
                                         - limits.cpu
@@ -711,7 +680,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         envFrom:
-                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
+                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -724,29 +693,24 @@ spec:
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                             properties:
                               secretRef:
-                                description: A Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 properties:
                                   name:
-                                    description: Name of the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               configMapRef:
-                                description: A ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 properties:
                                   name:
-                                    description: Name of the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               prefix:
-                                description: Prefix added to each variable name.
                                 type: string
                                 minLength: 0
                                 maxLength: 64
@@ -789,12 +753,9 @@ spec:
                           description: Resource requests and limits of the container.
                           type: object
                           minProperties: 0
-                          x-kubernetes-validations:
-                          - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                            message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                           properties:
                             requests:
-                              description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
+                              description: "Resources reserved for each pod, by name; not greater than `limits`. Write `cpu: 500m`, not 0.5."
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -826,7 +787,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   sidecars:
-                    description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it."
+                    description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it. Same fields as `spec.web.initContainers`."
                     type: array
                     minItems: 0
                     maxItems: 8
@@ -837,7 +798,6 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Name of the container.
                           type: string
                           minLength: 1
                           maxLength: 63
@@ -845,12 +805,10 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                             message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                         image:
-                          description: "Container image. If unset, the container uses the application's image, environment and volumes."
                           type: string
                           minLength: 1
                           maxLength: 512
                         command:
-                          description: "Overrides the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -860,7 +818,6 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         args:
-                          description: "Arguments to `command`, or to the image's entrypoint."
                           type: array
                           minItems: 0
                           maxItems: 64
@@ -870,7 +827,6 @@ spec:
                             minLength: 0
                             maxLength: 4096
                         env:
-                          description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                           type: array
                           minItems: 0
                           maxItems: 128
@@ -884,7 +840,6 @@ spec:
                               message: "an environment variable must have exactly one of `value` and `valueFrom`"
                             properties:
                               name:
-                                description: Name of the variable.
                                 type: string
                                 minLength: 1
                                 maxLength: 256
@@ -892,12 +847,10 @@ spec:
                                 - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
-                                description: Literal value. For sensitive data, reference a Secret instead.
                                 type: string
                                 minLength: 0
                                 maxLength: 32768
                               valueFrom:
-                                description: Source of the value.
                                 type: object
                                 minProperties: 0
                                 x-kubernetes-validations:
@@ -905,47 +858,39 @@ spec:
                                   message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                                 properties:
                                   secretKeyRef:
-                                    description: A key of a Secret in the same namespace.
                                     type: object
                                     required:
                                     - name
                                     - key
                                     properties:
                                       name:
-                                        description: Name of the Secret.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Key within the Secret.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                   configMapKeyRef:
-                                    description: A key of a ConfigMap in the same namespace.
                                     type: object
                                     required:
                                     - name
                                     - key
                                     properties:
                                       name:
-                                        description: Name of the ConfigMap.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Key within the ConfigMap.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                   fieldRef:
-                                    description: Selects a field of the pod.
                                     type: object
                                     required:
                                     - fieldPath
                                     properties:
                                       fieldPath:
-                                        description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                         type: string
                                         minLength: 1
                                         maxLength: 128
@@ -953,13 +898,11 @@ spec:
                                         - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                           message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                   resourceFieldRef:
-                                    description: Selects a resource request or limit of the container.
                                     type: object
                                     required:
                                     - resource
                                     properties:
                                       resource:
-                                        description: Resource to select. CPU is in whole cores, memory in bytes.
                                         type: string
                                         enum:
                                         - limits.cpu
@@ -969,7 +912,6 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         envFrom:
-                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -982,34 +924,28 @@ spec:
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                             properties:
                               secretRef:
-                                description: A Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 properties:
                                   name:
-                                    description: Name of the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               configMapRef:
-                                description: A ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 properties:
                                   name:
-                                    description: Name of the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               prefix:
-                                description: Prefix added to each variable name.
                                 type: string
                                 minLength: 0
                                 maxLength: 64
                         volumeMounts:
-                          description: "Entries of `volumes` to mount in the container."
                           type: array
                           minItems: 0
                           maxItems: 16
@@ -1021,12 +957,10 @@ spec:
                             - mountPath
                             properties:
                               name:
-                                description: Name of the volume.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                               mountPath:
-                                description: Mount path in the container.
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -1034,25 +968,18 @@ spec:
                                 - rule: "self.matches('^/[^:]*$')"
                                   message: "`mountPath` must begin with '/' and may not have a ':'"
                               subPath:
-                                description: File or directory within the volume to mount instead of its root.
                                 type: string
                                 minLength: 0
                                 maxLength: 1024
                               readOnly:
-                                description: "If true, the volume is mounted read-only. Default: false."
                                 type: boolean
                           x-kubernetes-list-map-keys:
                           - mountPath
                         resources:
-                          description: Resource requests and limits of the container.
                           type: object
                           minProperties: 0
-                          x-kubernetes-validations:
-                          - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                            message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                           properties:
                             requests:
-                              description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -1064,7 +991,6 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                             limits:
-                              description: Maximum resources that each pod may use, by name.
                               type: object
                               minProperties: 0
                               maxProperties: 8
@@ -1076,7 +1002,6 @@ spec:
                                 pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                 x-kubernetes-int-or-string: true
                         runAsUser:
-                          description: User ID of the container, for an image that would otherwise run as root.
                           type: integer
                           format: int32
                           minimum: 1
@@ -1084,15 +1009,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   resources:
-                    description: "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to 100m, because utilization is measured against it. CPU and memory changes resize running pods in place if the cluster supports it, and otherwise cause a rollout."
+                    description: "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to 100m, because utilization is measured against it. CPU and memory changes resize running pods in place if the cluster supports it, and otherwise cause a rollout. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1104,7 +1025,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1428,15 +1348,11 @@ spec:
                     maximum: 32
                     default: 2
                   resources:
-                    description: "Resource requests and limits of each HAProxy pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger."
+                    description: "Resource requests and limits of each HAProxy pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1448,7 +1364,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1460,12 +1375,11 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: Additional settings for the HAProxy pods.
+                    description: "Additional settings for the HAProxy pods. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1477,7 +1391,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -1485,14 +1398,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1504,19 +1415,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -1525,7 +1433,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1540,41 +1447,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1585,14 +1485,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -1828,15 +1726,11 @@ spec:
                     maximum: 1048576
                     default: 512
                   resources:
-                    description: "Resource requests and limits of each nginx pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger."
+                    description: "Resource requests and limits of each nginx pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1848,7 +1742,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -1860,12 +1753,11 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: Additional settings for the nginx pods.
+                    description: "Additional settings for the nginx pods. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1877,7 +1769,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -1885,14 +1776,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1904,19 +1793,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -1925,7 +1811,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -1940,41 +1825,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -1985,14 +1863,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -2452,15 +2328,11 @@ spec:
                         default: 85
                     default: {}
                   resources:
-                    description: Resource requests and limits of each member, for all of its containers.
+                    description: "Resource requests and limits of each member, for all of its containers. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2472,7 +2344,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -2714,15 +2585,11 @@ spec:
                         maximum: 10000
                         default: 20
                       resources:
-                        description: Resource requests and limits of each pod.
+                        description: "Resource requests and limits of each pod. Same fields as `spec.web.initContainers.resources`."
                         type: object
                         minProperties: 0
-                        x-kubernetes-validations:
-                        - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                          message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                         properties:
                           requests:
-                            description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                             type: object
                             minProperties: 0
                             maxProperties: 8
@@ -2734,7 +2601,6 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                           limits:
-                            description: Maximum resources that each pod may use, by name.
                             type: object
                             minProperties: 0
                             maxProperties: 8
@@ -2746,12 +2612,11 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                       overrides:
-                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`."
+                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`. Same fields as `spec.web.overrides`."
                         type: object
                         minProperties: 0
                         properties:
                           labels:
-                            description: Additional labels of the pods.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -2763,7 +2628,6 @@ spec:
                               - value
                               properties:
                                 name:
-                                  description: Name of the label.
                                   type: string
                                   minLength: 1
                                   maxLength: 317
@@ -2771,14 +2635,12 @@ spec:
                                   - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                     message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                                 value:
-                                  description: Value of the label.
                                   type: string
                                   minLength: 0
                                   maxLength: 63
                             x-kubernetes-list-map-keys:
                             - name
                           annotations:
-                            description: Additional annotations of the pods.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -2790,19 +2652,16 @@ spec:
                               - value
                               properties:
                                 name:
-                                  description: Name of the annotation.
                                   type: string
                                   minLength: 1
                                   maxLength: 317
                                 value:
-                                  description: Value of the annotation.
                                   type: string
                                   minLength: 0
                                   maxLength: 4096
                             x-kubernetes-list-map-keys:
                             - name
                           nodeSelector:
-                            description: Labels that a node must have to run the pods.
                             type: object
                             minProperties: 0
                             maxProperties: 32
@@ -2811,7 +2670,6 @@ spec:
                               minLength: 0
                               maxLength: 63
                           tolerations:
-                            description: Node taints that the pods tolerate.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -2826,41 +2684,34 @@ spec:
                                 message: "`value` may not be set when `operator` is `Exists`"
                               properties:
                                 key:
-                                  description: Key of the taint. Empty matches all taints.
                                   type: string
                                   minLength: 0
                                   maxLength: 317
                                 operator:
-                                  description: "How key and value are compared. Default: `Equal`."
                                   type: string
                                   enum:
                                   - Equal
                                   - Exists
                                 value:
-                                  description: Value of the taint.
                                   type: string
                                   minLength: 0
                                   maxLength: 63
                                 effect:
-                                  description: Effect of the taint. Empty matches all effects.
                                   type: string
                                   enum:
                                   - NoSchedule
                                   - PreferNoSchedule
                                   - NoExecute
                                 tolerationSeconds:
-                                  description: "How long a `NoExecute` taint is tolerated, in seconds."
                                   type: integer
                                   format: int32
                                   minimum: 0
                                   maximum: 604800
                           serviceAccountName:
-                            description: "The ServiceAccount of the pods; its token is not mounted."
                             type: string
                             minLength: 0
                             maxLength: 253
                           imagePullSecrets:
-                            description: Secrets with credentials for the image registry.
                             type: array
                             minItems: 0
                             maxItems: 8
@@ -2871,14 +2722,12 @@ spec:
                               - name
                               properties:
                                 name:
-                                  description: Name of the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             x-kubernetes-list-map-keys:
                             - name
                           podTemplatePatch:
-                            description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                             maxLength: 16384
                             pattern: "^(\\s*\\{|$)"
                             x-kubernetes-preserve-unknown-fields: true
@@ -3024,15 +2873,11 @@ spec:
                             default: 21600
                         default: {}
                       resources:
-                        description: Resource requests and limits of the backup pod and of its Jobs.
+                        description: "Resource requests and limits of the backup pod and of its Jobs. Same fields as `spec.web.initContainers.resources`."
                         type: object
                         minProperties: 0
-                        x-kubernetes-validations:
-                        - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                          message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                         properties:
                           requests:
-                            description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                             type: object
                             minProperties: 0
                             maxProperties: 8
@@ -3044,7 +2889,6 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                           limits:
-                            description: Maximum resources that each pod may use, by name.
                             type: object
                             minProperties: 0
                             maxProperties: 8
@@ -3056,12 +2900,11 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                       overrides:
-                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`."
+                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`. Same fields as `spec.web.overrides`."
                         type: object
                         minProperties: 0
                         properties:
                           labels:
-                            description: Additional labels of the pods.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -3073,7 +2916,6 @@ spec:
                               - value
                               properties:
                                 name:
-                                  description: Name of the label.
                                   type: string
                                   minLength: 1
                                   maxLength: 317
@@ -3081,14 +2923,12 @@ spec:
                                   - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                     message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                                 value:
-                                  description: Value of the label.
                                   type: string
                                   minLength: 0
                                   maxLength: 63
                             x-kubernetes-list-map-keys:
                             - name
                           annotations:
-                            description: Additional annotations of the pods.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -3100,19 +2940,16 @@ spec:
                               - value
                               properties:
                                 name:
-                                  description: Name of the annotation.
                                   type: string
                                   minLength: 1
                                   maxLength: 317
                                 value:
-                                  description: Value of the annotation.
                                   type: string
                                   minLength: 0
                                   maxLength: 4096
                             x-kubernetes-list-map-keys:
                             - name
                           nodeSelector:
-                            description: Labels that a node must have to run the pods.
                             type: object
                             minProperties: 0
                             maxProperties: 32
@@ -3121,7 +2958,6 @@ spec:
                               minLength: 0
                               maxLength: 63
                           tolerations:
-                            description: Node taints that the pods tolerate.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -3136,41 +2972,34 @@ spec:
                                 message: "`value` may not be set when `operator` is `Exists`"
                               properties:
                                 key:
-                                  description: Key of the taint. Empty matches all taints.
                                   type: string
                                   minLength: 0
                                   maxLength: 317
                                 operator:
-                                  description: "How key and value are compared. Default: `Equal`."
                                   type: string
                                   enum:
                                   - Equal
                                   - Exists
                                 value:
-                                  description: Value of the taint.
                                   type: string
                                   minLength: 0
                                   maxLength: 63
                                 effect:
-                                  description: Effect of the taint. Empty matches all effects.
                                   type: string
                                   enum:
                                   - NoSchedule
                                   - PreferNoSchedule
                                   - NoExecute
                                 tolerationSeconds:
-                                  description: "How long a `NoExecute` taint is tolerated, in seconds."
                                   type: integer
                                   format: int32
                                   minimum: 0
                                   maximum: 604800
                           serviceAccountName:
-                            description: "The ServiceAccount of the pods; its token is not mounted."
                             type: string
                             minLength: 0
                             maxLength: 253
                           imagePullSecrets:
-                            description: Secrets with credentials for the image registry.
                             type: array
                             minItems: 0
                             maxItems: 8
@@ -3181,14 +3010,12 @@ spec:
                               - name
                               properties:
                                 name:
-                                  description: Name of the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             x-kubernetes-list-map-keys:
                             - name
                           podTemplatePatch:
-                            description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                             maxLength: 16384
                             pattern: "^(\\s*\\{|$)"
                             x-kubernetes-preserve-unknown-fields: true
@@ -3439,12 +3266,11 @@ spec:
                         type: boolean
                         default: false
                   overrides:
-                    description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set."
+                    description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3456,7 +3282,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -3464,14 +3289,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3483,19 +3306,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -3504,7 +3324,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3519,41 +3338,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -3564,14 +3376,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -3724,12 +3534,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   overrides:
-                    description: "Additional settings for the Redis pods. Their containers are \"redis\", \"sentinel\" and \"proxy\"."
+                    description: "Additional settings for the Redis pods. Their containers are \"redis\", \"sentinel\" and \"proxy\". Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3741,7 +3550,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -3749,14 +3557,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3768,19 +3574,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -3789,7 +3592,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -3804,41 +3606,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -3849,14 +3644,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -3915,15 +3708,11 @@ spec:
                           message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
                     default: {}
                   resources:
-                    description: Resource requests and limits of each broker.
+                    description: "Resource requests and limits of each broker. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -3935,7 +3724,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -4044,12 +3832,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   overrides:
-                    description: "Labels, annotations, placement, pull secrets and a patch for the brokers' pods."
+                    description: "Labels, annotations, placement, pull secrets and a patch for the brokers' pods. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -4061,7 +3848,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -4069,14 +3855,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -4088,19 +3872,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -4109,7 +3890,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -4124,41 +3904,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -4169,14 +3942,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -4242,7 +4013,7 @@ spec:
                         minLength: 0
                         maxLength: 4096
                     env:
-                      description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
+                      description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                       type: array
                       minItems: 0
                       maxItems: 128
@@ -4256,7 +4027,6 @@ spec:
                           message: "an environment variable must have exactly one of `value` and `valueFrom`"
                         properties:
                           name:
-                            description: Name of the variable.
                             type: string
                             minLength: 1
                             maxLength: 256
@@ -4264,12 +4034,10 @@ spec:
                             - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
-                            description: Literal value. For sensitive data, reference a Secret instead.
                             type: string
                             minLength: 0
                             maxLength: 32768
                           valueFrom:
-                            description: Source of the value.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -4277,47 +4045,39 @@ spec:
                               message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                             properties:
                               secretKeyRef:
-                                description: A key of a Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 - key
                                 properties:
                                   name:
-                                    description: Name of the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Key within the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               configMapKeyRef:
-                                description: A key of a ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 - key
                                 properties:
                                   name:
-                                    description: Name of the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Key within the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               fieldRef:
-                                description: Selects a field of the pod.
                                 type: object
                                 required:
                                 - fieldPath
                                 properties:
                                   fieldPath:
-                                    description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                     type: string
                                     minLength: 1
                                     maxLength: 128
@@ -4325,13 +4085,11 @@ spec:
                                     - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                       message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                               resourceFieldRef:
-                                description: Selects a resource request or limit of the container.
                                 type: object
                                 required:
                                 - resource
                                 properties:
                                   resource:
-                                    description: Resource to select. CPU is in whole cores, memory in bytes.
                                     type: string
                                     enum:
                                     - limits.cpu
@@ -4341,7 +4099,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     envFrom:
-                      description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
+                      description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
                       type: array
                       minItems: 0
                       maxItems: 16
@@ -4354,34 +4112,29 @@ spec:
                           message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                         properties:
                           secretRef:
-                            description: A Secret in the same namespace.
                             type: object
                             required:
                             - name
                             properties:
                               name:
-                                description: Name of the Secret.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           configMapRef:
-                            description: A ConfigMap in the same namespace.
                             type: object
                             required:
                             - name
                             properties:
                               name:
-                                description: Name of the ConfigMap.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           prefix:
-                            description: Prefix added to each variable name.
                             type: string
                             minLength: 0
                             maxLength: 64
                     volumes:
-                      description: "Volumes of the pods, each with its source and its mount path in the application's container."
+                      description: "Volumes of the pods, each with its source and its mount path in the application's container. Same fields as `spec.web.volumes`."
                       type: array
                       minItems: 0
                       maxItems: 32
@@ -4395,7 +4148,6 @@ spec:
                           message: "a volume must have exactly one of `configMap`, `secret`, `emptyDir` and `persistentVolumeClaim`"
                         properties:
                           name:
-                            description: Name of the volume.
                             type: string
                             minLength: 1
                             maxLength: 63
@@ -4403,7 +4155,6 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !self.startsWith('binding-')"
                               message: "`name` of a volume must consist of lower-case letters, digits or '-', begin and end with a letter or digit, and may not begin with `binding-`"
                           mountPath:
-                            description: "Mount path in the application's container. If unset, only init containers and sidecars can mount the volume."
                             type: string
                             minLength: 1
                             maxLength: 1024
@@ -4411,58 +4162,47 @@ spec:
                             - rule: "self.matches('^/[^:]*$')"
                               message: "`mountPath` must begin with '/' and may not have a ':'"
                           subPath:
-                            description: File or directory within the volume to mount instead of its root.
                             type: string
                             minLength: 0
                             maxLength: 1024
                           readOnly:
-                            description: "If true, the volume is mounted read-only. Default: false."
                             type: boolean
                           configMap:
-                            description: Mounts the keys of a ConfigMap as files.
                             type: object
                             required:
                             - name
                             properties:
                               name:
-                                description: Name of the ConfigMap.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           secret:
-                            description: Mounts the keys of a Secret as files.
                             type: object
                             required:
                             - secretName
                             properties:
                               secretName:
-                                description: Name of the Secret.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           persistentVolumeClaim:
-                            description: An existing PVC. Pods on different nodes can share it only if its access mode allows that.
                             type: object
                             required:
                             - claimName
                             properties:
                               claimName:
-                                description: Name of the PersistentVolumeClaim.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           emptyDir:
-                            description: "An empty directory that shares the pod's lifetime."
                             type: object
                             minProperties: 0
                             properties:
                               medium:
-                                description: "Storage medium. `Memory` counts against the pod's memory limit. Defaults to the node's disk."
                                 type: string
                                 enum:
                                 - Memory
                               sizeLimit:
-                                description: Maximum size, such as 64Mi. A pod that exceeds it is evicted.
                                 type: string
                                 minLength: 1
                                 maxLength: 32
@@ -4516,7 +4256,7 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           env:
-                            description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
+                            description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -4530,7 +4270,6 @@ spec:
                                 message: "an environment variable must have exactly one of `value` and `valueFrom`"
                               properties:
                                 name:
-                                  description: Name of the variable.
                                   type: string
                                   minLength: 1
                                   maxLength: 256
@@ -4538,12 +4277,10 @@ spec:
                                   - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
-                                  description: Literal value. For sensitive data, reference a Secret instead.
                                   type: string
                                   minLength: 0
                                   maxLength: 32768
                                 valueFrom:
-                                  description: Source of the value.
                                   type: object
                                   minProperties: 0
                                   x-kubernetes-validations:
@@ -4551,47 +4288,39 @@ spec:
                                     message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                                   properties:
                                     secretKeyRef:
-                                      description: A key of a Secret in the same namespace.
                                       type: object
                                       required:
                                       - name
                                       - key
                                       properties:
                                         name:
-                                          description: Name of the Secret.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key within the Secret.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                     configMapKeyRef:
-                                      description: A key of a ConfigMap in the same namespace.
                                       type: object
                                       required:
                                       - name
                                       - key
                                       properties:
                                         name:
-                                          description: Name of the ConfigMap.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key within the ConfigMap.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                     fieldRef:
-                                      description: Selects a field of the pod.
                                       type: object
                                       required:
                                       - fieldPath
                                       properties:
                                         fieldPath:
-                                          description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                           type: string
                                           minLength: 1
                                           maxLength: 128
@@ -4599,13 +4328,11 @@ spec:
                                           - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                             message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                     resourceFieldRef:
-                                      description: Selects a resource request or limit of the container.
                                       type: object
                                       required:
                                       - resource
                                       properties:
                                         resource:
-                                          description: Resource to select. CPU is in whole cores, memory in bytes.
                                           type: string
                                           enum:
                                           - limits.cpu
@@ -4615,7 +4342,7 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                           envFrom:
-                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
+                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -4628,34 +4355,29 @@ spec:
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                               properties:
                                 secretRef:
-                                  description: A Secret in the same namespace.
                                   type: object
                                   required:
                                   - name
                                   properties:
                                     name:
-                                      description: Name of the Secret.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                 configMapRef:
-                                  description: A ConfigMap in the same namespace.
                                   type: object
                                   required:
                                   - name
                                   properties:
                                     name:
-                                      description: Name of the ConfigMap.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                 prefix:
-                                  description: Prefix added to each variable name.
                                   type: string
                                   minLength: 0
                                   maxLength: 64
                           volumeMounts:
-                            description: "Entries of `volumes` to mount in the container."
+                            description: "Entries of `volumes` to mount in the container. Same fields as `spec.web.initContainers.volumeMounts`."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -4667,12 +4389,10 @@ spec:
                               - mountPath
                               properties:
                                 name:
-                                  description: Name of the volume.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                 mountPath:
-                                  description: Mount path in the container.
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
@@ -4680,25 +4400,19 @@ spec:
                                   - rule: "self.matches('^/[^:]*$')"
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
-                                  description: File or directory within the volume to mount instead of its root.
                                   type: string
                                   minLength: 0
                                   maxLength: 1024
                                 readOnly:
-                                  description: "If true, the volume is mounted read-only. Default: false."
                                   type: boolean
                             x-kubernetes-list-map-keys:
                             - mountPath
                           resources:
-                            description: Resource requests and limits of the container.
+                            description: "Resource requests and limits of the container. Same fields as `spec.web.initContainers.resources`."
                             type: object
                             minProperties: 0
-                            x-kubernetes-validations:
-                            - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                              message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                             properties:
                               requests:
-                                description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -4710,7 +4424,6 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                               limits:
-                                description: Maximum resources that each pod may use, by name.
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -4730,7 +4443,7 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     sidecars:
-                      description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it."
+                      description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it. Same fields as `spec.workers.initContainers`."
                       type: array
                       minItems: 0
                       maxItems: 4
@@ -4741,7 +4454,6 @@ spec:
                         - name
                         properties:
                           name:
-                            description: Name of the container.
                             type: string
                             minLength: 1
                             maxLength: 63
@@ -4749,12 +4461,10 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                               message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                           image:
-                            description: "Container image. If unset, the container uses the application's image, environment and volumes."
                             type: string
                             minLength: 1
                             maxLength: 512
                           command:
-                            description: "Overrides the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -4764,7 +4474,6 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           args:
-                            description: "Arguments to `command`, or to the image's entrypoint."
                             type: array
                             minItems: 0
                             maxItems: 64
@@ -4774,7 +4483,6 @@ spec:
                               minLength: 0
                               maxLength: 4096
                           env:
-                            description: Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace.
                             type: array
                             minItems: 0
                             maxItems: 32
@@ -4788,7 +4496,6 @@ spec:
                                 message: "an environment variable must have exactly one of `value` and `valueFrom`"
                               properties:
                                 name:
-                                  description: Name of the variable.
                                   type: string
                                   minLength: 1
                                   maxLength: 256
@@ -4796,12 +4503,10 @@ spec:
                                   - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
-                                  description: Literal value. For sensitive data, reference a Secret instead.
                                   type: string
                                   minLength: 0
                                   maxLength: 32768
                                 valueFrom:
-                                  description: Source of the value.
                                   type: object
                                   minProperties: 0
                                   x-kubernetes-validations:
@@ -4809,47 +4514,39 @@ spec:
                                     message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                                   properties:
                                     secretKeyRef:
-                                      description: A key of a Secret in the same namespace.
                                       type: object
                                       required:
                                       - name
                                       - key
                                       properties:
                                         name:
-                                          description: Name of the Secret.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key within the Secret.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                     configMapKeyRef:
-                                      description: A key of a ConfigMap in the same namespace.
                                       type: object
                                       required:
                                       - name
                                       - key
                                       properties:
                                         name:
-                                          description: Name of the ConfigMap.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key within the ConfigMap.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                     fieldRef:
-                                      description: Selects a field of the pod.
                                       type: object
                                       required:
                                       - fieldPath
                                       properties:
                                         fieldPath:
-                                          description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                           type: string
                                           minLength: 1
                                           maxLength: 128
@@ -4857,13 +4554,11 @@ spec:
                                           - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                             message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                                     resourceFieldRef:
-                                      description: Selects a resource request or limit of the container.
                                       type: object
                                       required:
                                       - resource
                                       properties:
                                         resource:
-                                          description: Resource to select. CPU is in whole cores, memory in bytes.
                                           type: string
                                           enum:
                                           - limits.cpu
@@ -4873,7 +4568,6 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                           envFrom:
-                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -4886,34 +4580,28 @@ spec:
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
                               properties:
                                 secretRef:
-                                  description: A Secret in the same namespace.
                                   type: object
                                   required:
                                   - name
                                   properties:
                                     name:
-                                      description: Name of the Secret.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                 configMapRef:
-                                  description: A ConfigMap in the same namespace.
                                   type: object
                                   required:
                                   - name
                                   properties:
                                     name:
-                                      description: Name of the ConfigMap.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                 prefix:
-                                  description: Prefix added to each variable name.
                                   type: string
                                   minLength: 0
                                   maxLength: 64
                           volumeMounts:
-                            description: "Entries of `volumes` to mount in the container."
                             type: array
                             minItems: 0
                             maxItems: 16
@@ -4925,12 +4613,10 @@ spec:
                               - mountPath
                               properties:
                                 name:
-                                  description: Name of the volume.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                 mountPath:
-                                  description: Mount path in the container.
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
@@ -4938,25 +4624,18 @@ spec:
                                   - rule: "self.matches('^/[^:]*$')"
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
-                                  description: File or directory within the volume to mount instead of its root.
                                   type: string
                                   minLength: 0
                                   maxLength: 1024
                                 readOnly:
-                                  description: "If true, the volume is mounted read-only. Default: false."
                                   type: boolean
                             x-kubernetes-list-map-keys:
                             - mountPath
                           resources:
-                            description: Resource requests and limits of the container.
                             type: object
                             minProperties: 0
-                            x-kubernetes-validations:
-                            - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                              message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                             properties:
                               requests:
-                                description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -4968,7 +4647,6 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                               limits:
-                                description: Maximum resources that each pod may use, by name.
                                 type: object
                                 minProperties: 0
                                 maxProperties: 8
@@ -4980,7 +4658,6 @@ spec:
                                   pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                                   x-kubernetes-int-or-string: true
                           runAsUser:
-                            description: User ID of the container, for an image that would otherwise run as root.
                             type: integer
                             format: int32
                             minimum: 1
@@ -5012,15 +4689,11 @@ spec:
                             minLength: 0
                             maxLength: 256
                     resources:
-                      description: Resource requests and limits of each worker pod.
+                      description: "Resource requests and limits of each worker pod. Same fields as `spec.web.initContainers.resources`."
                       type: object
                       minProperties: 0
-                      x-kubernetes-validations:
-                      - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                        message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                       properties:
                         requests:
-                          description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -5032,7 +4705,6 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                         limits:
-                          description: Maximum resources that each pod may use, by name.
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -5158,12 +4830,11 @@ spec:
                           minimum: 0
                           maximum: 3600
                     overrides:
-                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
                       type: object
                       minProperties: 0
                       properties:
                         labels:
-                          description: Additional labels of the pods.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5175,7 +4846,6 @@ spec:
                             - value
                             properties:
                               name:
-                                description: Name of the label.
                                 type: string
                                 minLength: 1
                                 maxLength: 317
@@ -5183,14 +4853,12 @@ spec:
                                 - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                   message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                               value:
-                                description: Value of the label.
                                 type: string
                                 minLength: 0
                                 maxLength: 63
                           x-kubernetes-list-map-keys:
                           - name
                         annotations:
-                          description: Additional annotations of the pods.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5202,19 +4870,16 @@ spec:
                             - value
                             properties:
                               name:
-                                description: Name of the annotation.
                                 type: string
                                 minLength: 1
                                 maxLength: 317
                               value:
-                                description: Value of the annotation.
                                 type: string
                                 minLength: 0
                                 maxLength: 4096
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
-                          description: Labels that a node must have to run the pods.
                           type: object
                           minProperties: 0
                           maxProperties: 32
@@ -5223,7 +4888,6 @@ spec:
                             minLength: 0
                             maxLength: 63
                         tolerations:
-                          description: Node taints that the pods tolerate.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5238,41 +4902,34 @@ spec:
                               message: "`value` may not be set when `operator` is `Exists`"
                             properties:
                               key:
-                                description: Key of the taint. Empty matches all taints.
                                 type: string
                                 minLength: 0
                                 maxLength: 317
                               operator:
-                                description: "How key and value are compared. Default: `Equal`."
                                 type: string
                                 enum:
                                 - Equal
                                 - Exists
                               value:
-                                description: Value of the taint.
                                 type: string
                                 minLength: 0
                                 maxLength: 63
                               effect:
-                                description: Effect of the taint. Empty matches all effects.
                                 type: string
                                 enum:
                                 - NoSchedule
                                 - PreferNoSchedule
                                 - NoExecute
                               tolerationSeconds:
-                                description: "How long a `NoExecute` taint is tolerated, in seconds."
                                 type: integer
                                 format: int32
                                 minimum: 0
                                 maximum: 604800
                         serviceAccountName:
-                          description: "The ServiceAccount of the pods; its token is not mounted."
                           type: string
                           minLength: 0
                           maxLength: 253
                         imagePullSecrets:
-                          description: Secrets with credentials for the image registry.
                           type: array
                           minItems: 0
                           maxItems: 8
@@ -5283,14 +4940,12 @@ spec:
                             - name
                             properties:
                               name:
-                                description: Name of the Secret.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           x-kubernetes-list-map-keys:
                           - name
                         podTemplatePatch:
-                          description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                           maxLength: 16384
                           pattern: "^(\\s*\\{|$)"
                           x-kubernetes-preserve-unknown-fields: true
@@ -5330,7 +4985,7 @@ spec:
                     - Once
                     default: Each
                   env:
-                    description: "Environment variables in addition to `spec.env` and `web.env`."
+                    description: "Environment variables in addition to `spec.env` and `web.env`. Same fields as `spec.env`."
                     type: array
                     minItems: 0
                     maxItems: 128
@@ -5344,7 +4999,6 @@ spec:
                         message: "an environment variable must have exactly one of `value` and `valueFrom`"
                       properties:
                         name:
-                          description: Name of the variable.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -5352,12 +5006,10 @@ spec:
                           - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
-                          description: Literal value. For sensitive data, reference a Secret instead.
                           type: string
                           minLength: 0
                           maxLength: 32768
                         valueFrom:
-                          description: Source of the value.
                           type: object
                           minProperties: 0
                           x-kubernetes-validations:
@@ -5365,47 +5017,39 @@ spec:
                             message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                           properties:
                             secretKeyRef:
-                              description: A key of a Secret in the same namespace.
                               type: object
                               required:
                               - name
                               - key
                               properties:
                                 name:
-                                  description: Name of the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 key:
-                                  description: Key within the Secret.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             configMapKeyRef:
-                              description: A key of a ConfigMap in the same namespace.
                               type: object
                               required:
                               - name
                               - key
                               properties:
                                 name:
-                                  description: Name of the ConfigMap.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 key:
-                                  description: Key within the ConfigMap.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                             fieldRef:
-                              description: Selects a field of the pod.
                               type: object
                               required:
                               - fieldPath
                               properties:
                                 fieldPath:
-                                  description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                   type: string
                                   minLength: 1
                                   maxLength: 128
@@ -5413,13 +5057,11 @@ spec:
                                   - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                     message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                             resourceFieldRef:
-                              description: Selects a resource request or limit of the container.
                               type: object
                               required:
                               - resource
                               properties:
                                 resource:
-                                  description: Resource to select. CPU is in whole cores, memory in bytes.
                                   type: string
                                   enum:
                                   - limits.cpu
@@ -5429,15 +5071,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   resources:
-                    description: "Resource requests and limits of the pod. Defaults to `web.resources`."
+                    description: "Resource requests and limits of the pod. Defaults to `web.resources`. Same fields as `spec.web.initContainers.resources`."
                     type: object
                     minProperties: 0
-                    x-kubernetes-validations:
-                    - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                      message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                     properties:
                       requests:
-                        description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -5449,7 +5087,6 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                       limits:
-                        description: Maximum resources that each pod may use, by name.
                         type: object
                         minProperties: 0
                         maxProperties: 8
@@ -5461,12 +5098,11 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                    description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
                       labels:
-                        description: Additional labels of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -5478,7 +5114,6 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the label.
                               type: string
                               minLength: 1
                               maxLength: 317
@@ -5486,14 +5121,12 @@ spec:
                               - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
-                              description: Value of the label.
                               type: string
                               minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
-                        description: Additional annotations of the pods.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -5505,19 +5138,16 @@ spec:
                           - value
                           properties:
                             name:
-                              description: Name of the annotation.
                               type: string
                               minLength: 1
                               maxLength: 317
                             value:
-                              description: Value of the annotation.
                               type: string
                               minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
-                        description: Labels that a node must have to run the pods.
                         type: object
                         minProperties: 0
                         maxProperties: 32
@@ -5526,7 +5156,6 @@ spec:
                           minLength: 0
                           maxLength: 63
                       tolerations:
-                        description: Node taints that the pods tolerate.
                         type: array
                         minItems: 0
                         maxItems: 32
@@ -5541,41 +5170,34 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
                               type: string
                               minLength: 0
                               maxLength: 317
                             operator:
-                              description: "How key and value are compared. Default: `Equal`."
                               type: string
                               enum:
                               - Equal
                               - Exists
                             value:
-                              description: Value of the taint.
                               type: string
                               minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
                               type: string
                               enum:
                               - NoSchedule
                               - PreferNoSchedule
                               - NoExecute
                             tolerationSeconds:
-                              description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
                               format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
-                        description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
                         minLength: 0
                         maxLength: 253
                       imagePullSecrets:
-                        description: Secrets with credentials for the image registry.
                         type: array
                         minItems: 0
                         maxItems: 8
@@ -5586,14 +5208,12 @@ spec:
                           - name
                           properties:
                             name:
-                              description: Name of the Secret.
                               type: string
                               minLength: 1
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
@@ -5657,7 +5277,7 @@ spec:
                       minimum: 0
                       maximum: 10
                     env:
-                      description: "Environment variables in addition to `spec.env` and `web.env`."
+                      description: "Environment variables in addition to `spec.env` and `web.env`. Same fields as `spec.env`."
                       type: array
                       minItems: 0
                       maxItems: 128
@@ -5671,7 +5291,6 @@ spec:
                           message: "an environment variable must have exactly one of `value` and `valueFrom`"
                         properties:
                           name:
-                            description: Name of the variable.
                             type: string
                             minLength: 1
                             maxLength: 256
@@ -5679,12 +5298,10 @@ spec:
                             - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
-                            description: Literal value. For sensitive data, reference a Secret instead.
                             type: string
                             minLength: 0
                             maxLength: 32768
                           valueFrom:
-                            description: Source of the value.
                             type: object
                             minProperties: 0
                             x-kubernetes-validations:
@@ -5692,47 +5309,39 @@ spec:
                               message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
                             properties:
                               secretKeyRef:
-                                description: A key of a Secret in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 - key
                                 properties:
                                   name:
-                                    description: Name of the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Key within the Secret.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               configMapKeyRef:
-                                description: A key of a ConfigMap in the same namespace.
                                 type: object
                                 required:
                                 - name
                                 - key
                                 properties:
                                   name:
-                                    description: Name of the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Key within the ConfigMap.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                               fieldRef:
-                                description: Selects a field of the pod.
                                 type: object
                                 required:
                                 - fieldPath
                                 properties:
                                   fieldPath:
-                                    description: "Path of the field, such as `metadata.name` or `status.podIP`."
                                     type: string
                                     minLength: 1
                                     maxLength: 128
@@ -5740,13 +5349,11 @@ spec:
                                     - rule: "self.matches('^(metadata[.](name|namespace|uid|(labels|annotations)\\\\[.+\\\\])|spec[.](nodeName|serviceAccountName)|status[.](hostIPs?|podIPs?))$')"
                                       message: "`fieldPath` must be one that the environment can have, for example `metadata.name`, `metadata.labels['team']`, `spec.nodeName` or `status.podIP`"
                               resourceFieldRef:
-                                description: Selects a resource request or limit of the container.
                                 type: object
                                 required:
                                 - resource
                                 properties:
                                   resource:
-                                    description: Resource to select. CPU is in whole cores, memory in bytes.
                                     type: string
                                     enum:
                                     - limits.cpu
@@ -5756,15 +5363,11 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     resources:
-                      description: "Resource requests and limits of the pod. Defaults to `web.resources`."
+                      description: "Resource requests and limits of the pod. Defaults to `web.resources`. Same fields as `spec.web.initContainers.resources`."
                       type: object
                       minProperties: 0
-                      x-kubernetes-validations:
-                      - rule: "!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in self.limits) || quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) <= 0)"
-                        message: "`requests` must not be greater than `limits`: lower the request or raise the limit"
                       properties:
                         requests:
-                          description: "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5."
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -5776,7 +5379,6 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                         limits:
-                          description: Maximum resources that each pod may use, by name.
                           type: object
                           minProperties: 0
                           maxProperties: 8
@@ -5788,12 +5390,11 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                     overrides:
-                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`."
+                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
                       type: object
                       minProperties: 0
                       properties:
                         labels:
-                          description: Additional labels of the pods.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5805,7 +5406,6 @@ spec:
                             - value
                             properties:
                               name:
-                                description: Name of the label.
                                 type: string
                                 minLength: 1
                                 maxLength: 317
@@ -5813,14 +5413,12 @@ spec:
                                 - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
                                   message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                               value:
-                                description: Value of the label.
                                 type: string
                                 minLength: 0
                                 maxLength: 63
                           x-kubernetes-list-map-keys:
                           - name
                         annotations:
-                          description: Additional annotations of the pods.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5832,19 +5430,16 @@ spec:
                             - value
                             properties:
                               name:
-                                description: Name of the annotation.
                                 type: string
                                 minLength: 1
                                 maxLength: 317
                               value:
-                                description: Value of the annotation.
                                 type: string
                                 minLength: 0
                                 maxLength: 4096
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
-                          description: Labels that a node must have to run the pods.
                           type: object
                           minProperties: 0
                           maxProperties: 32
@@ -5853,7 +5448,6 @@ spec:
                             minLength: 0
                             maxLength: 63
                         tolerations:
-                          description: Node taints that the pods tolerate.
                           type: array
                           minItems: 0
                           maxItems: 32
@@ -5868,41 +5462,34 @@ spec:
                               message: "`value` may not be set when `operator` is `Exists`"
                             properties:
                               key:
-                                description: Key of the taint. Empty matches all taints.
                                 type: string
                                 minLength: 0
                                 maxLength: 317
                               operator:
-                                description: "How key and value are compared. Default: `Equal`."
                                 type: string
                                 enum:
                                 - Equal
                                 - Exists
                               value:
-                                description: Value of the taint.
                                 type: string
                                 minLength: 0
                                 maxLength: 63
                               effect:
-                                description: Effect of the taint. Empty matches all effects.
                                 type: string
                                 enum:
                                 - NoSchedule
                                 - PreferNoSchedule
                                 - NoExecute
                               tolerationSeconds:
-                                description: "How long a `NoExecute` taint is tolerated, in seconds."
                                 type: integer
                                 format: int32
                                 minimum: 0
                                 maximum: 604800
                         serviceAccountName:
-                          description: "The ServiceAccount of the pods; its token is not mounted."
                           type: string
                           minLength: 0
                           maxLength: 253
                         imagePullSecrets:
-                          description: Secrets with credentials for the image registry.
                           type: array
                           minItems: 0
                           maxItems: 8
@@ -5913,14 +5500,12 @@ spec:
                             - name
                             properties:
                               name:
-                                description: Name of the Secret.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                           x-kubernetes-list-map-keys:
                           - name
                         podTemplatePatch:
-                          description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
                           maxLength: 16384
                           pattern: "^(\\s*\\{|$)"
                           x-kubernetes-preserve-unknown-fields: true
@@ -6661,54 +6246,44 @@ spec:
                           description: "True if it is beyond `sharding.clusters` and has no data, so that it is removed."
                           type: boolean
                         database:
-                          description: The PostgreSQL pods.
+                          description: "The PostgreSQL pods. Same fields as `status.database`."
                           type: object
                           properties:
                             replicas:
-                              description: Current number of pods, including the primary.
                               type: integer
                               format: int32
                               minimum: 0
                             ready:
-                              description: Number of ready pods.
                               type: integer
                               format: int32
                               minimum: 0
                             summary:
-                              description: Ready and desired pods, for display.
                               type: string
                               maxLength: 32
                             primary:
-                              description: "The pod that accepts writes; absent while there is none."
                               type: string
                               maxLength: 253
                             primaryZone:
-                              description: Zone of the primary, if pods have a zone label.
                               type: string
                               maxLength: 63
                             synchronousStandby:
-                              description: The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.
                               type: string
                               maxLength: 253
                             timeline:
-                              description: PostgreSQL timeline, which increases by one with each change of primary.
                               type: integer
                               format: int64
                               minimum: 0
                             lagMiB:
-                              description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."
                               type: integer
                               format: int64
                               minimum: 0
                             tls:
-                              description: Whether the primary offers TLS, and whether it refuses connections without it.
                               type: string
                               enum:
                               - "Off"
                               - Optional
                               - Required
                             secrets:
-                              description: "The Secrets with the logins of `databases` and `roles`."
                               type: array
                               maxItems: 32
                               x-kubernetes-list-type: atomic
@@ -6716,95 +6291,74 @@ spec:
                                 type: string
                                 maxLength: 253
                             restored:
-                              description: The restore that created this database.
                               type: object
                               properties:
                                 backup:
-                                  description: The backup that it started from.
                                   type: string
                                   maxLength: 64
                                 targetTime:
-                                  description: "The moment that was asked for; absent for the end of the archive."
                                   type: string
                                   maxLength: 64
                                 lastTransactionAt:
-                                  description: Commit time of the last replayed transaction, if there was one.
                                   type: string
                                   maxLength: 64
                                 finishedAt:
-                                  description: When the restore finished.
                                   type: string
                                   maxLength: 64
                                 seconds:
-                                  description: Duration of the restore.
                                   type: integer
                                   format: int64
                                   minimum: 0
                             import:
-                              description: "The progress of `database.import`."
                               type: object
                               properties:
                                 step:
-                                  description: "`Checking`, `Copying`, `Following`, `CuttingOver`, and then `Done` or `Cancelled`."
                                   type: string
                                   maxLength: 64
                                 tables:
-                                  description: Number of tables to copy.
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 copiedTables:
-                                  description: Number of tables that are copied and follow the source.
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 lagMiB:
-                                  description: WAL of the source that is not applied yet, rounded down to a power of two.
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 copies:
-                                  description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 slot:
-                                  description: The replication slot and the publication on the source, while they may exist.
                                   type: string
                                   maxLength: 64
                                 request:
-                                  description: The last cutover or cancellation that was answered.
                                   type: string
                                   maxLength: 64
                             majorVersion:
-                              description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."
                               type: integer
                               format: int64
                               minimum: 0
                             keptMajorVersion:
-                              description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."
                               type: integer
                               format: int64
                               minimum: 0
                             failedUpgrade:
-                              description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
                               type: object
                               properties:
                                 to:
-                                  description: "Its `upgradeTo`."
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 image:
-                                  description: "Its `image`."
                                   type: string
                                   maxLength: 512
                                 message:
-                                  description: Why it failed.
                                   type: string
                                   maxLength: 1024
                             members:
-                              description: Members known to Patroni.
                               type: array
                               maxItems: 64
                               x-kubernetes-list-type: atomic
@@ -6815,11 +6369,9 @@ spec:
                                 - name
                                 properties:
                                   name:
-                                    description: "Name of the member's pod."
                                     type: string
                                     maxLength: 253
                                   role:
-                                    description: Role of the member.
                                     type: string
                                     enum:
                                     - Primary
@@ -6827,118 +6379,92 @@ spec:
                                     - Standby
                                     - StandbyLeader
                                   state:
-                                    description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
                                     type: string
                                     maxLength: 64
                                   zone:
-                                    description: Zone of the member, if pods have a zone label.
                                     type: string
                                     maxLength: 63
                                   login:
-                                    description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted."
                                     type: string
                                     maxLength: 64
                                   timeline:
-                                    description: PostgreSQL timeline of the member.
                                     type: integer
                                     format: int64
                                     minimum: 0
                                   lagMiB:
-                                    description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."
                                     type: integer
                                     format: int64
                                     minimum: 0
                                   divergedWal:
-                                    description: WAL that this member wrote as a primary and that its successor never received. It was saved before the member was rewound.
                                     type: object
                                     properties:
                                       path:
-                                        description: "The directory on the member's volume with the latest such WAL."
                                         type: string
                                         maxLength: 253
                                       bytes:
-                                        description: Size of the WAL past the fork.
                                         type: integer
                                         format: int64
                                         minimum: 0
                                       keptBytes:
-                                        description: Size of the saved part.
                                         type: integer
                                         format: int64
                                         minimum: 0
                                       commits:
-                                        description: "Commit records in the saved part; absent if the image has no pg_waldump."
                                         type: integer
                                         format: int64
                                         minimum: 0
                         backup:
-                          description: The backups of the database.
+                          description: "The backups of the database. Same fields as `status.backup`."
                           type: object
                           properties:
                             location:
-                              description: The bucket and folder, or the PVC.
                               type: string
                               maxLength: 512
                             path:
-                              description: "The folder in the bucket, for `restore.from.s3.path`."
                               type: string
                               maxLength: 512
                             pod:
-                              description: The pod that takes the backups.
                               type: string
                               maxLength: 253
                             running:
-                              description: True while a backup is being taken.
                               type: boolean
                             count:
-                              description: Number of backups that can be restored.
                               type: integer
                               format: int64
                               minimum: 0
                             earliest:
-                              description: Earliest moment that can be restored.
                               type: string
                               maxLength: 64
                             latest:
-                              description: Latest moment that can be restored, updated every five minutes.
                               type: string
                               maxLength: 64
                             missedSince:
-                              description: The first scheduled run that has not led to a backup yet.
                               type: string
                               maxLength: 64
                             last:
-                              description: The newest backup.
                               type: object
                               properties:
                                 name:
-                                  description: Its label in pgBackRest.
                                   type: string
                                   maxLength: 64
                                 type:
-                                  description: "`Full` or `Incremental`."
                                   type: string
                                   maxLength: 64
                                 startedAt:
-                                  description: When it began.
                                   type: string
                                   maxLength: 64
                                 finishedAt:
-                                  description: When it ended.
                                   type: string
                                   maxLength: 64
                                 databaseBytes:
-                                  description: Size of the database.
                                   type: integer
                                   format: int64
                                   minimum: 0
                                 storedBytes:
-                                  description: Size that it added to the repository.
                                   type: integer
                                   format: int64
                                   minimum: 0
                             gaps:
-                              description: The latest ranges of time that cannot be restored, because WAL is missing.
                               type: array
                               maxItems: 8
                               x-kubernetes-list-type: atomic
@@ -6949,42 +6475,32 @@ spec:
                                 - from
                                 properties:
                                   from:
-                                    description: Last moment before it that can be restored.
                                     type: string
                                     maxLength: 64
                                   to:
-                                    description: "First moment after it; absent until a new backup exists."
                                     type: string
                                     maxLength: 64
                                   missing:
-                                    description: The first missing WAL file.
                                     type: string
                                     maxLength: 64
                             rehearsal:
-                              description: The last restore rehearsal.
                               type: object
                               properties:
                                 job:
-                                  description: Name of its Job.
                                   type: string
                                   maxLength: 63
                                 passed:
-                                  description: Whether the restore and the query succeeded.
                                   type: boolean
                                 message:
-                                  description: "The query's first value, or why the rehearsal failed."
                                   type: string
                                   maxLength: 512
                                 backup:
-                                  description: The backup that was restored.
                                   type: string
                                   maxLength: 64
                                 finishedAt:
-                                  description: When it ended.
                                   type: string
                                   maxLength: 64
                                 seconds:
-                                  description: Duration of the restore and the query.
                                   type: integer
                                   format: int64
                                   minimum: 0

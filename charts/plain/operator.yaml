@@ -695,7 +695,22 @@ spec:
         object.spec.?migration.?overrides, object.spec.?database.?pooler.?overrides, object.spec.?database.?backup.?overrides]
         + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
+    # Not a rule of the CRD: there, Kubernetes 1.31 to 1.33 overestimate its cost and refuse the CRD.
+    - name: requestsAboveLimits
+      expression: >-
+        ([object.spec.?web, object.spec.?loadBalancer, object.spec.?cdn, object.spec.?database, object.spec.?queue,
+        object.spec.?migration, object.spec.?database.?pooler, object.spec.?database.?backup].map(each, each.orValue({}))
+        + object.spec.?jobs.orValue([]) + object.spec.?workers.orValue([]))
+        .map(tier, ([tier] + tier.?initContainers.orValue([]) + tier.?sidecars.orValue([]))
+        .map(container, container.?resources.orValue({})).filter(each, has(each.requests) && has(each.limits))
+        .map(each, each.requests.filter(name, name in each.limits
+        && quantity(string(each.requests[name])).isGreaterThan(quantity(string(each.limits[name]))))
+        .map(name, name + ' ' + string(each.requests[name]) + ' > ' + string(each.limits[name])).join(', '))
+        .filter(text, text != '').join(', ')).filter(text, text != '').join(', ')
   validations:
+    - expression: "variables.requestsAboveLimits == ''"
+      messageExpression: >-
+        "`requests` must not be greater than `limits`: lower the request or raise the limit (" + variables.requestsAboveLimits + ")"
     - expression: >-
         oldObject != null || !(object.metadata.namespace.startsWith('kube-')
         || object.metadata.namespace == 'scalableapp-system')

@@ -195,16 +195,17 @@ void readStorage(Fields& tier, Storage& out, std::string_view about,
 
 void readResources(Fields& tier, Resources& out, std::string_view about) {
     tier.object("resources", about, [&](Fields& from) {
-        from.quantities("requests", out.requests,
-                        "Resources reserved for each pod, by name. Write `cpu: 500m`, not 0.5.");
+        from.quantities(
+            "requests", out.requests,
+            "Resources reserved for each pod, by name; not greater than `limits`. Write "
+            "`cpu: 500m`, not 0.5.");
         from.quantities("limits", out.limits, "Maximum resources that each pod may use, by name.");
+        // Kubernetes 1.31 to 1.33 estimate the cost of comparing two quantities without their
+        // maxLength, and refuse a CRD that has this rule. The chart's admission policy has it instead.
         from.rule(
             requestsFit(out),
             "`requests` must not be greater than `limits`: lower the request or raise the limit",
-            {"!has(self.requests) || !has(self.limits) || self.requests.all(name, !(name in "
-             "self.limits) || "
-             "quantity(string(self.requests[name])).compareTo(quantity(string(self.limits[name]))) "
-             "<= 0)"});
+            {});
     });
 }
 

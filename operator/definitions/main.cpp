@@ -22,10 +22,11 @@ struct Kind {
     const char* name;
     const char* file;
     base::Json (*describe)(api::Problem&);
+    bool nearSizeLimit = false;
 };
 
 constexpr Kind kKinds[] = {
-    {"ScalableApp", "scalableapps.yaml", api::describeScalableApp},
+    {"ScalableApp", "scalableapps.yaml", api::describeScalableApp, true},
     {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment},
     {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
     {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}};
@@ -52,11 +53,13 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
         auto& definition = documents->front().value;
         definition.erase("common");
         schemas.emplace_back(kind.name, kind.describe(problem));
-        out.emplace_back(
-            fs::path("crds") / kind.file,
-            "# Made from operator/api and " + part.string() +
-                ": cmake --build build/dev --target definitions\n" +
-                cli::toYaml(definitions::definitionOf(definition, schemas.back().second)));
+        auto crd = definitions::definitionOf(definition, schemas.back().second);
+        if (kind.nearSizeLimit) {
+            crd = definitions::withoutRepeatedDescriptions(std::move(crd));
+        }
+        out.emplace_back(fs::path("crds") / kind.file,
+                         "# Made from operator/api and " + part.string() +
+                             ": cmake --build build/dev --target definitions\n" + cli::toYaml(crd));
     }
     if (problem.found()) {
         return base::fail(problem.text());

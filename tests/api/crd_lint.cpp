@@ -123,6 +123,9 @@ class Linter {
 
     void schema(const Json& field, const std::string& path, bool inStatus) {
         std::string type = field.value("type", "");
+        if (field.value("description", "").find(" Same fields as `") != std::string::npos) {
+            referring_.push_back(path);
+        }
         if (field.value("nullable", false)) {
             add(path, "may not be nullable");
         }
@@ -153,6 +156,14 @@ class Linter {
     }
 
   private:
+    std::vector<std::string> referring_;
+
+    bool isDescribedElsewhere(const std::string& path) const {
+        return std::ranges::any_of(referring_, [&](const std::string& outer) {
+            return path.starts_with(outer + ".") || path.starts_with(outer + "[].");
+        });
+    }
+
     void unlessExcepted(const std::string& path, const char* rule) {
         for (const auto& exception : kExceptions) {
             if (exception.rule == rule && covers(exception.field, kind_ + " " + path)) {
@@ -294,7 +305,7 @@ class Linter {
         }
         for (const auto& [name, child] : field.at("properties").items()) {
             std::string at = path + "." + name;
-            if (child.value("description", "").size() < 5) {
+            if (child.value("description", "").size() < 5 && !isDescribedElsewhere(at)) {
                 add(at, "needs a description");
             }
             if (!isCamelCase(name)) {

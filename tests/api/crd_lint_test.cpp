@@ -36,6 +36,18 @@ TEST(CrdLint, OurDefinitionsPass) {
     EXPECT_EQ(seen, 4);
 }
 
+TEST(Definition, ARepeatedStructureRefersToItsFirstUse) {
+    const auto crd = crdIn(fs::path(CRDS) / "scalableapps.yaml");
+    const auto description = [&](const std::string& tier, const std::string& below) {
+        return base::textAt(
+            crd, "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/" + tier +
+                     "/properties/overrides" + below + "/description");
+    };
+    EXPECT_THAT(description("database", ""), HasSubstr("Same fields as `spec.web.overrides`."));
+    EXPECT_EQ(description("database", "/properties/tolerations"), "");
+    EXPECT_THAT(description("web", "/properties/tolerations"), HasSubstr("Node taints"));
+}
+
 // kstatus (helm --wait, Argo CD, Flux) takes a resource without conditions for ready, unless it
 // says that its generation has not been seen.
 TEST(Definition, AnAppThatNobodyHasLookedAtIsNotReady) {
