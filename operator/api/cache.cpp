@@ -57,7 +57,7 @@ void checkValue(Fields& item, const NameValue& parameter, const ParameterGroup& 
               "`value` of this setting must be " + group.values, {rule.c_str()});
 }
 
-void readParameters(Fields& cache, std::vector<NameValue>& out) {
+void readCacheParameters(Fields& cache, std::vector<NameValue>& out) {
     cache.list("parameters", {.most = 32, .key = "name"},
                "Redis settings. A change restarts the members one at a time. Memory, eviction, "
                "persistence and failover have their own fields; the operator manages replication, "
@@ -135,7 +135,7 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
                          "seconds. A script or command that runs longer causes a failover; a "
                          "higher value makes the outage after a crash longer.");
             readVolumes(from, cache.storage);
-            readParameters(from, cache.parameters);
+            readCacheParameters(from, cache.parameters);
             readOverrides(from, cache.overrides,
                           "Additional settings for the Redis pods. Their containers are \"redis\", "
                           "\"sentinel\" and \"proxy\".");

@@ -85,7 +85,7 @@ void checkNumber(Fields& item, const NameValue& given, const NumberParameter& kn
               {rule.c_str()});
 }
 
-void readParameters(Fields& queue, std::vector<NameValue>& out) {
+void readQueueParameters(Fields& queue, std::vector<NameValue>& out) {
     std::vector<std::string> names{kLogLevel};
     for (const auto& known : kNumberParameters) {
         names.emplace_back(known.name);
@@ -164,7 +164,7 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                       {"self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || "
                        "a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))",
                        "queues"});
-            readParameters(from, queue.parameters);
+            readQueueParameters(from, queue.parameters);
             readOverrides(from, queue.overrides,
                           "Labels, annotations, placement, pull secrets and a patch for the "
                           "brokers' pods.");

@@ -50,7 +50,7 @@
 namespace kube {
 namespace {
 
-namespace http = web::http;
+namespace rest = web::http;
 namespace asio = boost::asio;
 using StreamState = Concurrency::streams::details::streambuf_state_manager<uint8_t>;
 using Bytes = Concurrency::streams::streambuf<uint8_t>;
@@ -225,7 +225,7 @@ void prepare(asio::ip::tcp::socket& socket, int family) {
     }
 }
 
-ResponseHead headOf(const http::http_response& response) {
+ResponseHead headOf(const rest::http_response& response) {
     ResponseHead head;
     head.status = response.status_code();
     for (const auto& [name, value] : response.headers()) {
@@ -242,7 +242,7 @@ class CpprestTransport final : public AuthenticatedTransport {
           clients_(makeClients()) {}
 
   private:
-    using Client = http::client::http_client;
+    using Client = rest::client::http_client;
 
     struct Clients {
         Client requests;
@@ -364,8 +364,8 @@ class CpprestTransport final : public AuthenticatedTransport {
             Clients{{config().server, clientConfig()}, {config().server, clientConfig()}});
     }
 
-    http::client::http_client_config clientConfig() const {
-        http::client::http_client_config out;
+    rest::client::http_client_config clientConfig() const {
+        rest::client::http_client_config out;
         out.set_timeout(kLibraryTimeout);
         out.set_max_redirects(0);
         out.set_validate_certificates(!config().insecureSkipTlsVerify);
@@ -403,10 +403,10 @@ class CpprestTransport final : public AuthenticatedTransport {
         return out;
     }
 
-    static ApiResult<http::http_request> makeRequest(const HttpRequest& request,
+    static ApiResult<rest::http_request> makeRequest(const HttpRequest& request,
                                                      const Headers& headers) {
         try {
-            http::http_request out(request.method);
+            rest::http_request out(request.method);
             out.set_request_uri(web::uri(request.target));
             std::map<std::string, std::string> joined;
             for (const auto& [name, value] : headers) {
@@ -429,17 +429,17 @@ class CpprestTransport final : public AuthenticatedTransport {
         }
     }
 
-    static void start(const Running& running, Client& client, http::http_request request) {
+    static void start(const Running& running, Client& client, rest::http_request request) {
         auto exchange = running.exchange;
         auto outcome = running.outcome;
         request.set_response_stream(Bytes(std::make_shared<Sink>(exchange)).create_ostream());
         try {
             client.request(request, running.cancel.get_token())
-                .then([exchange](http::http_response response) {
+                .then([exchange](rest::http_response response) {
                     exchange->setHead(headOf(response));
                     return response.content_ready();
                 })
-                .then([exchange, outcome](pplx::task<http::http_response> done) {
+                .then([exchange, outcome](pplx::task<rest::http_response> done) {
                     // Only once the library has put the connection back: it does so when its
                     // handler, which we may be in, has returned.
                     crossplat::threadpool::shared_instance().service().post(
@@ -450,7 +450,7 @@ class CpprestTransport final : public AuthenticatedTransport {
         }
     }
 
-    static std::optional<ApiError> failureOf(const pplx::task<http::http_response>& done,
+    static std::optional<ApiError> failureOf(const pplx::task<rest::http_response>& done,
                                              Outcome& outcome) {
         try {
             done.get();
@@ -458,7 +458,7 @@ class CpprestTransport final : public AuthenticatedTransport {
         } catch (const StaleConnection& e) {
             outcome.stale = true;
             return noAnswer(ErrorKind::Unreachable, e.what());
-        } catch (const http::http_exception& e) {
+        } catch (const rest::http_exception& e) {
             const bool late = e.error_code() == std::errc::timed_out;
             return noAnswer(late ? ErrorKind::Timeout : ErrorKind::Unreachable, e.what());
         } catch (const std::exception& e) {

@@ -14,8 +14,6 @@
 namespace reconcile {
 namespace {
 
-const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
-
 // `web: Service "shop"`: the tier first, as every cause is told.
 std::string nameOf(const base::Json& object) {
     auto tier = plan::tierOf(object);

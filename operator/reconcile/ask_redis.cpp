@@ -18,7 +18,7 @@ namespace asio = boost::asio;
 using Error = boost::system::error_code;
 
 constexpr int kOk = 200;
-constexpr int kUnauthorized = 401;
+constexpr int kWrongPassword = 401;
 constexpr std::string_view kOkReply = "+OK\r\n";
 
 // QUIT makes the server close the connection after the last reply, so replies need no parser.
@@ -32,7 +32,7 @@ std::string requestOf(const Question& question) {
 
 std::optional<Answer> answerOf(const std::string& replies) {
     if (replies.starts_with("-WRONGPASS")) {
-        return Answer{.status = kUnauthorized, .body = ""};
+        return Answer{.status = kWrongPassword, .body = ""};
     }
     const size_t frame = 2 * kOkReply.size();  // the replies to AUTH and QUIT
     if (replies.size() < frame || !replies.starts_with(kOkReply) || !replies.ends_with(kOkReply)) {

@@ -7,7 +7,7 @@ namespace reconcile {
 namespace {
 
 const kube::ResourceType kConfigMaps{"", "v1", "configmaps", kube::kMetadataOnly, true};
-const kube::ResourceType kSecrets{"", "v1", "secrets", kube::kMetadataOnly, true};
+const kube::ResourceType kSecretsMetadata{"", "v1", "secrets", kube::kMetadataOnly, true};
 
 constexpr const char* kSecret = "Secret";
 
@@ -44,7 +44,8 @@ const std::vector<const runtime::Store*>& ConfigWatch::storesOf(const std::strin
     if (found == stores_.end()) {
         auto users = [this, kind](const kube::Meta& changed) { return usersOf(kind, changed.key); };
         found =
-            stores_.emplace(kind, start_(kind == kSecret ? kSecrets : kConfigMaps, users)).first;
+            stores_.emplace(kind, start_(kind == kSecret ? kSecretsMetadata : kConfigMaps, users))
+                .first;
     }
     return found->second;
 }

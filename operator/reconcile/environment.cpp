@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 constexpr auto kFresh = 10s;
 constexpr auto kLasting = 10min;
 
-const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
 const kube::ResourceType kGatewayClasses{plan::kGatewayGroup, "v1", "gatewayclasses",
                                          "GatewayClass", false};
 

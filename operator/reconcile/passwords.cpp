@@ -7,6 +7,7 @@
 #include <array>
 
 #include "base/json.h"
+#include "reconcile/resources.h"
 
 namespace reconcile {
 namespace {
@@ -14,8 +15,6 @@ namespace {
 constexpr const char* kField = "key";
 constexpr size_t kKeyBytes = 32;
 constexpr std::string_view kOpening = "${password:";
-
-const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
 
 std::string asText(const unsigned char* bytes, size_t count) {
     constexpr std::string_view kAlphabet =

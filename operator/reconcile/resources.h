@@ -16,6 +16,8 @@
 
 namespace reconcile {
 
+inline const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
+
 const kube::ResourceType& scalableApps();
 const kube::ResourceType& chaosRuns();
 

@@ -95,14 +95,14 @@ TEST(DatabaseRun, ALostStandbyIsNoFailover) {
         << textOf(world);
 }
 
-struct Defect {
+struct LedgerDefect {
     const char* name;
     Verdict verdict;
     const char* reason;
     std::function<void(World&)> plant;
 };
 
-class PlantedInLedger : public ::testing::TestWithParam<Defect> {};
+class PlantedInLedger : public ::testing::TestWithParam<LedgerDefect> {};
 
 TEST_P(PlantedInLedger, TurnsTheVerdict) {
     DatabaseWorld world;
@@ -126,49 +126,52 @@ void spoil(World& world, const std::function<void(probe::Second&)>& how) {
 INSTANTIATE_TEST_SUITE_P(
     All, PlantedInLedger,
     ::testing::Values(
-        Defect{"OneAcknowledgedWriteIsGone", Verdict::Failed, "LostWrites",
-               [](World& w) {
-                   w.ledger = [](probe::Series& writes, const World&) {
-                       writes.readBack->lost = 1;
-                   };
-               }},
-        Defect{"NothingWrittenForTooLong", Verdict::Failed, "WriteOutage",
-               [](World& w) { spoil(w, [](probe::Second& second) { second.gapMs = 15'001; }); }},
-        Defect{"NobodyTakesOver", Verdict::Failed, "NoFailover",
-               [](World& w) {
-                   w.eachLook = [](World& of) {
-                       for (auto& pod : of.pods) {
-                           pod.role = pod.name == "shop-pg-0" ? "Primary" : pod.role;
-                       }
-                   };
-               }},
-        Defect{"AFailoverThatMayNotBe", Verdict::Failed, "FailedOver",
-               [](World& w) { w.run.spec.expectations.failover = "Forbidden"; }},
-        Defect{"RecordsThatCannotBeReadBack", Verdict::Inconclusive, "NotReadBack",
-               [](World& w) {
-                   w.ledger = [](probe::Series& writes, const World&) {
-                       writes.readBack->problem = "the server does not answer";
-                   };
-               }},
-        Defect{"RecordsReadBackTooEarly", Verdict::Inconclusive, "NotReadBack",
-               [](World& w) {
-                   w.ledger = [](probe::Series& writes, const World& of) {
-                       writes.readBack->at = of.run.status.intentAt.value_or(of.now);
-                   };
-               }},
-        Defect{"ABlindLedger", Verdict::Inconclusive, "ProbeBlind",
-               [](World& w) { spoil(w, [](probe::Second& second) { second.lateMs = 3000; }); }},
-        Defect{"ALedgersClockApart", Verdict::Inconclusive, "ClockSkew",
-               [](World& w) { spoil(w, [](probe::Second& second) { second.writtenAt -= 30s; }); }},
-        Defect{"NoPrimaryToBeginWith", Verdict::Inconclusive, "SteadyStateNotMet",
-               [](World& w) {
-                   w.run.spec.target.role = "";
-                   w.eachLook = [](World& of) {
-                       for (auto& pod : of.pods) {
-                           pod.role = "";
-                       }
-                   };
-               }}),
+        LedgerDefect{"OneAcknowledgedWriteIsGone", Verdict::Failed, "LostWrites",
+                     [](World& w) {
+                         w.ledger = [](probe::Series& writes, const World&) {
+                             writes.readBack->lost = 1;
+                         };
+                     }},
+        LedgerDefect{
+            "NothingWrittenForTooLong", Verdict::Failed, "WriteOutage",
+            [](World& w) { spoil(w, [](probe::Second& second) { second.gapMs = 15'001; }); }},
+        LedgerDefect{"NobodyTakesOver", Verdict::Failed, "NoFailover",
+                     [](World& w) {
+                         w.eachLook = [](World& of) {
+                             for (auto& pod : of.pods) {
+                                 pod.role = pod.name == "shop-pg-0" ? "Primary" : pod.role;
+                             }
+                         };
+                     }},
+        LedgerDefect{"AFailoverThatMayNotBe", Verdict::Failed, "FailedOver",
+                     [](World& w) { w.run.spec.expectations.failover = "Forbidden"; }},
+        LedgerDefect{"RecordsThatCannotBeReadBack", Verdict::Inconclusive, "NotReadBack",
+                     [](World& w) {
+                         w.ledger = [](probe::Series& writes, const World&) {
+                             writes.readBack->problem = "the server does not answer";
+                         };
+                     }},
+        LedgerDefect{"RecordsReadBackTooEarly", Verdict::Inconclusive, "NotReadBack",
+                     [](World& w) {
+                         w.ledger = [](probe::Series& writes, const World& of) {
+                             writes.readBack->at = of.run.status.intentAt.value_or(of.now);
+                         };
+                     }},
+        LedgerDefect{
+            "ABlindLedger", Verdict::Inconclusive, "ProbeBlind",
+            [](World& w) { spoil(w, [](probe::Second& second) { second.lateMs = 3000; }); }},
+        LedgerDefect{
+            "ALedgersClockApart", Verdict::Inconclusive, "ClockSkew",
+            [](World& w) { spoil(w, [](probe::Second& second) { second.writtenAt -= 30s; }); }},
+        LedgerDefect{"NoPrimaryToBeginWith", Verdict::Inconclusive, "SteadyStateNotMet",
+                     [](World& w) {
+                         w.run.spec.target.role = "";
+                         w.eachLook = [](World& of) {
+                             for (auto& pod : of.pods) {
+                                 pod.role = "";
+                             }
+                         };
+                     }}),
     [](const auto& one) { return one.param.name; });
 
 TEST(DatabaseRun, WhatCannotBeAnsweredIsRefusedWithItsField) {

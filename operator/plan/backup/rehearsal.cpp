@@ -15,7 +15,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestRehearsalMessage = 400;
 constexpr size_t kLongestLabel = 64;
 
 // The termination message of operator/patroni/backup/rehearsal.py.
@@ -52,7 +52,7 @@ Json resultOf(const Json& job, const Observed& observed) {
     Json out{{"job", textAt(job, "/metadata/name")},
              {"passed", complete != nullptr},
              {"finishedAt", end == nullptr ? "" : textAt(*end, "/lastTransitionTime")},
-             {"message", base::oneLine(message).substr(0, kLongestMessage)}};
+             {"message", base::oneLine(message).substr(0, kLongestRehearsalMessage)}};
     if (auto seconds = base::intAt(report, "/seconds")) {
         out["seconds"] = std::max<int64_t>(*seconds, 0);
     }

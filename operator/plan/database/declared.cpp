@@ -17,7 +17,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr size_t kLongestMessage = 200;
+constexpr size_t kLongestObjectMessage = 200;
 
 struct FurtherLogin {
     std::string role;
@@ -56,7 +56,7 @@ const Json* resultOf(const ScalableApp& app, const DatabaseCluster& cluster) {
 
 std::optional<Cause> causeIn(const Json& result) {
     auto text = [&](const char* field) {
-        return base::oneLine(base::textAt(result, field).substr(0, kLongestMessage));
+        return base::oneLine(base::textAt(result, field).substr(0, kLongestObjectMessage));
     };
     if (text("/reason") == "ExtensionMissing") {
         return Cause{.reason = "ExtensionMissing",

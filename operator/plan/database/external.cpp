@@ -7,16 +7,16 @@ namespace {
 
 using api::ScalableApp;
 
-bool wanted(const ScalableApp& app) {
+bool usesExternal(const ScalableApp& app) {
     return app.externalDatabase.has_value();
 }
 
-TierIntents intents(const ScalableApp&, const Observed&) {
+TierIntents noIntents(const ScalableApp&, const Observed&) {
     return {};
 }
 
 // The operator can neither read the Secret nor run SQL. The pods report a Secret that is missing.
-TierState state(const ScalableApp& app, const Observed&) {
+TierState externalState(const ScalableApp& app, const Observed&) {
     const auto& secret = app.externalDatabase->secretName;
     TierState out;
     out.serving = true;
@@ -26,7 +26,7 @@ TierState state(const ScalableApp& app, const Observed&) {
     return out;
 }
 
-std::vector<Binding> bindings(const ScalableApp& app) {
+std::vector<Binding> secretBindings(const ScalableApp& app) {
     return externalBindings(*app.externalDatabase);
 }
 
@@ -47,10 +47,10 @@ Tier externalDatabaseTier() {
     return {.name = "externalDatabase",
             .condition = "DatabaseBound",
             .field = "database.external",
-            .wanted = wanted,
-            .intents = intents,
-            .state = state,
-            .bindings = bindings};
+            .wanted = usesExternal,
+            .intents = noIntents,
+            .state = externalState,
+            .bindings = secretBindings};
 }
 
 }  // namespace plan

@@ -14,11 +14,11 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kDone = "Done";
-constexpr const char* kChecking = "Checking";
+constexpr const char* kCheckingImport = "Checking";
 constexpr size_t kLongestWord = 64;
-constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestImportMessage = 400;
 // The agent gives up much earlier, and reopens the source. This is for an agent that never answers.
-constexpr std::chrono::minutes kTimeout{30};
+constexpr std::chrono::minutes kCutoverTimeout{30};
 
 // Null while there is no primary, or its agent has not read its state yet.
 const Json* tagOf(const DatabaseCluster& cluster) {
@@ -43,7 +43,7 @@ Operation resume(const ScalableApp& app, const Operation& operation, const Json*
     if (tag == nullptr || base::textAt(*tag, "/request") != operation.parameter("request")) {
         return operation;
     }
-    if (auto refusal = lineAt(*tag, "/refusal", kLongestMessage); !refusal.empty()) {
+    if (auto refusal = lineAt(*tag, "/refusal", kLongestImportMessage); !refusal.empty()) {
         return operation.at(kFailed, refusal);
     }
     return operation.at(kSucceeded, operation.kind == kCutover
@@ -86,7 +86,7 @@ std::string progressOf(const ScalableApp& app, const Json& status) {
     if (step == kDone) {
         return "the application uses this database, and `database.import` can be removed";
     }
-    return step == kChecking ? "checking the source" : "the source accepts no connections";
+    return step == kCheckingImport ? "checking the source" : "the source accepts no connections";
 }
 
 }  // namespace
@@ -130,7 +130,7 @@ std::optional<Progress> importOperation(const ScalableApp& app, const SetView& v
                              .step = "Requested",
                              .message = "waiting for the primary's answer",
                              .startedAt = second,
-                             .deadline = second + kTimeout,
+                             .deadline = second + kCutoverTimeout,
                              .parameters = {{"request", request}}},
                    now);
 }
@@ -154,11 +154,11 @@ void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierSt
     const auto* before = base::at(app.lastStatus, "/database/import");
     const Json status = tag != nullptr      ? statusOf(*tag)
                         : before != nullptr ? *before
-                                            : Json{{"step", kChecking}};
+                                            : Json{{"step", kCheckingImport}};
     out.summary["import"] = status;
     const auto step = base::textAt(status, "/step");
     const bool done = step == kDone;
-    const bool checks = step == kChecking;
+    const bool checks = step == kCheckingImport;
     ExtraCondition condition{.type = kImportCondition,
                              .value = done,
                              .reason = done                  ? "Imported"
@@ -168,7 +168,8 @@ void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierSt
                                        : checks              ? "CheckingSource"
                                                              : "CuttingOver",
                              .message = progressOf(app, status)};
-    if (auto why = tag == nullptr ? "" : lineAt(*tag, "/problem", kLongestMessage); !why.empty()) {
+    if (auto why = tag == nullptr ? "" : lineAt(*tag, "/problem", kLongestImportMessage);
+        !why.empty()) {
         condition.reason = "ImportBlocked";
         condition.message = why;
         if (!out.cause) {

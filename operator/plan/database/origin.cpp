@@ -12,7 +12,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr size_t kLongestMessage = 400;
+constexpr size_t kLongestRestoreMessage = 400;
 constexpr size_t kLongestValue = 64;
 
 // What a member with the current template wrote when it gave up, after `prefix`.
@@ -27,7 +27,7 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
                  {"/state/terminated/message", "/lastState/terminated/message"}) {
                 if (const auto message = base::textAt(container, field);
                     message.starts_with(prefix)) {
-                    return base::oneLine(message.substr(prefix.size(), kLongestMessage));
+                    return base::oneLine(message.substr(prefix.size(), kLongestRestoreMessage));
                 }
             }
         }

@@ -16,7 +16,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kSettingsAnnotation = "scalableapp.dev/patroni.yml";
+constexpr const char* kPatroniConfigAnnotation = "scalableapp.dev/patroni.yml";
 constexpr const char* kPasswdAnnotation = "scalableapp.dev/passwd";
 // On the StatefulSet, because a patch may replace the affinity of the template.
 constexpr const char* kZonesAnnotation = "scalableapp.dev/zones";
@@ -118,7 +118,7 @@ Json postgresContainer(const ScalableApp& app) {
 Json settingsVolume() {
     return {{"name", "settings"},
             {"downwardAPI",
-             {{"items", Json::array({annotationFile("patroni.yml", kSettingsAnnotation),
+             {{"items", Json::array({annotationFile("patroni.yml", kPatroniConfigAnnotation),
                                      annotationFile("passwd", kPasswdAnnotation)})}}}};
 }
 
@@ -200,7 +200,8 @@ std::string settingsFile(const ScalableApp& app, const Json* running) {
     file["bootstrap"]["dcs"] = firstSettings(app);
     file["scalableapp"] = ownSettings(app);
     const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    auto before = base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kSettingsAnnotation));
+    auto before =
+        base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kPatroniConfigAnnotation));
     if (const auto* first = before ? base::at(*before, "/bootstrap/dcs") : nullptr) {
         file["bootstrap"]["dcs"] = *first;
         file["bootstrap"]["initdb"] = (*before)["bootstrap"]["initdb"];
@@ -250,7 +251,8 @@ base::Result<Json> withUsersOverrides(const ScalableApp& app, const Json& plain)
         return base::fail("`overrides.podTemplatePatch` " + problem);
     }
     auto& annotations = (*pod)["metadata"]["annotations"];
-    annotations[kSettingsAnnotation] = plain["metadata"]["annotations"][kSettingsAnnotation];
+    annotations[kPatroniConfigAnnotation] =
+        plain["metadata"]["annotations"][kPatroniConfigAnnotation];
     annotations[kPasswdAnnotation] =
         passwdOf(*pod, *named(*pod, "/spec/containers", kPostgresContainer));
     return pod;
@@ -263,8 +265,8 @@ bool hasDuties(const Json& statefulSet) {
 }
 
 bool isRestoredBy(const Json& statefulSet) {
-    const auto file =
-        base::parseJson(annotationOf(statefulSet.at("spec").at("template"), kSettingsAnnotation));
+    const auto file = base::parseJson(
+        annotationOf(statefulSet.at("spec").at("template"), kPatroniConfigAnnotation));
     return file && base::at(*file, "/scalableapp/restore") != nullptr;
 }
 
@@ -367,7 +369,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
         spec["containers"].push_back(exporterContainer(
             "postgres", newestBundleImage(observed), {.volume = "run", .path = kSocketDirectory}));
     }
-    Json annotations{{kSettingsAnnotation, settingsFile(app, ran ? present : nullptr)}};
+    Json annotations{{kPatroniConfigAnnotation, settingsFile(app, ran ? present : nullptr)}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
     mountSecrets(secretMounts(app), pod);

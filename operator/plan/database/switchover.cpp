@@ -18,7 +18,7 @@ constexpr const char* kSwitchover = "Switchover";
 constexpr const char* kPreparing = "Preparing";
 constexpr const char* kSwitching = "Switching";
 constexpr const char* kAny = "any";
-constexpr std::chrono::seconds kTimeout{120};
+constexpr std::chrono::seconds kSwitchoverTimeout{120};
 constexpr size_t kLongestPodName = 253;
 
 // The standby that this pod's annotation names; empty: none.
@@ -85,7 +85,7 @@ std::optional<Operation> nextOf(const api::ScalableApp& app,
                     .step = kPreparing,
                     .message = "",
                     .startedAt = second,
-                    .deadline = second + kTimeout,
+                    .deadline = second + kSwitchoverTimeout,
                     .parameters = {{"from", primary->name}, {"to", to}}},
                    cluster);
 }

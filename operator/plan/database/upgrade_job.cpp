@@ -21,7 +21,7 @@ constexpr int64_t kUnchanged = 3;
 // Any other end of the second Job may have come in the middle of the switch, which has to finish.
 constexpr int64_t kUntilDone = 1'000'000;
 constexpr int64_t kKeepSeconds = 3600;
-constexpr size_t kLongestMessage = 600;
+constexpr size_t kLongestJobMessage = 600;
 constexpr size_t kHashDigits = 6;
 
 Json commandOf(const std::string& module, const Json& argument) {
@@ -110,7 +110,7 @@ std::string whyUpgradeFailed(const Json& job, const Observed& observed) {
     const auto* failed = failedContainer(pods, true);
     if (failed != nullptr && base::intAt(*failed, "/state/terminated/exitCode") == kUnchanged) {
         return base::oneLine(base::textAt(*failed, "/state/terminated/message"))
-            .substr(0, kLongestMessage);
+            .substr(0, kLongestJobMessage);
     }
     const auto exit = exitOf(pods);
     return "the Job " + base::textAt(job, "/metadata/name") + " failed" +
