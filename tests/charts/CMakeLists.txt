@@ -4,3 +4,18 @@ add_test(NAME charts.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages $<TAR
 set_tests_properties(charts.packages PROPERTIES LABELS "unit" TIMEOUT 60)
 add_test(NAME charts.release COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/release)
 set_tests_properties(charts.release PROPERTIES LABELS "unit" TIMEOUT 3600 PROCESSORS 2)
+
+# The oldest Kubernetes that the chart promises, and in the long tests every later one that conda-forge has.
+file(STRINGS ${PROJECT_SOURCE_DIR}/charts/scalableapp/Chart.yaml promised REGEX "^kubeVersion:")
+string(REGEX MATCH "1\\.[0-9]+" oldest "${promised}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/charts/scalableapp/Chart.yaml)
+function(install_test name version tool)
+  add_test(NAME component.Install.${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/cluster/api-server ${version}
+                                                  python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/install.py ${tool})
+  set_tests_properties(component.Install.${name} PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
+endfunction()
+install_test(OnTheOldestKubernetesWithHelm ${oldest} helm)
+install_test(OnTheOldestKubernetesWithKubectl ${oldest} kubectl)
+foreach(version 1.32 1.33 1.34)
+  install_test(OnKubernetes-${version} ${version} helm)
+endforeach()

@@ -126,8 +126,7 @@ def describe():
 
     with open("/proc/cpuinfo", encoding="utf-8") as info:
         model = re.search(r"model name\s*: (.*)", info.read())
-    with open(os.path.join(TREE, "tests/cluster/lib/plan.sh"), encoding="utf-8") as plan:
-        kubernetes = re.search(r"^KUBERNETES_VERSION=(\S+)", plan.read(), re.MULTILINE)[1]
+    kubernetes = first(["tests/cluster/cluster", "version"])
     return {"date": first(["date", "-u", "+%Y-%m-%d %H:%M UTC"]), "commit": first(["git", "rev-parse", "--short", "HEAD"]),
             "machine": f"{os.cpu_count()} × {model[1] if model else platform.machine()}, Linux {platform.release()}",
             "kubernetes": kubernetes, "compiler": first(["g++", "-dumpfullversion"]), "load": os.getloadavg()[0]}

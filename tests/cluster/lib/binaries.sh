@@ -1,52 +1,105 @@
-# Kubernetes and what surrounds it, compiled from the published Go modules. Kept by content.
+# The programs of the cluster, each kept under the hash of its sources: the add-ons, which are always compiled, and one folder
+# for each version of Kubernetes, which comes from conda-forge or is compiled from the published Go modules.
 
-KUBERNETES_PROGRAMS="kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl etcd"
-ADDON_PROGRAMS="metrics-server kwok helm disk-service"
+KUBERNETES_PROGRAMS="kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl helm"
+# conda-forge's etcd is 3.4.16. With it the API server refuses the streaming lists that the operator uses on real clusters.
+ADDON_PROGRAMS="etcd metrics-server disk-service"
 
 binaries_key() {
     local -a sources
     mapfile -t sources < <(cd "$HERE" && find tools -type f | sort)
     { echo "$GO_VERSION $KUBERNETES_VERSION" && content_key lib/binaries.sh "${sources[@]}"; } | sha256sum | cut -c1-16
 }
-binaries_folder() { echo "$CACHE/bin-$(binaries_key)"; }
+addons_folder() { echo "$CACHE/addons-$(binaries_key)"; }
+binaries_folder() { echo "$CACHE/bin-$KUBERNETES-$(binaries_key)"; }
+
+have_micromamba() { command -v micromamba >/dev/null; }
+
+# choose_kubernetes [X.Y]: sets KUBERNETES. The default is the newest version that needs no compiling.
+choose_kubernetes() {
+    KUBERNETES=${1:-${SCALABLEAPP_KUBERNETES:-}}
+    [ -n "$KUBERNETES" ] || KUBERNETES=$(have_micromamba && echo "${PACKAGED_KUBERNETES##* }" || echo "$COMPILED_KUBERNETES")
+    [[ $KUBERNETES != *' '* && " $PACKAGED_KUBERNETES $COMPILED_KUBERNETES " == *" $KUBERNETES "* ]] ||
+        misuse "the Kubernetes version is '$KUBERNETES': use ${PACKAGED_KUBERNETES// /, } (with micromamba) or $COMPILED_KUBERNETES"
+}
+
+kubernetes_obtainable() { [ "$KUBERNETES" = "$COMPILED_KUBERNETES" ] || [ -e "$(binaries_folder)/done" ] || have_micromamba; }
 
 linker_flags() {
-    local package=k8s.io/component-base/version minor=${KUBERNETES_VERSION#v1.}
+    local package=k8s.io/component-base/version
     echo "-s -w -X $package.gitVersion=$KUBERNETES_VERSION -X $package.gitMajor=1" \
-        "-X $package.gitMinor=${minor%%.*} -X $package.gitTreeState=clean"
+        "-X $package.gitMinor=${COMPILED_KUBERNETES#1.} -X $package.gitTreeState=clean"
+}
+
+# go_build OUT PACKAGE...
+go_build() {
+    local out=$1 go
+    shift
+    go=$(go_command)
+    # No debug information is kept: not to make any takes a sixth off the time.
+    (cd "$HERE/tools" && with_go_env with_progress "binaries: compiling" "$CACHE/go-build.log" "$go" build -buildvcs=false -trimpath \
+        -gcflags=all=-dwarf=false -ldflags "$(linker_flags)" -o "$out/" "$@") ||
+        die "compiling failed: $(grep -v '^go: downloading' "$CACHE/go-build.log" | tail -n 3)"
+}
+
+addons_build() {
+    local out name
+    out=$(addons_folder)
+    [ ! -e "$out/done" ] || return 0
+    say "binaries: compiling etcd, CoreDNS and the other add-ons (a few minutes, once per machine)"
+    rm -rf "$out"
+    mkdir -p "$out"
+    go_build "$out" ./addons ./coredns ./network-policies
+    for name in $ADDON_PROGRAMS; do ln -s addons "$out/$name"; done
+    touch "$out/done"
 }
 
 binaries_build() {
-    local out go
+    local out name
+    addons_build
     out=$(binaries_folder)
     [ ! -e "$out/done" ] || return 0
-    go=$(go_command)
-    say "binaries: compiling Kubernetes $KUBERNETES_VERSION and its add-ons (5 to 7 minutes on 2 cores, once per machine)"
     rm -rf "$out"
     mkdir -p "$out"
-    # No debug information is kept: not to make any takes a sixth off the time.
-    (cd "$HERE/tools" && with_go_env with_progress "binaries: compiling" "$CACHE/go-build.log" "$go" build -buildvcs=false -trimpath \
-        -gcflags=all=-dwarf=false -ldflags "$(linker_flags)" -o "$out/" ./kubernetes ./addons ./coredns ./network-policies) ||
-        die "compiling failed: $(grep -v '^go: downloading' "$CACHE/go-build.log" | tail -n 3)"
-    link_programs "$out"
-    kwok_stages "$go" >"$out/kwok-stages.yaml"
+    if [ "$KUBERNETES" = "$COMPILED_KUBERNETES" ]; then compile_kubernetes "$out"; else download_kubernetes "$out"; fi
+    for name in $ADDON_PROGRAMS network-policies; do ln -s "../$(basename "$(addons_folder)")/$name" "$out/"; done
     touch "$out/done"
-    say "binaries: ready, $(du -sm "$out" | cut -f1) MB"
+    say "binaries: $("$out/kube-apiserver" --version) is ready"
 }
 
-link_programs() {
+compile_kubernetes() {
     local name
-    for name in $KUBERNETES_PROGRAMS; do ln -sf kubernetes "$1/$name"; done
-    for name in $ADDON_PROGRAMS; do ln -sf addons "$1/$name"; done
+    say "binaries: compiling Kubernetes $KUBERNETES_VERSION and Helm (about 5 minutes on 2 cores, once per machine)"
+    go_build "$1" ./kubernetes
+    for name in $KUBERNETES_PROGRAMS; do ln -s kubernetes "$1/$name"; done
+}
+
+# Only the programs are kept. micromamba reads the user's configuration but gets another home, where it registers the environment.
+download_kubernetes() {
+    local work=$1/micromamba log=$CACHE/micromamba.log name
+    say "binaries: downloading Kubernetes $KUBERNETES and Helm from conda-forge (once per machine)"
+    mkdir -p "$work"
+    for name in .condarc .mambarc .netrc; do [ ! -e "${HOME:-}/$name" ] || ln -s "$HOME/$name" "$work/"; done
+    with_progress "binaries: downloading" "$log" env HOME="$work" XDG_CACHE_HOME="$work/cache" CONDA_PKGS_DIRS="$work/packages" \
+        micromamba create --yes --root-prefix "$work/root" --prefix "$work/env" --override-channels --channel conda-forge \
+        "kubernetes-server=$KUBERNETES" "kubernetes-client=$KUBERNETES" kubernetes-helm=4 ||
+        die "micromamba could not install Kubernetes $KUBERNETES (see $log): set SCALABLEAPP_KUBERNETES=$COMPILED_KUBERNETES to compile that version instead"
+    for name in $KUBERNETES_PROGRAMS; do cp -L "$work/env/bin/$name" "$1/"; done
+    rm -rf "$work"
 }
 
 # kwok outside of its own image knows no life cycle of nodes and pods: these come from its module.
-kwok_stages() {
-    local folder file
-    folder=$(cd "$HERE/tools" && with_go_env "$1" list -m -f '{{.Dir}}' sigs.k8s.io/kwok)/kustomize/stage
+kwok_build() {
+    local out folder file
+    out=$(addons_folder)
+    [ ! -e "$out/kwok-stages.yaml" ] || return 0
+    say "binaries: compiling kwok (once per machine)"
+    go_build "$out" ./kwok
+    folder=$(cd "$HERE/tools" && with_go_env "$(go_command)" list -m -f '{{.Dir}}' sigs.k8s.io/kwok)/kustomize/stage
     for file in node/fast/node-initialize node/heartbeat-with-lease/node-heartbeat-with-lease \
         pod/fast/pod-ready pod/fast/pod-complete pod/fast/pod-delete; do
         cat "$folder/$file.yaml"
         printf '\n---\n'
-    done
+    done >"$out/kwok-stages.part"
+    mv "$out/kwok-stages.part" "$out/kwok-stages.yaml"
 }

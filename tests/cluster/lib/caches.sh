@@ -1,8 +1,8 @@
 # What is made once per machine, all of it.
 
 caches_filled() {
-    [ -e "$(binaries_folder)/done" ] && [ -e "$(images_folder)/done" ] && [ -e "$(servers_folder)/done" ] &&
-        [ -e "$(store_folder)/done" ] && pki_fresh
+    [ -e "$(addons_folder)/done" ] && [ -e "$(binaries_folder)/done" ] && [ -e "$(images_folder)/done" ] &&
+        [ -e "$(servers_folder)/done" ] && [ -e "$(store_folder)/done" ] && pki_fresh
 }
 
 build_caches() {
@@ -29,7 +29,7 @@ together() {
 # cluster uses.
 prune_caches() {
     local kind folder
-    for kind in bin images servers store; do
+    for kind in addons "bin-$KUBERNETES" images servers store; do
         find "$CACHE" -maxdepth 1 -name "$kind-*" -printf '%T@ %p\n' | sort -rn | cut -d' ' -f2- | tail -n +3 |
             while read -r folder; do
                 in_use "$folder" || with_progress "caches: removing what is outdated" - \
@@ -40,7 +40,8 @@ prune_caches() {
 
 in_use() {
     case $1 in
-        "$(binaries_folder)" | "$(images_folder)" | "$(servers_folder)" | "$(store_folder)" | "$(readlink -f "$STATE/bin")") ;;
+        "$(addons_folder)" | "$(binaries_folder)" | "$(images_folder)" | "$(servers_folder)" | "$(store_folder)") ;;
+        "$(readlink -f "$STATE/bin")" | "$(dirname "$(readlink -f "$STATE/bin/etcd")")") ;;
         *) return 1 ;;
     esac
 }

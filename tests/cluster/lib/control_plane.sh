@@ -27,7 +27,7 @@ component_command() {
         kube-scheduler) echo "$bin/$1" && credentials scheduler && scheduler_flags ;;
         metrics-server) echo "$bin/$1" && credentials metrics-server && metrics_flags ;;
         disk-service) printf '%s\n' "$bin/$1" --kubeconfig="$PKI/disk-service.conf" --root="$STATE/disks" ;;
-        kwok-z*) kwok_command "$bin" "${1#kwok-}" ;;
+        kwok-z*) kwok_command "${1#kwok-}" ;;
     esac
 }
 
@@ -129,6 +129,12 @@ metrics_flags() {
 	--metric-resolution=10s
 	--kubelet-request-timeout=5s
 	FLAGS
+}
+
+# client_environment KUBECONFIG: kubectl and Helm come first in the PATH, and write only below the state folder.
+client_environment() {
+    export KUBECONFIG=$1 KUBECACHEDIR=$STATE/kubectl-cache PATH=$STATE/bin:$PATH
+    export HELM_CACHE_HOME=$STATE/helm/cache HELM_CONFIG_HOME=$STATE/helm/config HELM_DATA_HOME=$STATE/helm/data
 }
 
 kubectl() {

@@ -17,11 +17,12 @@ help_verbs() {
     cat <<-TEXT
 	A real multi-node Kubernetes on this one Linux machine. Needs root; run by tests and by you.
 
-	  cluster up [--nodes N] [--zones N] [--profile real|scale]   raise it (6 nodes in 3 zones)
+	  cluster up [--nodes N] [--zones N] [--kubernetes X.Y]   raise it (6 nodes in 3 zones)
 	  cluster down                       take everything back
 	  cluster status                     what runs; 1 when no cluster is up
 	  cluster preflight                  what this machine lacks, with the remedy; changes nothing
 	  cluster build                      only fill the caches
+	  cluster version                    print the Kubernetes version that is up, or that "up" would start
 
 	  cluster kubectl ARGS...            cluster helm ARGS...
 	  cluster exec -- CMD                run CMD where the API server and the pods can be reached
@@ -44,18 +45,21 @@ help_verbs() {
 
 help_up() {
     cat <<-TEXT
-	cluster up [--nodes N] [--zones N] [--profile real|scale] [--kubernetes-defaults]
+	cluster up [--nodes N] [--zones N] [--profile real|scale] [--kubernetes X.Y] [--kubernetes-defaults]
 
 	  --nodes N       real: 0 to $MAX_NODES (6); 0 is the control plane only, in 3 s.
 	                  scale: 0 to $MAX_FAKE_NODES simulated nodes ($DEFAULT_FAKE_NODES)
 	  --zones N       1 to 9 (3); nodes kn1, kn2, ... are spread over z1, z2, ... in turn
 	  --profile real  kubelets, containers, cluster DNS, metrics, volumes
 	  --profile scale the real control plane with nodes and pods simulated by kwok
+	  --kubernetes X.Y
+	                  ${PACKAGED_KUBERNETES// /, }: from conda-forge, with micromamba; $COMPILED_KUBERNETES: compiled.
+	                  Default: SCALABLEAPP_KUBERNETES, else ${PACKAGED_KUBERNETES##* } if micromamba is in the PATH, else $COMPILED_KUBERNETES
 	  --kubernetes-defaults
 	                  Kubernetes' own timers: a node is missed after 50 s instead of 8, its pods are
 	                  evicted 300 s later instead of 10, and the autoscaler runs every 15 s instead of 5
 
-	The first time compiles Kubernetes and makes the images (up to 10 minutes), later 20 s.
+	The first time builds the programs and the images (up to 10 minutes), later 20 s.
 	A cluster that is up already stays as it is. Interrupted (Ctrl-C) or failed, it takes itself back.
 
 	  cluster up && cluster kubectl get nodes
@@ -154,7 +158,8 @@ help_small() {
     case $1 in
         down) echo "cluster down: ends every process and removes every namespace, mount, cgroup and file of the cluster. Caches stay. Twice is harmless." ;;
         status) echo "cluster status: what is up, and whether each part runs. Exit 0 when a cluster is up, 1 when not." ;;
-        build) echo "cluster build: compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --print only the names of the folders it fills." ;;
+        build) echo "cluster build: downloads or compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --print only the names of the folders it fills." ;;
+        version) echo "cluster version: the Kubernetes version of the cluster that is up, as X.Y. When none is up, the version that 'cluster up' would start." ;;
         images) echo "cluster images: one line for each current server, its name and its image. The tag is the version that Debian had when the image was built." ;;
         preflight) echo "cluster preflight: names what this machine lacks, each with its remedy. Changes nothing. Exit 0 when nothing is lacking." ;;
         logs) echo "cluster logs [-f] COMPONENT: etcd, kube-apiserver, ..., or kn1/kubelet, kn1/containerd, kn1/kube-proxy, kn1/boot." ;;

@@ -1,7 +1,10 @@
 # The plan of the cluster: versions, addresses, names, folders. Everything else asks here.
 # shellcheck disable=SC2034  # used by the files that are sourced after this one
 
+# The version in tools/go.mod, and those that conda-forge has, oldest first.
 KUBERNETES_VERSION=v1.36.2
+COMPILED_KUBERNETES=1.36
+PACKAGED_KUBERNETES="1.31 1.32 1.33 1.34"
 GO_VERSION=1.26.8
 
 # Nodes are kn1, kn2, ...; node i is 10.90.0.i and its pods are 10.91.i.0/24.
@@ -46,6 +49,8 @@ nodes_of_zone() {
     done
 }
 profile() { cat "$STATE/profile" 2>/dev/null; }
+# A cluster from before the version could be chosen has no such file.
+running_kubernetes() { cat "$STATE/kubernetes" 2>/dev/null || echo "$COMPILED_KUBERNETES"; }
 # "short", or "default" after `up --kubernetes-defaults`.
 timers() { cat "$STATE/timers" 2>/dev/null || echo short; }
 short_timers() { [ "$(timers)" = short ]; }

@@ -40,6 +40,8 @@ preflight_commands() {
     local missing
     check_command_list "$NEEDED_COMMANDS"
     [ -x /usr/lib/cni/bridge ] || lacking_package "no /usr/lib/cni/bridge" containernetworking-plugins
+    kubernetes_obtainable ||
+        lacking "Kubernetes $KUBERNETES comes from conda-forge: put micromamba in the PATH, or use $COMPILED_KUBERNETES, which is compiled"
     if [ ! -e "$(store_folder)/done" ]; then
         check_command_list "$NEEDED_TO_BUILD"
         [ -f /usr/share/keyrings/debian-archive-keyring.gpg ] ||

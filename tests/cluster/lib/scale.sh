@@ -24,7 +24,8 @@ raise_fake_nodes() {
 }
 
 kwok_command() {
-    local bin=$1 zone=$2
+    local bin zone=$1
+    bin=$(addons_folder)
     cat <<-COMMAND
 	$bin/kwok
 	--config=$bin/kwok-stages.yaml

@@ -11,7 +11,7 @@ store_build() {
     work=$CACHE/store-work
     rm -rf --one-file-system "$out" "$work"
     mkdir -p "$out" "$work/coredns"
-    cp "$(binaries_folder)/coredns" "$work/coredns/coredns"
+    cp "$(addons_folder)/coredns" "$work/coredns/coredns"
     printf '%s\t%s\t%s\n' docker.io/library/coredns:1 '{"Entrypoint":["/coredns"]}' "$work/coredns" |
         python3 "$HERE/images/oci.py" "$work/coredns.tar"
     with_progress "images: importing" "$work/log" unshare --mount --propagation private -- \

@@ -22,7 +22,9 @@ keep_logs() {
 raise_steps() {
     local nodes=$1 zones=$2 profile=$3
     build_caches
+    [ "$profile" != scale ] || kwok_build
     say "caches ready"
+    echo "$KUBERNETES" >"$STATE/kubernetes"
     echo "$zones" >"$STATE/zones"
     echo "$profile" >"$STATE/profile"
     echo "$4" >"$STATE/timers"
@@ -76,6 +78,7 @@ raise_real_nodes() {
     # shellcheck disable=SC2086
     in_parallel node_start_daemons $names
     kubectl apply -f "$HERE/manifests/metrics-server.yaml" -f "$HERE/manifests/storage.yaml" >/dev/null
+    [ "${KUBERNETES#1.}" -ge 34 ] || kubectl apply -f "$HERE/manifests/metrics-endpoints.yaml" >/dev/null
     start_component metrics-server
     start_component disk-service
     [ "$count" = 0 ] || wait_for_nodes "$count"

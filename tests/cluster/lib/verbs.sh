@@ -1,22 +1,26 @@
 # One function per verb: checks the words of the command line, then calls what does the work.
 
 verb_up() {
-    local nodes="" zones=3 profile=real timers=short explicit=
+    local nodes="" zones=3 profile=real timers=short version="" explicit=
     while [ $# != 0 ]; do
         case $1 in
-            --nodes | --zones | --profile) [ $# -ge 2 ] || misuse "up: $1 needs a value" ;;
+            --nodes | --zones | --profile | --kubernetes) [ $# -ge 2 ] || misuse "up: $1 needs a value" ;;
             --kubernetes-defaults) timers=default explicit=yes && shift && continue ;;
         esac
         case $1 in
             --nodes) nodes=$2 ;;
             --zones) zones=$2 ;;
             --profile) profile=$2 ;;
-            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale, --kubernetes-defaults" ;;
+            --kubernetes) version=$2 ;;
+            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale, --kubernetes X.Y, --kubernetes-defaults" ;;
         esac
         explicit=yes
         shift 2
     done
     check_size "$nodes" "$zones" "$profile"
+    choose_kubernetes "$version"
+    ! is_up || [ -z "$version${SCALABLEAPP_KUBERNETES:-}" ] || [ "$KUBERNETES" = "$(running_kubernetes)" ] ||
+        die "already up, with another Kubernetes than $KUBERNETES ($(describe)): run 'cluster down' first"
     [ -n "$nodes" ] || nodes=$([ "$profile" = scale ] && echo $DEFAULT_FAKE_NODES || echo 6)
     bring_up "$nodes" "$zones" "$profile" "$timers" $explicit
 }
@@ -50,7 +54,7 @@ bring_up() {
 }
 
 describe() {
-    echo "profile $(profile), $(cat "$STATE/size") nodes in $(cat "$STATE/zones") zones$(short_timers || echo ", Kubernetes' default timers")"
+    echo "Kubernetes $(running_kubernetes), profile $(profile), $(cat "$STATE/size") nodes in $(cat "$STATE/zones") zones$(short_timers || echo ", Kubernetes' default timers")"
 }
 
 need_root() { [ "$(id -u)" = 0 ] || die "$1: needs root (namespaces, mounts, cgroups): run it with sudo"; }
@@ -81,8 +85,9 @@ verb_down() {
 }
 
 verb_build() {
+    choose_kubernetes
     if [ "${1:-}" = --print ]; then
-        printf '%s\n' "$(binaries_folder)" "$(images_folder)" "$(servers_folder)" "$(store_folder)" "$PKI_CACHE"
+        printf '%s\n' "$(addons_folder)" "$(binaries_folder)" "$(images_folder)" "$(servers_folder)" "$(store_folder)" "$PKI_CACHE"
         return
     fi
     no_arguments build "$@"
@@ -99,6 +104,12 @@ verb_build() {
     unlock
     [ $WORKER_STATUS = 0 ] || exit 1
     say "caches are filled: $CACHE"
+}
+
+verb_version() {
+    no_arguments version "$@"
+    choose_kubernetes
+    if is_up; then running_kubernetes; else echo "$KUBERNETES"; fi
 }
 
 verb_status() {
@@ -146,8 +157,7 @@ verb_exec() {
 
 # Becomes the command, in the network of the control plane, with every folder it may write to ours.
 run_inside() {
-    export KUBECONFIG=$STATE/admin.conf KUBECACHEDIR=$STATE/kubectl-cache PATH=$STATE/bin:$PATH
-    export HELM_CACHE_HOME=$STATE/helm/cache HELM_CONFIG_HOME=$STATE/helm/config HELM_DATA_HOME=$STATE/helm/data
+    client_environment "$STATE/admin.conf"
     exec nsenter --net=$NETNS_ROOT/$NETNS_CONTROL -- "$@"
 }
 
@@ -297,5 +307,6 @@ known_logs() {
 
 verb_preflight() {
     no_arguments preflight "$@"
+    choose_kubernetes
     preflight && say "preflight: this machine has what it takes"
 }

@@ -6,4 +6,3 @@ clientConnection: {kubeconfig: /etc/kubernetes/proxy.conf}
 clusterCIDR: @PODS@
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}  # not writable per namespace
 nodePortAddresses: [primary]
-nftables: {minSyncPeriod: 100ms}

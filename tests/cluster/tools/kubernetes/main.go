@@ -1,4 +1,4 @@
-// kubernetes is one binary for the whole control plane and the node daemons: the component is chosen
+// kubernetes is one binary for the control plane, the node daemons and Helm: the component is chosen
 // by the name it is called by (symbolic links), as in k3s. One binary shares its text in memory
 // between all nodes of the local cluster and compiles the common packages once.
 package main
@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
-	"go.etcd.io/etcd/server/v3/etcdmain"
 	"k8s.io/component-base/cli"
 	_ "k8s.io/component-base/logs/json/register"
 	kubectl "k8s.io/kubectl/pkg/cmd"
@@ -41,8 +40,11 @@ func command(name string) *cobra.Command {
 
 func main() {
 	name := filepath.Base(os.Args[0])
-	if name == "etcd" {
-		etcdmain.Main(os.Args)
+	if name == "helm" {
+		if err := runHelm(); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
 		return
 	}
 	cmd := command(name)

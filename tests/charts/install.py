@@ -1,0 +1,108 @@
+"""install.py helm|kubectl: installs the operator's manifests on the empty API server of tests/cluster/api-server, and uses them."""
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from typing import Any
+
+TREE = pathlib.Path(__file__).resolve().parents[2]
+ABOVE_LIMIT = "`requests` must not be greater than `limits`"
+
+
+def attempt(*command: str, text: str = "") -> "subprocess.CompletedProcess[str]":
+    return subprocess.run(command, input=text, capture_output=True, text=True, cwd=TREE, check=False)
+
+
+def run(*command: str, text: str = "") -> str:
+    done = attempt(*command, text=text)
+    assert done.returncode == 0, f"{' '.join(command)}: {done.stderr}"
+    return done.stdout
+
+
+def refusal(manifests: list[dict[str, Any]]) -> str:
+    return attempt("kubectl", "create", "--dry-run=server", "-f", "-", text="\n".join(map(json.dumps, manifests))).stderr
+
+
+def app(name: str, spec: dict[str, Any], namespace: str = "default") -> dict[str, Any]:
+    return {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": name, "namespace": namespace},
+            "spec": spec}
+
+
+def install(tool: str) -> None:
+    # The second time is an upgrade, for which kubectl reads the annotation that it has stored.
+    for _ in range(2):
+        if tool == "helm":
+            run("helm", "upgrade", "--install", "scalableapp", "charts/scalableapp", "-n", "scalableapp-system", "--create-namespace",
+                "--set", "chaos.nodeFaults=true,admission.podTemplatePatch=true,admission.annotations={example.com/}")
+        else:
+            run("kubectl", "apply", "-f", "crds/", "-f", "charts/plain/operator.yaml")
+    run("kubectl", "wait", "--for=condition=Established", "crd", "--all")
+    assert len(run("kubectl", "get", "crd", "-o", "name").split()) == len(list(TREE.glob("crds/*.yaml")))
+
+
+def check_policies_deny() -> None:
+    deadline = time.monotonic() + 30  # the API server loads policies asynchronously
+    while "not allowed in kube-*" not in (said := refusal([app("shop", {"web": {"image": "shop:1"}}, "kube-system")])):
+        assert time.monotonic() < deadline, f"the policy for applications is not in force: {said}"
+        time.sleep(0.5)
+    run("kubectl", "create", "role", "author", "--verb=create", "--resource=chaosexperiments.scalableapp.dev")
+    run("kubectl", "create", "rolebinding", "author", "--role=author", "--user=author")
+    said = attempt("kubectl", "create", "--dry-run=server", "--as=author", "-f", "examples/chaos/pod-kill.yaml").stderr
+    assert "requires permission to delete pods" in said, said
+
+
+def check_manifests() -> None:
+    for folder in ("examples/stages", "examples/chaos", "examples/regions"):
+        run("kubectl", "create", "--dry-run=server", "-f", folder)
+    said = attempt("kubectl", "create", "--dry-run=server", "-f", "tests/api/cases/invalid").stderr
+    for case in TREE.glob("tests/api/cases/invalid/*.yaml"):
+        assert f'/{case.name}"' in said, f"{case.name} was accepted"
+
+
+def paths_to_resources(schema: dict[str, Any]) -> Iterator[list[str | int]]:
+    if "items" in schema:
+        yield from ([0, *path] for path in paths_to_resources(schema["items"]))
+    for name, field in schema.get("properties", {}).items():
+        if "requests" in field.get("properties", {}):
+            yield [name]
+        else:
+            yield from ([name, *path] for path in paths_to_resources(field))
+
+
+def with_resources(path: list[str | int], request: str) -> dict[str, Any]:
+    def containers() -> dict[str, Any]:
+        return {"initContainers": [{"name": "prepare", "args": ["x"]}], "sidecars": [{"name": "beside", "args": ["x"]}]}
+
+    spec: dict[str, Any] = {
+        "web": {"image": "shop:1", **containers()}, "loadBalancer": {"algorithm": "RoundRobin"},
+        "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 60}]},
+        "database": {"pooler": {}, "backup": {}}, "queue": {"queues": [{"name": "orders"}]}, "migration": {"command": ["migrate"]},
+        "workers": [{"name": "orders", "args": ["worker"], **containers()}], "jobs": [{"name": "sum", "schedule": "@daily", "command": ["x"]}]}
+    owner: Any = spec
+    for step in path[:-1]:
+        owner = owner[step]
+    owner[path[-1]] = {"requests": {"cpu": request}, "limits": {"cpu": 2}}
+    return app("shop", spec)
+
+
+def check_requests_fit_limits_everywhere() -> None:
+    """The policy names the tiers itself, so it is tried at every place that the CRD has."""
+    crd = json.loads(run("kubectl", "get", "crd", "scalableapps.scalableapp.dev", "-o", "json"))
+    paths = list(paths_to_resources(crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]))
+    assert len(paths) > 10
+    said = refusal([with_resources(path, "2000m") for path in paths])
+    assert not said, said
+    said = refusal([with_resources(path, f"{2001 + number}m") for number, path in enumerate(paths)])
+    for number, path in enumerate(paths):
+        assert re.search(rf"{ABOVE_LIMIT}.*\(cpu {2001 + number}m > 2\)", said), f"{path}: {said}"
+
+
+if __name__ == "__main__":
+    print(run("kubectl", "version"))
+    install(sys.argv[1])
+    check_policies_deny()
+    check_manifests()
+    check_requests_fit_limits_everywhere()
