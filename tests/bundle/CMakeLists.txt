@@ -1,5 +1,6 @@
 # The programs of operator/patroni, as built, against real servers on loopback.
-foreach(test Backup.OnAVolume Backup.Retention Backup.InABucket Pooler Objects Certificates Logins Reload Import Shards.Moves Shards.Refusals Shards.Faults)
+foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.InABucket Pooler Objects Certificates Logins Reload Import
+             Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
   string(REGEX MATCH "^[A-Za-z]+" file ${test})
   string(TOLOWER ${file} file)
   string(REGEX REPLACE ".*\\." "" class ${test})

@@ -95,7 +95,7 @@ class Backups(Lab):
         return glob.glob(f"{self.stored}/archive/app/*/*/{name}-*")[0]
 
 
-class OnAVolume(Backups):
+class VolumeBackups(Backups):
     repository = {"id": "volume", "host": "backup", "encryptionSecretName": "shop-backup"}
     source = {"host": "backup", "caSecretName": "shop-pg-ca"}
 
@@ -107,6 +107,8 @@ class OnAVolume(Backups):
         self.stored = self.backup.path("repository")
         self.assertEqual(self.await_first_backup()["type"], "Full")
 
+
+class ToAMoment(VolumeBackups):
     def test_every_moment_is_restored_also_across_a_promotion(self) -> None:
         self.insert(2)
         before_promotion = self.moment()
@@ -128,6 +130,8 @@ class OnAVolume(Backups):
         self.assertEqual(self.restore(), "1,2,3,4")
         self.assertEqual(self.ask("list")["gaps"], [])
 
+
+class OnAVolume(VolumeBackups):
     def test_a_missing_or_damaged_wal_file_fails_the_rehearsal(self) -> None:
         self.insert(2)
         before_gap = self.moment()
@@ -157,7 +161,7 @@ class OnAVolume(Backups):
 
 
 class Retention(Backups):
-    repository, source = OnAVolume.repository, OnAVolume.source
+    repository, source = VolumeBackups.repository, VolumeBackups.source
 
     def backdate(self, days: int) -> None:
         """pgBackRest dates a backup by this function of the server."""

@@ -112,7 +112,7 @@ class Refusals(ShardLab):
         self.assertEqual(self.through_pooler("shard_1", "SELECT 'A'::citext = 'a'"), "t")
 
 
-class Faults(ShardLab):
+class FaultLab(ShardLab):
     shards = 2
 
     def die_after(self, step: str, *clusters: int) -> None:
@@ -131,6 +131,28 @@ class Faults(ShardLab):
         self.settings["paused"] = False
         return kept
 
+
+class Crashes(FaultLab):
+    def test_source_and_target_crash_and_a_pooler_restarts(self) -> None:
+        self.name_shards()
+        self.split(1, 0)
+        with self.ledger("servers crash") as found:
+            for step in ("shards.transfer.Transfer._await_copy", "shards.transfer.Transfer._finish_copy"):
+                for pod in self.clusters[1:]:
+                    self.die_after(step, 2, 0)
+                    sh("pg_ctl", "stop", "-m", "immediate", "-D", pod.data, **pod.options())
+                    self.restart_pooler("pooler-2")
+                    self.start_mover(paused=True)
+                    self.await_tag("the mover has looked", lambda tag: tag.get("id") == self.settings["id"] or "problem" in tag)
+                    pod.start_postgres(*SERVER)
+                    self.recover(1, 0)
+            self.await_poolers()
+            self.ask()
+            self.await_idle(2, 0)
+        self.assert_nothing_lost(found)
+
+
+class Faults(FaultLab):
     def test_the_mover_dies_after_each_step_of_a_split(self) -> None:
         self.name_shards()
         self.request("split")
@@ -153,24 +175,6 @@ class Faults(ShardLab):
                 self.die_after(step, 3 - place, 0)
                 place = place if step in BEFORE_COMMIT else 3 - place
                 self.assertEqual(self.recover(place, 0), ["shard_0"] if step in BEFORE_COMPARISON else [], step)
-        self.assert_nothing_lost(found)
-
-    def test_source_and_target_crash_and_a_pooler_restarts(self) -> None:
-        self.name_shards()
-        self.split(1, 0)
-        with self.ledger("servers crash") as found:
-            for step in ("shards.transfer.Transfer._await_copy", "shards.transfer.Transfer._finish_copy"):
-                for pod in self.clusters[1:]:
-                    self.die_after(step, 2, 0)
-                    sh("pg_ctl", "stop", "-m", "immediate", "-D", pod.data, **pod.options())
-                    self.restart_pooler("pooler-2")
-                    self.start_mover(paused=True)
-                    self.await_tag("the mover has looked", lambda tag: tag.get("id") == self.settings["id"] or "problem" in tag)
-                    pod.start_postgres(*SERVER)
-                    self.recover(1, 0)
-            self.await_poolers()
-            self.ask()
-            self.await_idle(2, 0)
         self.assert_nothing_lost(found)
 
     def test_a_long_transaction_or_a_silent_pooler_postpones_the_switch(self) -> None:

@@ -1,4 +1,4 @@
-// How readings become rates. tests/e2e/servers/live_page_test.cpp reads real servers.
+// How readings become rates. tests/e2e/all_tiers/live_page_test.cpp reads real servers.
 #include "cli/load/load.h"
 
 #include <gmock/gmock.h>

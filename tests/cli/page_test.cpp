@@ -1,4 +1,4 @@
-// What the live page is told, and whom its server answers. tests/e2e/servers/live_page_test.cpp
+// What the live page is told, and whom its server answers. tests/e2e/all_tiers/live_page_test.cpp
 // opens it in a browser.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -56,6 +56,27 @@ set_source_files_properties(
 target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
+# The tests of one program share an application (ClusterTest::useSharedApplication). ctest runs them in a row and removes it
+# before and after them.
+function(shared_application name)
+  foreach(step SETUP CLEANUP)
+    string(TOLOWER cleanup.${name}.${step} test)
+    add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/remove-namespace e2e-shared-${name})
+    set_tests_properties(${test} PROPERTIES FIXTURES_${step} ${name} COST 300 TIMEOUT 180)
+  endforeach()
+endfunction()
+
+shared_application(all-tiers)
+file(GLOB all_tiers CONFIGURE_DEPENDS all_tiers/*_test.cpp)
+sa_test(e2e_all_tiers LABEL e2e SOURCES ${all_tiers} LINK e2e_support PROPERTIES ${one_at_a_time} FIXTURES_REQUIRED all-tiers)
+target_compile_definitions(e2e_all_tiers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                                                 E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
+
+shared_application(pooled)
+file(GLOB pooled CONFIGURE_DEPENDS pooled/*_test.cpp)
+sa_test(e2e_pooled LABEL e2e SOURCES ${pooled} servers/writer.cpp LINK e2e_support
+        PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE FIXTURES_REQUIRED pooled)
+
 add_library(e2e_two_regions STATIC regions/two_regions.cpp)
 target_link_libraries(e2e_two_regions PUBLIC e2e_support)
 target_compile_definitions(e2e_two_regions PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"

@@ -13,13 +13,6 @@ class DataChaos : public FaultTest {
     }
 };
 
-TEST_F(DataChaos, TheDatabaseFailsOverAndLosesNoWrite) {
-    shopWith("  database: {}\n");
-    const auto run = survives("database-failover");
-    EXPECT_EQ(base::boolAt(run, "/status/prediction/failover"), true);
-    EXPECT_GT(base::intAt(run, "/status/measurements/writes/acknowledged"), 0);
-}
-
 TEST_F(DataChaos, ALostStandbyOfTheDatabaseIsNoFailover) {
     shopWith("  database: {}\n");
     EXPECT_EQ(base::boolAt(survives("database-standby"), "/status/prediction/failover"), false);

@@ -246,6 +246,16 @@ TEST_F(RegionFaults, TenHandoversAndAFailoverInsideARegionLoseNothing) {
     EXPECT_EQ(in(east_, {"get", "cronjobs", "-o", "name"}).out, "");
 }
 
+TEST_F(RegionFaults, ARegionThatWasCutOffIsFencedAndRejoins) {
+    ASSERT_NO_FATAL_FAILURE(setUpBoth(kPlain));
+    ASSERT_NO_FATAL_FAILURE(startWriters());
+    ASSERT_TRUE(power({"partition", "z1", "z2"}).ok());
+    force(west_);
+    ASSERT_TRUE(power({"partition", "heal"}).ok());
+    ASSERT_TRUE(reports(east_, "Fenced", "Fenced"));
+    expectFencedThenRejoin(east_, west_, now());
+}
+
 TEST_F(RegionFaults, ThreeForcedFailoversFenceTheOldRegion) {
     ASSERT_NO_FATAL_FAILURE(setUpBoth(kPlain));
     ASSERT_NO_FATAL_FAILURE(startWriters());

@@ -79,14 +79,31 @@ void ClusterTest::SetUp() {
     for (auto& c : name) {
         c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
     }
+    enterNamespace(name);
+}
+
+void ClusterTest::enterNamespace(const std::string& name) {
     base::Json object = {
         {"apiVersion", "v1"},
         {"kind", "Namespace"},
         {"metadata",
          {{"name", name}, {"labels", {{"pod-security.kubernetes.io/enforce", "restricted"}}}}}};
-    auto made = cluster({"create", "-f", "-"}, base::dumpJson(object));
+    auto made = cluster({"apply", "-f", "-"}, base::dumpJson(object));
     ASSERT_TRUE(made.ok()) << made.err;
     namespace_ = name;
+}
+
+void ClusterTest::useSharedApplication(const std::string& name, const std::string& manifest) {
+    cluster({"delete", "namespace", namespace_, "--wait=false"});
+    const std::string shared = "e2e-shared-" + name;
+    ASSERT_TRUE(eventually(120s, "the namespace of a test that failed is gone", [&] {
+        return cluster({"get", "namespace", shared, "-o", "jsonpath={.status.phase}"}).out !=
+               "Terminating";
+    }));
+    ASSERT_NO_FATAL_FAILURE(enterNamespace(shared));
+    shared_ = true;
+    ASSERT_NO_FATAL_FAILURE(apply(manifest));
+    ASSERT_TRUE(becomesReady("shop", 300s));
 }
 
 void ClusterTest::TearDown() {
@@ -95,6 +112,11 @@ void ClusterTest::TearDown() {
     }
     if (HasFailure()) {
         saveEvidence();
+    } else if (shared_) {
+        // Only what the test has added: its experiments and its clients.
+        kubectl({"delete", "chaosexperiments", "--all"});
+        kubectl({"delete", "pods", "-l", "!scalableapp.dev/tier", "--grace-period=1"});
+        return;
     }
     cluster({"delete", "namespace", namespace_, "--wait=false"});
     // Brokers that drain take both processors for ten seconds and starve the pods of the next test.

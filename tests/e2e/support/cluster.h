@@ -52,6 +52,11 @@ class ClusterTest : public testing::Test {
 
     const std::string& ns() const { return namespace_; }
 
+    // Moves the test into the namespace e2e-shared-NAME and waits until the application "shop" of
+    // the manifest is Ready there. It keeps running for the next test, unless this one fails.
+    // `shared_application` of tests/e2e/CMakeLists.txt removes it after the last one.
+    void useSharedApplication(const std::string& name, const std::string& manifest);
+
     // kubectl in this test's namespace.
     RunResult kubectl(std::vector<std::string> args, const std::string& input = "",
                       std::chrono::seconds timeout = 60s) const;
@@ -101,7 +106,9 @@ class ClusterTest : public testing::Test {
   private:
     void saveEvidence() const;
     std::string stateOfOperator() const;
+    void enterNamespace(const std::string& name);
     std::string namespace_;
+    bool shared_ = false;
 };
 
 }  // namespace e2e

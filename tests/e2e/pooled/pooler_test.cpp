@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "e2e/pooled/application.h"
 #include "e2e/servers/writer.h"
 
 namespace {
@@ -56,9 +57,7 @@ class Pooler : public DatabaseTest {
         ASSERT_EQ(field("pod", "clients", "/status/phase"), "Running") << after;
     }
 
-    void start() const {
-        apply(app("500Mi"));
-        ASSERT_TRUE(becomesReady("shop", 240s));
+    void startClients() const {
         apply(kClients);
         ASSERT_NO_FATAL_FAILURE(expectNoError("the start"));
     }
@@ -71,7 +70,8 @@ class Pooler : public DatabaseTest {
 };
 
 TEST_F(Pooler, HidesASwitchoverAndADeletedPrimary) {
-    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(useSharedApplication("pooled", pooledShop()));
+    ASSERT_NO_FATAL_FAILURE(startClients());
     EXPECT_THAT(base::dumpJson(readyPods("shop").at(0)), HasSubstr("shop-pooler"));
     ASSERT_NO_FATAL_FAILURE(switchOver());
     ASSERT_TRUE(kubectl({"delete", "pod", primary()}, "", 90s).ok());
@@ -79,7 +79,9 @@ TEST_F(Pooler, HidesASwitchoverAndADeletedPrimary) {
 }
 
 TEST_F(Pooler, HidesTenSwitchoversARolloutAndARestart) {
-    ASSERT_NO_FATAL_FAILURE(start());
+    apply(app("500Mi"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    ASSERT_NO_FATAL_FAILURE(startClients());
     for (int i = 0; i < 10; ++i) {
         ASSERT_NO_FATAL_FAILURE(switchOver());
     }

@@ -3,7 +3,7 @@
 
 #include <future>
 
-#include "e2e/support/visitors.h"
+#include "e2e/all_tiers/application.h"
 
 namespace {
 
@@ -25,13 +25,17 @@ spec:
     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 )yaml";
 
-class Rotate : public VisitedTest {
+class Rotate : public AllTiersTest {
   protected:
     using Command = std::vector<std::string>;
 
     void start(const std::string& tiers) {
         apply(appYaml("shop", "replicas: 2") + tiers);
         ASSERT_TRUE(becomesReady("shop", 400s));
+        visit();
+    }
+
+    void visit() {
         sendVisitors({.path = "/visit", .requestsPerSecond = 20, .timeoutMilliseconds = 15000});
     }
 
@@ -96,10 +100,8 @@ class Rotate : public VisitedTest {
 };
 
 TEST_F(Rotate, ChangesEveryPasswordWithoutAFailedRequest) {
-    ASSERT_NO_FATAL_FAILURE(
-        start("  database: {replicas: 0, resources: {requests: {cpu: 50m, memory: 64Mi}}}\n"
-              "  cache: {purpose: Session, memoryMiB: 64, highlyAvailable: false}\n"
-              "  queue: {replicas: 1, queues: [{name: orders}]}\n"));
+    ASSERT_NO_FATAL_FAILURE(useSharedShop());
+    ASSERT_NO_FATAL_FAILURE(visit());
     rotate("app_b");
 }
 

@@ -3,30 +3,20 @@
 
 #include <algorithm>
 
-#include "e2e/support/visitors.h"
+#include "e2e/all_tiers/application.h"
 
 namespace live_page_test {
 namespace {
 
 using namespace e2e;
 
-constexpr const char* kTiers = R"(
-  loadBalancer: {algorithm: RoundRobin}
-  cdn: {paths: [{match: "/static/*", ttlSeconds: 60}]}
-  cache: {highlyAvailable: false}
-  database: {replicas: 1, pooler: {replicas: 1}}
-  queue: {replicas: 1, queues: [{name: orders}]}
-  workers: [{name: orders, queue: orders, args: [worker], replicas: 1, health: {minReadySeconds: 1}}]
-)";
-
-class LivePage : public VisitedTest {};
+class LivePage : public AllTiersTest {};
 
 TEST_F(LivePage, ShowsEveryTierAndASwitchoverAndAdviseFindsNoStepDue) {
     if (!havePower()) {
         GTEST_SKIP() << "needs the local cluster, in whose network the browser runs";
     }
-    apply(appYaml("shop", "replicas: 1") + kTiers);
-    ASSERT_TRUE(becomesReady("shop", 300s));
+    ASSERT_NO_FATAL_FAILURE(useSharedShop());
     ASSERT_NO_FATAL_FAILURE(sendVisitors({.path = "/products", .requestsPerSecond = 20}));
 
     // Debian's Selenium belongs to Debian's Python.
