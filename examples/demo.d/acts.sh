@@ -6,19 +6,19 @@ verdict=
 leastPods=3  # spec.web.autoscaling.minReplicas
 
 prepare() {
-    step "$actTitle" tests/setup/install build cluster
+    step "$actTitle" tests/setup/install build cluster && tests/setup/system-files repair-advice
 }
 
-# Without optimization, as for the tests, because that compiles much faster.
+# The tests' build, so that neither compiles again what the other has built.
 compile() {
-    step "$actTitle: configure" cmake --preset dev -B "$build" -DBUILD_TESTING=OFF &&
-        step "$actTitle: compile" cmake --build "$build" -j "$(nproc)" \
-            --target "${binaries[@]}" kubectl-scalableapp shop
+    step "$actTitle: configure" cmake --preset dev &&
+        step "$actTitle: compile" cmake --build "$build" -j "$(nproc)" --target programs
 }
 
 raise() {
     clusterIsUp || raised=yes
-    step "Machine check" "$cluster" preflight && step "Kubernetes, compiled once" "$cluster" build &&
+    step "Machine check" "$cluster" preflight &&
+        step "Kubernetes $("$cluster" version) and images, built once" "$cluster" build &&
         step "$actTitle" "$cluster" up --nodes 6 --zones 3 && step "Images" makeImages "$build" &&
         step "Images into the nodes" loadImages "$build" || return
     outcome="$(kube get nodes --no-headers | grep -cw Ready) nodes Ready, Kubernetes $(kube version -o yaml |

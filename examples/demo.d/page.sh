@@ -37,7 +37,7 @@ closePage() {
 
 # Two experiments that the other acts do not show. The whole suite takes several times as long.
 gameDay() {
-    local scorecard=$build/scorecard.html
+    local scorecard=$results/scorecard.html
     title "$actTitle"
     plugin chaos suite shop --only web-pod,cache-primary --rate 20 -o html 2>&1 >"$scorecard" | sed -u 's/^/   /'
     local code=${PIPESTATUS[0]}

@@ -8,6 +8,7 @@
 cluster=tests/cluster/cluster
 system=scalableapp-system
 version=$(sed -nE 's/^project\(scalableapp VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)
+compiledKubernetes=$(sed -n 's/^COMPILED_KUBERNETES=//p' tests/cluster/lib/plan.sh)
 operatorImage=${OPERATOR_IMAGE:-scalableapp-operator:$version}
 shopImage=${SHOP_IMAGE:-shop:1}
 patroniImage=scalableapp-patroni:$version

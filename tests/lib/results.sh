@@ -3,7 +3,7 @@
 #   resultsOf results/*.xml >table         lines "<passed|failed|skipped> <test>"
 #   slowestOf COUNT results/*.xml          lines "<seconds> <test>", the slowest first
 #   passedIn LOG...                        the names of the tests that passed, from ctest's output
-#   failureLogs FOLDER results/*.xml       FOLDER/<test>.log for every failed test
+#   failureLogs FOLDER results/*.xml       FOLDER/<test>.log for every failed or skipped test
 #   failureText LOG                        what it says was wrong, in a few lines: a log may be gone with its machine
 #
 # shellcheck shell=bash
@@ -23,7 +23,8 @@ resultsOf() {
             test = attribute("name")
         }
         /<skipped message="SKIP_/ { missing = 0 }
-        /<\/testcase>/ { print missing ? "failed" : state, test; missing = 0 }
+        # The clean-up of a fixture is no test, and counts only when it fails.
+        /<\/testcase>/ && !(state == "passed" && test ~ /^cleanup\./) { print missing ? "failed" : state, test; missing = 0 }
     ' "$@"
 }
 
@@ -49,7 +50,7 @@ failureLogs() {
             gsub(/&apos;/, "\x27", text); gsub(/&amp;/, "\\&", text)
             return text
         }
-        /<testcase / { match($0, / name="[^"]*"/); test = substr($0, RSTART + 7, RLENGTH - 8); failed = / status="fail"/ }
+        /<testcase / { match($0, / name="[^"]*"/); test = substr($0, RSTART + 7, RLENGTH - 8); failed = !/ status="run"/ }
         /<system-out>/ && failed {
             gsub(/\//, "_", test)
             file = folder "/" test ".log"
@@ -71,4 +72,10 @@ failureText() {
         inside { print }' "$1" | head -n 30)
     [ -n "$found" ] || found=$(tail -n 15 "$1" | cut -c 1-300)
     printf '%s\n' "$found"
+}
+
+# skipReason LOG: GoogleTest prints it after the line that ends with "Skipped"; a script prints it last.
+skipReason() {
+    [ -s "$1" ] || return 0
+    { grep -m 1 -A 1 ': Skipped$' "$1" || grep . "$1"; } | tail -n 1 | cut -c 1-300
 }

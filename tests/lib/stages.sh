@@ -27,59 +27,29 @@ needsLocalCluster() {
 }
 
 prepare() {
-    local groups=(build test)
+    local groups=(build test) targets
     needsLocalCluster && groups+=(cluster)
     needsLocalCluster && wants e2e && groups+=(browser)
     must "Packages" tests/setup/install "${groups[@]}" || return
+    tests/setup/system-files repair-advice
+    must "System files, before" tests/setup/system-files record "$LOGS/system-files" || return
+    # After the packages, which bring Python and git, and before the build.
+    beginSelection "$preset ${kubeconfig:-$("$cluster" version)}" || exit 2
     must "Configure ($preset)" cmake --preset "$preset" || return
-    # The checks of lint need no binary: they come before minutes of building.
-    if [ "${stages[*]}" != lint ]; then
-        must "Build ($preset)" cmake --build "$build" -j "$(nproc)" || return
-    fi
+    mapfile -t targets < <(buildTargets)
+    [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(nproc)" --target "${targets[@]}"
 }
 
-# The ctest label of a stage.
-label() {
-    echo "^$1\$"
-}
-
-# choice STAGE: the tests that -k names, or all but the long ones. What lint shares with unit runs once.
-choice() {
-    [ "$1" != lint ] || ! wants unit || printf '%s\n' -LE "$(label unit)"
-    if [ -n "$filter" ]; then
-        printf '%s\n' -R "$filter"
-    elif [ -z "${long:-}" ]; then
-        printf '%s\n' -E "^[a-z0-9]+\.($(grep -v '^#' tests/long | paste -sd '|'))\$"
-    fi
-}
-
-# pending STAGE: lines "<position> <name>" of the chosen tests, without those that the file of --resume lists.
-pending() {
-    local chosen
-    mapfile -t chosen < <(choice "$1")
-    ctest --test-dir "$build" -N -L "$(label "$1")" "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
-        awk 'FILENAME != "-" { passed[$2]; next } !($1 in passed) { print FNR, $0 }' "${resume:-/dev/null}" -
-}
-
-names() {
-    pending "$1" | cut -d ' ' -f 2-
-}
-
-# recordPasses LOG...: adds to the file of --resume. It reads ctest's log, because an interrupted ctest writes no JUnit file.
-recordPasses() {
-    [ -n "${resume:-}" ] || return 0
-    passedIn "$@" 2>/dev/null | sort -u | awk -v commit="${commit:-unknown}" '{ print commit, $0 }' >>"$resume"
-}
-
-matches() {
-    [ -n "$(names "$1")" ]
-}
-
-listTests() {
+# The stages lint and cluster need no binary. -k can name a long test.
+buildTargets() {
     local stage
-    for stage in "${stages[@]}"; do
-        names "$stage" | sed "s/^/$stage  /"
+    for stage in unit component e2e soak; do
+        ! wants $stage || echo "tests-$stage$([ -z "$long$filter" ] || echo -long)"
     done
+}
+
+checkSystemFiles() {
+    [ ! -s "$LOGS/system-files" ] || must "System files, unchanged" tests/setup/system-files check "$LOGS/system-files"
 }
 
 # Component tests need no node; when e2e follows, its cluster serves them as well.
@@ -103,13 +73,15 @@ bringUp() {
     [ -z "$kubeconfig" ] || { clusterIsUp || lost "No cluster answers at $kubeconfig"; return; }
     [ -z "$clusterIsOurs" ] || return 0
     if clusterIsUp; then
-        note "the cluster that is up is used, and left up"
+        note "the cluster that is up is used, and left up: Kubernetes $("$cluster" version)"
+        [ "${SCALABLEAPP_KUBERNETES:-$("$cluster" version)}" = "$("$cluster" version)" ] ||
+            { lost "The cluster that is up is not Kubernetes $SCALABLEAPP_KUBERNETES: $cluster down"; return; }
         [ "$(kube get nodes -o name | wc -l)" -ge "$1" ] ||
             lost "The cluster that is up has fewer than $1 nodes: $cluster down"
         return
     fi
     must "Machine check" "$cluster" preflight || return
-    must "Kubernetes, compiled once" "$cluster" build || return
+    must "Kubernetes $("$cluster" version) and images, built once" "$cluster" build || return
     clusterIsOurs=yes
     must "Cluster ($1 nodes)" "$cluster" up --nodes "$1" --zones 3
 }
@@ -195,23 +167,24 @@ testEnvironment() {
 testsOf() {
     local stage=$1 folder=$2 parallel=$3 environment chosen
     shift 3
-    mapfile -t chosen < <(choice "$stage")
-    # By position: the names of thousands of tests exceed the size of a regular expression that ctest accepts.
-    [ ! -s "${resume:-}" ] || chosen+=(-I "0,0,0,$(pending "$stage" | cut -d ' ' -f 1 | paste -sd ,)")
+    mapfile -t chosen < <(ctestArguments "$stage")
     mapfile -t environment < <(testEnvironment)
-    env "${environment[@]}" ctest --test-dir "$folder" -L "$(label "$stage")" "${chosen[@]}" -j "$parallel" \
+    env "${environment[@]}" ctest --test-dir "$folder" "${chosen[@]}" -j "$parallel" \
         --no-tests=error --test-output-size-passed 100000 --test-output-size-failed 1000000 \
         --output-junit "$LOGS/results/$stage.xml" "$@"
 }
 
-runTests() {
-    local stage=$1 parallel
-    case $stage in
-        cluster) parallel=1 ;;  # its tests raise and take down the one cluster of this machine
-        *) parallel=${jobs:-$((2 * $(nproc)))} ;;  # about half of them wait for a server at any time
+jobsOf() {
+    case $1 in
+        cluster) echo 1 ;;  # its tests raise and take down the one cluster of this machine
+        *) echo "${jobs:-$((2 * $(nproc)))}" ;;  # about half of them wait for a server at any time
     esac
+}
+
+runTests() {
+    local stage=$1
     mkdir -p "$LOGS/e2e"
-    STEP_TAIL=0 step "Tests: $stage" testsOf "$stage" "$build" "$parallel"
+    STEP_TAIL=0 step "Tests: $stage" testsOf "$stage" "$build" "$(jobsOf "$stage")"
     resultsIn "$stage"
 }
 
@@ -249,7 +222,15 @@ summary() {
     while read -r state test; do
         case $state in
             passed) passed=$((passed + 1)) ;;
-            skipped) skipped=$((skipped + 1)); note "skipped: $test" ;;
+            skipped)
+                if [ -z "${strict:-}" ] || [[ ${test%% *} =~ $(patternOf tests/may-skip) ]]; then
+                    skipped=$((skipped + 1))
+                    note "skipped: $test"
+                else
+                    failed=$((failed + 1))
+                    bad "failed: $test was skipped, and tests/may-skip does not list it"
+                fi
+                skipReason "$LOGS/failed/${test//\//_}.log" | sed 's/^/           | /' ;;
             failed)
                 failed=$((failed + 1))
                 bad "failed: $test"
@@ -263,7 +244,7 @@ summary() {
         bad "failed: ${line% *}"
         note "        log: ${line##* }"
     done
-    [ ! -s "${resume:-}" ] || note "passed in this run and earlier ones: $(wc -l <"$resume"), listed in $resume"
+    [ ! -s "${resume:-}" ] || note "the passes of this run and earlier ones are in $resume"
     [ $((passed + failed)) -gt 0 ] || bad "nothing was executed${filter:+: no test matches '$filter' (--list shows the names)}"
     trap - EXIT
     echo "$passed passed, $failed failed$([ $skipped = 0 ] || echo ", $skipped skipped")"

@@ -1,0 +1,81 @@
+# Which tests of a stage run: -k, --long, --changed and --resume. Uses the variables of tests/run.
+#
+# shellcheck shell=bash disable=SC2154
+
+selection() {
+    python3 -B tests/lib/selection.py "$1" "$LOGS/selection.json" "${@:2}"
+}
+
+isNarrowed() {
+    [ -n "${changed:-}${resume:-}" ]
+}
+
+# beginSelection SETTINGS: a pass counts for --resume only with the same settings.
+beginSelection() {
+    ! isNarrowed || selection begin "$1" ${changed:+"$changed"}
+}
+
+# patternOf FILE: one regular expression for the test names that a file such as tests/long lists.
+patternOf() {
+    echo "^[a-z0-9]+\.($(grep -v '^#' "$1" | paste -sd '|'))\$"
+}
+
+# choice STAGE: ctest's arguments for the tests that -k names, or all but the long ones. What lint shares with unit runs once.
+choice() {
+    printf '%s\n' -L "^$1\$"
+    [ "$1" != lint ] || ! wants unit || printf '%s\n' -LE '^unit$'
+    if [ -n "$filter" ]; then
+        printf '%s\n' -R "$filter"
+    elif [ -z "${long:-}" ]; then
+        printf '%s\n' -E "$(patternOf tests/long)"
+    fi
+}
+
+# pending STAGE: lines "<position> <name>" of the tests that have to run. Fixtures have no position: ctest adds them itself.
+pending() {
+    local chosen
+    mapfile -t chosen < <(choice "$1")
+    ctest --test-dir "$build" -N -FA '.*' "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
+        if isNarrowed; then selection pending ${resume:+"$resume"}; else awk '{ print NR, $0 }'; fi
+}
+
+# ctestArguments STAGE: by position, because thousands of names exceed the size of a regular expression that ctest accepts.
+ctestArguments() {
+    choice "$1"
+    ! isNarrowed || printf '%s\n' -I "0,0,0,$(pending "$1" | cut -d ' ' -f 1 | paste -sd ,)"
+}
+
+names() {
+    pending "$1" | cut -d ' ' -f 2-
+}
+
+# An error of the selection must not look like a stage without tests.
+matches() {
+    local found
+    found=$(names "$1") || lost "The tests of the stage $1 could not be listed"
+    [ -n "$found" ]
+}
+
+# recordPasses LOG...: adds to the file of --resume. It reads ctest's log, because an interrupted ctest writes no JUnit file.
+recordPasses() {
+    [ -n "${resume:-}" ] && [ -s "$LOGS/selection.json" ] || return 0
+    passedIn "$@" 2>/dev/null | sort -u | selection stamp | sed "s/^/${commit:-unknown} /" >>"$resume"
+}
+
+# The names go to stdout, and the expected time to stderr.
+listTests() {
+    local stage chosen seconds guessed total=0 unknown=0
+    for stage in "${stages[@]}"; do
+        matches "$stage" || continue
+        names "$stage" | sed "s/^/$stage  /"
+        mapfile -t chosen < <(ctestArguments "$stage")
+        read -r seconds guessed < <(ctest --test-dir "$build" --show-only=json-v1 -FA '.*' "${chosen[@]}" 2>/dev/null |
+            python3 -B tests/lib/durations.py expected "$(jobsOf "$stage")")
+        # Starting the cluster, loading the images and installing the operator.
+        [ "$stage" != e2e ] || seconds=$((seconds + 60))
+        total=$((total + seconds)) unknown=$((unknown + guessed))
+    done
+    echo "expected: $(((total + 59) / 60)) min on 2 CPUs, without the build$(
+        [ $unknown = 0 ] || echo "; $unknown tests have no time in tests/durations and are estimated")" >&2
+    [ ${#brokenSteps[@]} = 0 ]
+}
