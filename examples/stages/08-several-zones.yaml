@@ -30,10 +30,10 @@ spec:
     autoscaling: {minReplicas: 5, maxReplicas: 15, targetCPUUtilizationPercent: 70}
     health: {path: /healthz, startupSeconds: 60}
     drainSeconds: 5
-    overrides:                            # each pod learns its zone (from Kubernetes 1.35 on), and the shop shows it
+    overrides:                            # each pod learns its zone, and the shop shows it
       podTemplatePatch: >-
         {"spec": {"containers": [{"name": "web", "env": [{"name": "ZONE", "valueFrom": {"fieldRef":
-        {"fieldPath": "metadata.labels['topology.kubernetes.io/zone']"}}}]}]}}
+        {"fieldPath": "metadata.labels['scalableapp.dev/zone']"}}}]}]}}
   loadBalancer:
     algorithm: WeightedRoundRobin         # zones get requests by their weights, whatever their pods
   resilience:

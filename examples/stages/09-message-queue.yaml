@@ -29,7 +29,7 @@ spec:
     overrides:
       podTemplatePatch: >-
         {"spec": {"containers": [{"name": "web", "env": [{"name": "ZONE", "valueFrom": {"fieldRef":
-        {"fieldPath": "metadata.labels['topology.kubernetes.io/zone']"}}}]}]}}
+        {"fieldPath": "metadata.labels['scalableapp.dev/zone']"}}}]}]}}
   loadBalancer:
     algorithm: WeightedRoundRobin
   resilience:

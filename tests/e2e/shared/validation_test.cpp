@@ -38,6 +38,11 @@ TEST_F(Validation, BadResourcesAreRefusedWithOurMessage) {
     std::map<std::string, std::string> refusals;  // by file
     std::istringstream lines(dryRun("invalid").err);
     for (std::string line; std::getline(lines, line);) {
+        // Older API servers print a duplicate key with its Go type.
+        const std::string goType = "map[string]interface {}";
+        if (auto at = line.find(goType); at != std::string::npos) {
+            line.erase(at, goType.size());
+        }
         auto end = line.find(".yaml\"");
         auto begin = line.rfind('/', end);
         if (end != std::string::npos && begin != std::string::npos) {
