@@ -80,7 +80,8 @@ def with_resources(path: list[str | int], request: str) -> dict[str, Any]:
         "web": {"image": "shop:1", **containers()}, "loadBalancer": {"algorithm": "RoundRobin"},
         "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 60}]},
         "database": {"pooler": {}, "backup": {}}, "queue": {"queues": [{"name": "orders"}]}, "migration": {"command": ["migrate"]},
-        "workers": [{"name": "orders", "args": ["worker"], **containers()}], "jobs": [{"name": "sum", "schedule": "@daily", "command": ["x"]}]}
+        "workers": [{"name": "orders", "args": ["worker"], **containers()}],
+        "jobs": [{"name": "sum", "schedule": "@daily", "command": ["x"]}]}
     owner: Any = spec
     for step in path[:-1]:
         owner = owner[step]

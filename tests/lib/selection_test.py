@@ -88,7 +88,8 @@ class Durations(unittest.TestCase):
         def test(name: str, **properties: object) -> dict[str, object]:
             return {"name": name, "properties": [{"name": key, "value": value} for key, value in properties.items()]}
 
-        tests = [test("e2e.alone", RUN_SERIAL=True), test("e2e.a", RESOURCE_LOCK=["x"]), test("e2e.new", RESOURCE_LOCK=["x"]), test("e2e.b")]
+        tests = [test("e2e.alone", RUN_SERIAL=True), test("e2e.a", RESOURCE_LOCK=["x"]), test("e2e.new", RESOURCE_LOCK=["x"]),
+                 test("e2e.b")]
         self.assertEqual(durations.expected(tests, {"e2e.alone": 100, "e2e.a": 30, "e2e.b": 50}, 4), (100 + 30 + 70, 1))
 
 

@@ -32,6 +32,8 @@ node_make() {
     done
     short_timers || sed -i -E '/^(nodeStatusUpdateFrequency|nodeLeaseDurationSeconds|syncFrequency):/d' \
         "$own/etc-kubernetes/kubelet.yaml"
+    # Older kubelets do not verify pull credentials, and refuse the setting.
+    kubernetes_from 1.35 || sed -i '/^imagePullCredentialsVerificationPolicy:/d' "$own/etc-kubernetes/kubelet.yaml"
     node_template "$node" 10-bridge.conflist >"$own/cni-net.d/10-bridge.conflist"
 }
 

@@ -51,6 +51,7 @@ nodes_of_zone() {
 profile() { cat "$STATE/profile" 2>/dev/null; }
 # A cluster from before the version could be chosen has no such file.
 running_kubernetes() { cat "$STATE/kubernetes" 2>/dev/null || echo "$COMPILED_KUBERNETES"; }
+kubernetes_from() { [ "$(running_kubernetes | cut -d . -f 2)" -ge "${1#1.}" ]; }
 # "short", or "default" after `up --kubernetes-defaults`.
 timers() { cat "$STATE/timers" 2>/dev/null || echo short; }
 short_timers() { [ "$(timers)" = short ]; }

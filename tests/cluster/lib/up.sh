@@ -78,7 +78,7 @@ raise_real_nodes() {
     # shellcheck disable=SC2086
     in_parallel node_start_daemons $names
     kubectl apply -f "$HERE/manifests/metrics-server.yaml" -f "$HERE/manifests/storage.yaml" >/dev/null
-    [ "${KUBERNETES#1.}" -ge 34 ] || kubectl apply -f "$HERE/manifests/metrics-endpoints.yaml" >/dev/null
+    kubernetes_from 1.34 || kubectl apply -f "$HERE/manifests/metrics-endpoints.yaml" >/dev/null
     start_component metrics-server
     start_component disk-service
     [ "$count" = 0 ] || wait_for_nodes "$count"
