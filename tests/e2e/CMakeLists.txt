@@ -57,12 +57,12 @@ target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DI
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
 # The tests of one program share an application (ClusterTest::useSharedApplication). ctest runs them in a row and removes it
-# before and after them.
+# before and after them. Those two steps hold the servers' slots too: otherwise small tests would take them and delay the servers.
 function(shared_application name)
   foreach(step SETUP CLEANUP)
     string(TOLOWER cleanup.${name}.${step} test)
     add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/remove-namespace e2e-shared-${name})
-    set_tests_properties(${test} PROPERTIES FIXTURES_${step} ${name} COST 300 TIMEOUT 180)
+    set_tests_properties(${test} PROPERTIES FIXTURES_${step} ${name} ${one_at_a_time} COST 300)
   endforeach()
 endfunction()
 
@@ -73,6 +73,7 @@ target_compile_definitions(e2e_all_tiers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_
                                                  E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
 shared_application(pooled)
+set_tests_properties(cleanup.pooled.setup PROPERTIES DEPENDS cleanup.all-tiers.cleanup)  # never both at once
 file(GLOB pooled CONFIGURE_DEPENDS pooled/*_test.cpp)
 sa_test(e2e_pooled LABEL e2e SOURCES ${pooled} servers/writer.cpp LINK e2e_support
         PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE FIXTURES_REQUIRED pooled)

@@ -5,7 +5,6 @@
 brokenSteps=()
 clusterIsOurs=   # we raised it: we take it down
 operatorIsOurs=  # likewise the Helm release on somebody's cluster
-soakPid=         # its tests, in the background
 
 # step, and remember it when it fails: it counts as a failure of its own.
 must() {
@@ -59,10 +58,10 @@ nodesNeeded() {
 
 runStage() {
     local stage=$1
+    [ -z "${backgroundStages[$stage]:-}" ] || { awaitBackgroundStage "$stage"; return; }
     case $stage in
         component) bringUp "$(nodesNeeded)" || return ;;
-        e2e) bringUp 6 && prepareOperator || return ;;
-        soak) endSoak; return ;;
+        e2e) bringUp 6 && prepareOperator && beginLintBesideE2e || return ;;
         cluster) takeDown || return ;;
     esac
     runTests "$stage"
@@ -125,8 +124,8 @@ cleanUp() {
     trap - EXIT
     trap '' INT TERM
     stopStep
-    stopSoak
-    recordPasses "$LOGS"/*-tests-*.log "$LOGS/soak.log"
+    stopBackgroundStages
+    recordPasses "$LOGS"/*-tests-*.log
     if [ -n "$operatorIsOurs" ] && [ -z "$keep" ]; then
         operatorIsOurs=
         must "Operator away (Helm)" uninstallOperator
@@ -194,25 +193,6 @@ resultsIn() {
     resultsOf "$LOGS/results/$stage.xml" 2>/dev/null | awk '
         { n[$1]++ } $1 == "failed" && n[$1] <= 20 { print "   failed: " $2 }
         END { printf "   %d passed, %d failed, %d skipped\n", n["passed"], n["failed"], n["skipped"] }'
-}
-
-# Half an hour of little work, beside the other stages. In a folder of its own: ctest keeps notes where it runs.
-beginSoak() {
-    background "$LOGS/soak.log" testsOf soak "$build/tests/soak" 3 --verbose
-    soakPid=$backgroundPid
-}
-
-endSoak() {
-    STEP_TAIL=0 step "Tests: soak, under way since the others began" tail --pid="$soakPid" -n 1 -f "$LOGS/soak.log"
-    soakPid=
-    [ -s "$LOGS/results/soak.xml" ] || { lost "The soak has no result: $LOGS/soak.log"; return; }
-    resultsIn soak
-}
-
-stopSoak() {
-    [ -n "$soakPid" ] || return 0
-    endGroup "$soakPid"
-    soakPid=
 }
 
 summary() {

@@ -31,7 +31,7 @@ lint(links)
 lint(python-new)
 lint(tidy-new)
 # Its first run takes many minutes, so it is no part of the stage unit. CI runs it.
-set_tests_properties(lint.tidy-new PROPERTIES LABELS lint TIMEOUT 3600 COST 40 PROCESSORS 2)
+set_tests_properties(lint.tidy-new PROPERTIES LABELS lint TIMEOUT 7200 COST 40 PROCESSORS 2)
 
 # The test runner can fail.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)

@@ -1,0 +1,51 @@
+# Stages that run beside others: the soak, which mostly waits, and clang-tidy, on the CPU time that the e2e tests leave.
+#
+# shellcheck shell=bash disable=SC2154
+
+declare -gA backgroundStages=()  # the process group of each
+idleCgroup=
+
+# beginInBackground STAGE JOBS [WRAPPER]: in the stage's own build folder, because ctest keeps notes where it runs.
+beginInBackground() {
+    background "$LOGS/background-tests-$1.log" ${3:+"$3"} testsOf "$1" "$build/tests/$1" "$2" --verbose
+    backgroundStages[$1]=$backgroundPid
+}
+
+# nice only orders the processes of one cgroup or session, and the cluster has its own, so it would lose half of the CPU.
+makeIdleCgroup() {
+    local folder=/sys/fs/cgroup/cpu/scalableapp-idle file=cpu.shares weight=2
+    [ ! -e /sys/fs/cgroup/cgroup.controllers ] || folder=/sys/fs/cgroup/scalableapp-idle file=cpu.weight weight=1
+    [ -e "${folder%/*}/cgroup.procs" ] && mkdir -p "$folder" 2>/dev/null || return
+    idleCgroup=$folder
+    [ -e "$folder/$file" ] && echo $weight >"$folder/$file"
+}
+
+whenIdle() {
+    echo $BASHPID >"$idleCgroup/cgroup.procs" && chrt --idle --pid 0 $BASHPID && "$@"
+}
+
+# With the stage unit, only clang-tidy is left of lint. Without the cgroup it runs after the e2e tests.
+beginLintBesideE2e() {
+    [ -z "$kubeconfig" ] && wants unit && wants lint && matches lint && makeIdleCgroup || return 0
+    beginInBackground lint 1 whenIdle
+}
+
+awaitBackgroundStage() {
+    local stage=$1
+    STEP_TAIL=0 step "Waiting for $stage, which ran beside the other stages" \
+        tail --pid="${backgroundStages[$stage]}" -n 1 -f "$LOGS/background-tests-$stage.log"
+    unset "backgroundStages[$stage]"
+    [ -s "$LOGS/results/$stage.xml" ] || { lost "The stage $stage has no result: $LOGS/background-tests-$stage.log"; return; }
+    resultsIn "$stage"
+}
+
+stopBackgroundStages() {
+    local pid
+    for pid in "${backgroundStages[@]}"; do endGroup "$pid"; done
+    backgroundStages=()
+    [ -z "$idleCgroup" ] || await 10 "the processes of $idleCgroup have ended" removeIdleCgroup
+}
+
+removeIdleCgroup() {
+    rmdir "$idleCgroup" 2>/dev/null && idleCgroup=
+}
