@@ -28,7 +28,10 @@ def git(tree: pathlib.Path, *arguments: str) -> list[str]:
 
 
 def files_of(tree: pathlib.Path) -> list[str]:
-    listed = git(tree, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+    if (tree / ".git").exists():
+        listed = git(tree, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+    else:  # an unpacked archive
+        listed = [str(path.relative_to(tree)) for top in tree.iterdir() if top.name != "build" for path in (top, *top.rglob("*"))]
     return sorted({path for path in listed if (tree / path).is_file()})
 
 

@@ -3,6 +3,7 @@ import contextlib
 import io
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -66,6 +67,11 @@ class OnASmallTree(unittest.TestCase):
     def test_a_moved_file_counts_where_it_was_too(self) -> None:
         self.git("mv", "db/pods.cpp", "db/backup/pods.cpp")
         self.assertEqual(self.pending("HEAD"), [DATABASE, BACKUP, QUICK])
+
+    def test_a_pass_counts_in_a_tree_without_git_too(self) -> None:
+        passed = self.all_passed()
+        shutil.rmtree(self.tree / ".git")
+        self.assertEqual(self.pending(passed=passed), [])
 
     def test_no_change_is_named(self) -> None:
         with self.assertRaisesRegex(SystemExit, "nothing has changed since HEAD"):
