@@ -13,8 +13,6 @@ binaries_key() {
 addons_folder() { echo "$CACHE/addons-$(binaries_key)"; }
 binaries_folder() { echo "$CACHE/bin-$KUBERNETES-$(binaries_key)"; }
 
-have_micromamba() { command -v micromamba >/dev/null; }
-
 # choose_kubernetes [X.Y]: sets KUBERNETES. The default is the newest version that needs no compiling.
 choose_kubernetes() {
     KUBERNETES=${1:-${SCALABLEAPP_KUBERNETES:-}}
@@ -74,15 +72,11 @@ compile_kubernetes() {
     for name in $KUBERNETES_PROGRAMS; do ln -s kubernetes "$1/$name"; done
 }
 
-# Only the programs are kept. micromamba reads the user's configuration but gets another home, where it registers the environment.
+# Only the programs are kept.
 download_kubernetes() {
     local work=$1/micromamba log=$CACHE/micromamba.log name
     say "binaries: downloading Kubernetes $KUBERNETES and Helm from conda-forge (once per machine)"
-    mkdir -p "$work"
-    for name in .condarc .mambarc .netrc; do [ ! -e "${HOME:-}/$name" ] || ln -s "$HOME/$name" "$work/"; done
-    with_progress "binaries: downloading" "$log" env HOME="$work" XDG_CACHE_HOME="$work/cache" CONDA_PKGS_DIRS="$work/packages" \
-        micromamba create --yes --root-prefix "$work/root" --prefix "$work/env" --override-channels --channel conda-forge \
-        "kubernetes-server=$KUBERNETES" "kubernetes-client=$KUBERNETES" kubernetes-helm=4 ||
+    conda_create "$work" "$log" "kubernetes-server=$KUBERNETES" "kubernetes-client=$KUBERNETES" kubernetes-helm=4 ||
         die "micromamba could not install Kubernetes $KUBERNETES (see $log): set SCALABLEAPP_KUBERNETES=$COMPILED_KUBERNETES to compile that version instead"
     for name in $KUBERNETES_PROGRAMS; do cp -L "$work/env/bin/$name" "$1/"; done
     rm -rf "$work"
