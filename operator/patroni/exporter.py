@@ -12,6 +12,7 @@ import sys
 import threading
 import time
 
+import http_api
 import paths
 
 PORT, OWN_PORT = 9187, 9188
@@ -29,14 +30,16 @@ ARGUMENTS = {
 }
 ENVIRONMENT = {
     "DATA_SOURCE_NAME": f"host={paths.SOCKETS} user=postgres dbname=postgres sslmode=disable connect_timeout=5 "
-                        "application_name=scalableapp-exporter search_path=pg_catalog statement_timeout=10000",
+                        "application_name=scalableapp-exporter search_path=pg_catalog statement_timeout=10000 role=pg_monitor",
     "GOMEMLIMIT": "64MiB",
 }
+# One scrape at a time, so that callers cannot use up the server's connections or this container's memory.
+scraping = threading.Lock()
 
 
 def scrape() -> tuple[int, str, bytes]:
     try:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", OWN_PORT, timeout=TIMEOUT_SECONDS)) as connection:
+        with scraping, contextlib.closing(http.client.HTTPConnection("127.0.0.1", OWN_PORT, timeout=TIMEOUT_SECONDS)) as connection:
             connection.request("GET", "/metrics")
             answer = connection.getresponse()
             return answer.status, answer.getheader("Content-Type", "text/plain"), answer.read()
@@ -63,8 +66,7 @@ def main() -> None:
     logging.basicConfig(format="%(asctime)s %(levelname)s: %(message)s")
     name = sys.argv[1]
     command = [os.path.join(paths.BIN, f"prometheus-{name}-exporter"), f"--web.listen-address=127.0.0.1:{OWN_PORT}", *ARGUMENTS[name]]
-    # One request at a time, so that callers cannot use up the server's connections or this container's memory.
-    threading.Thread(target=http.server.HTTPServer((paths.LISTEN, PORT), Request).serve_forever, daemon=True).start()
+    threading.Thread(target=http_api.BoundedServer(PORT, Request).serve_forever, daemon=True).start()
     while True:
         # PostgreSQL's exporter logs an error unless it gets a configuration, even an empty one.
         code = subprocess.run(command, env={**ENVIRONMENT, **os.environ}, input=b"{}", check=False).returncode

@@ -1,5 +1,6 @@
 """The small HTTP interface of poolers and backup pods, and its client. A GET needs no login, as with Patroni."""
 import base64
+import collections
 import hmac
 import http.client
 import http.server
@@ -13,8 +14,32 @@ import paths
 
 PORT = 8008
 MOST_BODY_BYTES = 4096
+MOST_CONNECTIONS, MOST_OF_ONE_CLIENT = 128, 16
 
 Handler = Callable[[dict[str, Any]], tuple[int, Any]]
+
+
+class BoundedServer(http.server.ThreadingHTTPServer):
+    """Each connection has a thread. The limit for one client keeps it from locking out the kubelet's probes."""
+
+    def __init__(self, port: int, handler: type[http.server.BaseHTTPRequestHandler]) -> None:
+        super().__init__((paths.LISTEN, port), handler)
+        self._lock = threading.Lock()
+        self._open: collections.Counter[str] = collections.Counter()
+
+    def verify_request(self, request: Any, client_address: Any) -> bool:
+        with self._lock:
+            if self._open[client_address[0]] >= MOST_OF_ONE_CLIENT or self._open.total() >= MOST_CONNECTIONS:
+                return False
+            self._open[client_address[0]] += 1
+            return True
+
+    def process_request_thread(self, request: Any, client_address: Any) -> None:
+        try:
+            super().process_request_thread(request, client_address)
+        finally:
+            with self._lock:
+                self._open -= collections.Counter([client_address[0]])
 
 
 def authorization() -> str:
@@ -55,7 +80,7 @@ def serve(routes: dict[str, Handler]) -> None:
         def log_message(self, *_: Any) -> None:
             pass
 
-    server = http.server.ThreadingHTTPServer((paths.LISTEN, PORT), Request)
+    server = BoundedServer(PORT, Request)
     threading.Thread(target=server.serve_forever, name="http", daemon=True).start()
 
 

@@ -32,7 +32,7 @@ def eventually(what: str, check: Callable[[], Any], seconds: float = 120) -> Any
                 return value
         except OSError:
             pass
-        time.sleep(0.2)
+        time.sleep(0.1)
     raise AssertionError("waited in vain until " + what)
 
 
@@ -51,7 +51,7 @@ class Pod:
                             "REPLICATION_PASSWORD": "replication-password",
                             "SCALABLEAPP_MOUNTS": self.path("mounts"), "SCALABLEAPP_WORK": self.path("work"),
                             "SCALABLEAPP_TERMINATION_LOG": self.path("last-words"), "SCALABLEAPP_SOCKETS": self.folder,
-                            "SCALABLEAPP_LISTEN": address}
+                            "SCALABLEAPP_LISTEN": address, "RESOLV_MULTI": "on"}
         self.mount("ca", lab.authority)
 
     def path(self, name: str) -> str:
@@ -94,7 +94,10 @@ class Pod:
 
     def start_postgres(self, *settings: str) -> None:
         options = [f"listen_addresses={self.address}", f"unix_socket_directories={self.folder}", "fsync=off", *settings]
-        self.server = self.start("postgres", "-D", self.data, *("--" + option for option in options))
+        command = ["postgres", "-D", self.data, *("--" + option for option in options)]
+        # As a member starts it, except that a test's output gets only the errors' first lines.
+        logged = 'exec "$@" 2> >("$0" -I -m server_log 2>&1 | grep --line-buffered -E "(ERROR|FATAL|PANIC):" >&2)'
+        self.server = self.start("bash", "-c", logged, self.lab.python, *command)
         eventually("PostgreSQL accepts connections", lambda: self.run("pg_isready", "-h", self.folder, "-U", "postgres").returncode == 0)
 
     def stop_postgres(self) -> None:
@@ -104,6 +107,21 @@ class Pod:
     def sql(self, *commands: str, database: str = "app", user: str = "postgres") -> str:
         return sh("psql", "-h", self.folder, "-U", user, "-d", database, "-vON_ERROR_STOP=1", "-Atq", *("-c" + one for one in commands),
                   **self.options())
+
+    def session(self, url: str, text: str) -> "subprocess.Popen[bytes]":
+        """A client that has run `text`, and stays connected."""
+        client = self.lab.start("psql", url, "-Atq", stdin=subprocess.PIPE, stdout=subprocess.PIPE, **self.options())
+        assert client.stdin and client.stdout
+        client.stdin.write(text.encode() + b"\n\\echo there\n")
+        client.stdin.flush()
+        while client.stdout.readline() not in (b"there\n", b""):
+            pass
+        return client
+
+    def schema_of(self, database: str) -> list[str]:
+        dump = sh("pg_dump", "--schema-only", "--no-owner", "--no-privileges", "--no-publications", "--exclude-schema=scalableapp",
+                  "-h", self.folder, "-U", "postgres", database, **self.options())
+        return sorted(line.rstrip(",") for line in dump.split("\n") if line and not line.startswith(("--", "\\")))
 
     def create_database(self, *settings: str) -> None:
         self.initdb()
@@ -120,15 +138,31 @@ class Lab(unittest.TestCase):
         self.folder = tempfile.mkdtemp()
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
         os.chmod(self.folder, 0o755)
-        self.bundle = shutil.copytree(os.environ["BUNDLE"], os.path.join(self.folder, "patroni"), symlinks=True)
+        self.bundle = os.path.join(self.folder, "patroni")
+        os.mkdir(self.bundle)
+        self.bind(os.environ["BUNDLE"], self.bundle)
         self.python = os.path.join(self.bundle, "bin", "python3")
         sh("ip", "link", "set", "lo", "up")
         with open(os.path.join(self.folder, "hosts"), "w", encoding="ascii") as file:
             file.writelines(f"{address} {name}\n" for name, address in {"localhost": "127.0.0.1", **HOSTS}.items())
+            file.writelines(f"{HOSTS[name]} poolers\n" for name in ("pooler", "pooler-2"))  # the headless Service
         sh("mount", "--bind", file.name, "/etc/hosts")
         self.addCleanup(sh, "umount", "/etc/hosts")
         sh("mount", "-t", "tmpfs", "none", "/etc/ssl/certs")  # the bundle's image has none
         self.authority = dict(zip(("ca.key", "ca.crt"), self.self_signed("ca")))
+
+    def bind(self, source: str, target: str) -> None:
+        sh("mount", "--bind", "--read-only", source, target)
+        self.addCleanup(sh, "umount", "--lazy", target)
+
+    def add_extension(self, name: str, script: str) -> None:
+        """One that only a superuser may create."""
+        installed = sh(os.path.join(POSTGRES, "pg_config"), "--sharedir") + "/extension"
+        both = shutil.copytree(installed, os.path.join(self.folder, "extensions-with-" + name))
+        for file, text in ((name + ".control", "default_version = '1'\nrelocatable = true\n"), (name + "--1.sql", script)):
+            with open(os.path.join(both, file), "w", encoding="utf-8") as opened:
+                opened.write(text)
+        self.bind(both, installed)
 
     def self_signed(self, name: str) -> tuple[str, str]:
         pem = sh("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc", "-keyout", "-",

@@ -1,6 +1,12 @@
 """A real PgBouncer in front of a PostgreSQL that restarts, with pgbench as the client."""
+import contextlib
+import itertools
 import os
+import signal
+import socket
 import subprocess
+import sys
+import threading
 import time
 import unittest
 from typing import Any
@@ -8,6 +14,102 @@ from typing import Any
 from lab import HOSTS, Lab, Pod, eventually, get
 
 URL = "postgresql://app:of-clients@pooler/app"
+
+
+class TwoPoolers(Lab):
+    def setUp(self) -> None:
+        super().setUp()
+        self.primary = Pod(self, "pg", HOSTS["pg"])
+        self.primary.create_database()
+        self.primary.sql("CREATE TABLE orders (n int)", user="app")
+        self.follow_logins()
+        self.poolers = [Pod(self, name, HOSTS[name]) for name in ("pooler", "pooler-2")]
+        for pod in self.poolers:
+            pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
+        self.processes = [pod.start(*pod.module("pooler.main", {
+            "mode": "Transaction", "maxClientConnections": 100, "poolSize": 5, "tlsRequired": False, "writeHost": "pg", "readHost": "pg",
+            "tlsNames": ["pooler"], "peersHost": "poolers"})) for pod in self.poolers]
+        eventually("the poolers are ready", lambda: all(get(pod.address, "/ready") == {} for pod in self.poolers))
+
+    def follow_logins(self) -> None:
+        self.primary.evaluate("import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
+
+
+class Freshness(TwoPoolers):
+    """Whatever changes in the database reaches the clients of every pooler pod."""
+
+    def test_a_new_column_and_a_new_setting(self) -> None:
+        script = self.primary.write("select.sql", "SELECT * FROM orders;")
+
+        def new_client_prepares() -> bool:
+            return self.primary.run("pgbench", "-n", "-t", "5", "-M", "prepared", "-f", script, URL).returncode == 0
+
+        for change in ("ALTER TABLE orders ADD pinned bool", "ALTER TABLE orders ALTER n TYPE bigint"):
+            self.assertTrue(new_client_prepares())
+            time.sleep(2)  # past the pooler's first look at the schema
+            self.assertTrue(new_client_prepares())
+            self.primary.sql(change)
+            eventually("the statement works again", new_client_prepares, 30)  # a server connection lives for 300 s
+        for setting, change in (("work_mem", "ALTER ROLE app"), ("temp_buffers", "ALTER DATABASE app")):
+            self.primary.sql(f"{change} SET {setting} = '7MB'")
+            self.follow_logins()
+            eventually("it is in force", lambda: self.primary.run("psql", URL, "-Atc", "SHOW " + setting).stdout == "7MB\n", 30)
+
+    def test_a_query_is_cancelled_through_the_other_pod(self) -> None:
+        eventually("they know each other", lambda: all(pod.evaluate("from pooler import pgbouncer\nresult = pgbouncer.show('PEERS')")
+                                                       for pod in self.poolers))
+        turns = itertools.cycle(pod.address for pod in self.poolers)
+        service = self.enterContext(socket.create_server((HOSTS["source"], 5432)))
+
+        def relay(source: socket.socket, target: socket.socket) -> None:
+            with contextlib.suppress(OSError):
+                while data := source.recv(4096):
+                    target.sendall(data)
+                target.shutdown(socket.SHUT_WR)
+
+        def connect_next() -> None:
+            ends = self.enterContext(service.accept()[0]), self.enterContext(socket.create_connection((next(turns), 5432)))
+            for pair in (ends, ends[::-1]):
+                threading.Thread(target=relay, args=pair, daemon=True).start()
+
+        client = self.primary.start("psql", URL.replace("@pooler", "@source"), "-c", "SELECT pg_sleep(600)")
+        connect_next()
+        eventually("it runs", lambda: self.primary.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
+        client.send_signal(signal.SIGINT)
+        connect_next()
+        self.assertEqual(client.wait(30), 1)
+
+    def test_one_caller_cannot_lock_out_the_probes(self) -> None:
+        for _ in range(200):
+            self.enterContext(socket.create_connection(("pooler", 8008), source_address=(HOSTS["source"], 0)))
+        self.assertEqual(get("pooler", "/ready"), {})
+        self.assertLess(len(os.listdir(f"/proc/{self.processes[0].pid}/task")), 50)
+
+
+class Jdbc(TwoPoolers):
+    def test_errors_from_a_changed_table_end_within_5_s_also_on_idle_connections(self) -> None:
+        self.primary.sql("ALTER TABLE orders ADD id bigint, ADD note text", "INSERT INTO orders VALUES (7, 1, '')")
+        client = self.start("java", "-cp", "/usr/share/java/postgresql.jar", os.path.join(os.path.dirname(__file__), "JdbcClient.java"),
+                            "jdbc:postgresql://pooler/app?user=app&password=of-clients", stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+        def errors(connections: range) -> list[str]:
+            assert client.stdin and client.stdout
+            client.stdin.write("".join(f"{n} {'auto' if n % 2 else 'transaction'}\n" for n in connections).encode())
+            client.stdin.flush()
+            return [answer for _ in connections if (answer := client.stdout.readline().decode()) != "ok\n"]
+
+        for change in ("ADD title text", "ALTER n TYPE bigint"):
+            for _ in range(10):  # the driver prepares a statement at its fifth use
+                self.assertEqual(errors(range(10)), [])
+                time.sleep(0.2)
+            self.primary.sql("ALTER TABLE orders " + change)
+            committed, failed = time.monotonic(), []
+            while (seconds := time.monotonic() - committed) < 5:
+                failed += [(round(seconds, 1), error) for error in errors(range(2))]
+                time.sleep(0.05)
+            print(f"SCENE JDBC: {len(failed)} errors, the last: {failed[-1:]}", file=sys.stderr)
+            for _ in range(10):
+                self.assertEqual(errors(range(10)), [])
 
 
 class Pooler(Lab):

@@ -222,7 +222,8 @@ TEST_F(RemoteVerbs, PsqlWaitsForThePodBehindTheWriteService) {
     auto result = run({"psql", "shop", "--", "-c", "select 1"});
     EXPECT_EQ(result.exitCode, 0) << result.err;
     EXPECT_THAT(calls(),
-                AllOf(HasSubstr("[shop-pg-1][-c][postgres]"), HasSubstr("[-c][select 1]\n")));
+                AllOf(HasSubstr("[shop-pg-1][-c][postgres]"), HasSubstr("[-c][select 1]\n"),
+                      HasSubstr("PGOPTIONS='-c search_path=public'")));
 
     cluster_.answer(kWriteEndpoints, {{404}});
     auto none = run({"psql", "shop", "--timeout", "1"});

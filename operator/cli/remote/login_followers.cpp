@@ -144,7 +144,7 @@ base::Result<std::string> podBehind(const Target& target, const FollowedSecret& 
             return nameOf(pod);
         }
     }
-    return pods->empty() ? "a pod of the " + secret.tier : "";
+    return pods->empty() && secret.hasServers ? "a pod of the " + secret.tier : "";
 }
 
 }  // namespace cli::remote

@@ -20,6 +20,7 @@ struct FollowedSecret {
     std::string selector;  // of the pods
     std::string container;
     std::string file;  // with the step whose logins are in force
+    bool hasServers = true;
 };
 
 // `tier`: "database", "cache" or "queue"; empty: all.

@@ -49,6 +49,8 @@ void declareRun(CLI::App& app, CommandLine& line) {
         app, line, "run", "a command in a new pod, with the application's environment", runCommand);
     addName(*command, flags->name);
     addWords(*command, line, flags->words, "the command and its arguments");
+    command->add_flag("--direct", flags->direct,
+                      "bypass the pooler, as migration tools need for their locks");
     addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds until the pod is stopped");
     addSeconds(*command, "--start-timeout", flags->startTimeoutSeconds,
                "seconds to wait for the pod to start");
@@ -170,6 +172,12 @@ void declareBackup(CLI::App& app, CommandLine& line) {
         backupListCommand);
     addName(*list, listFlags->name);
     addOutput(*list, line.globals);
+    auto [discard, discardFlags] = declareVerb<BackupFlags>(
+        *group, line, "discard", "deletes the backups of an earlier database of this name",
+        backupDiscardCommand);
+    addName(*discard, discardFlags->name);
+    discard->add_flag("-y,--yes", discardFlags->yes, "confirm the deletion");
+    addOutput(*discard, line.globals);
 }
 
 void declareShards(CLI::App& app, CommandLine& line) {

@@ -188,11 +188,29 @@ class Rotation {
     std::chrono::steady_clock::time_point deadline_;
 };
 
+// The Secret of a removed pooler stays, and the next pooler would accept its password.
+void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& secrets) {
+    auto app = target.app;
+    if (!app.database || app.database->pooler) {
+        return;
+    }
+    app.database->pooler.emplace();
+    auto former = followedSecrets(app, "database").back();
+    const auto found = target.client.get(secretType(), {app.namespace_, former.name}, {});
+    if (found && labelOf((*found)->json(), api::kAppLabel) == app.name) {
+        former.hasServers = false;
+        secrets.push_back(std::move(former));
+    }
+}
+
 }  // namespace
 
 int rotateCommand(const Globals& globals, const RotateFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
-        const auto secrets = followedSecrets(target.app, flags.tier);
+        auto secrets = followedSecrets(target.app, flags.tier);
+        if (flags.tier.empty() || flags.tier == "database") {
+            addSecretOfFormerPooler(target, secrets);
+        }
         if (secrets.empty()) {
             return complain(flags.name + " has no " +
                                 (flags.tier.empty() ? "database, cache or queue" : flags.tier) +

@@ -9,6 +9,7 @@
 #include "cli/remote/interrupt.h"
 #include "cli/remote/run_pod.h"
 #include "cli/remote/target.h"
+#include "plan/pooler/binding.h"
 
 namespace cli::remote {
 namespace {
@@ -168,8 +169,8 @@ int awaitExitCode(OneOffPod& pod) {
 // The command starts before anybody can attach, so its output comes from the log.
 int runWithoutShell(const Target& target, const RunFlags& flags) {
     const bool terminal = hasTerminal();
-    auto made =
-        createPod(target, commandPod(target.app, flags.timeoutSeconds, flags.words, terminal));
+    auto made = createPod(
+        target, commandPod(target.app, flags.timeoutSeconds, flags.words, terminal, flags.direct));
     if (!made) {
         return failWith(made.error());
     }
@@ -195,7 +196,10 @@ int runWithoutShell(const Target& target, const RunFlags& flags) {
 }
 
 int runInPod(const Target& target, const RunFlags& flags) {
-    auto made = createPod(target, idlePod(target.app, flags.timeoutSeconds));
+    if (!flags.direct && plan::poolerIsBound(target.app)) {
+        std::cerr << "DATABASE_URL leads through the pooler; for a migration tool, use --direct\n";
+    }
+    auto made = createPod(target, idlePod(target.app, flags.timeoutSeconds, flags.direct));
     if (!made) {
         return failWith(made.error());
     }

@@ -13,6 +13,7 @@ struct RunFlags {
     Words words;
     int timeoutSeconds = 86400;
     int startTimeoutSeconds = 300;
+    bool direct = false;
 };
 
 // Returns the command's exit code.

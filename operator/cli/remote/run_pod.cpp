@@ -1,6 +1,7 @@
 #include "cli/remote/run_pod.h"
 
 #include "plan/common/names.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/pod/program_pod.h"
 
 namespace cli::remote {
@@ -23,7 +24,7 @@ std::string unexpanded(const std::string& word) {
 }
 
 base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeoutSeconds,
-                                    std::vector<std::string> command) {
+                                    std::vector<std::string> command, bool direct) {
     for (auto& word : command) {
         word = unexpanded(word);
     }
@@ -31,6 +32,10 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
     task.tier = kRunTier;
     task.command = std::move(command);
     task.timeoutSeconds = timeoutSeconds;
+    task.direct = direct;
+    if (direct) {
+        plan::addDirectUrls(app, std::nullopt, true, task.settings.env);
+    }
     auto pod = plan::taskPod(app, task);
     if (!pod) {
         return pod;
@@ -52,13 +57,14 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
 
 }  // namespace
 
-base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds) {
-    return podRunning(app, timeoutSeconds, {kIdleShell, "-c", kIdleScript});
+base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds, bool direct) {
+    return podRunning(app, timeoutSeconds, {kIdleShell, "-c", kIdleScript}, direct);
 }
 
 base::Result<base::Json> commandPod(const api::ScalableApp& app, int64_t timeoutSeconds,
-                                    const std::vector<std::string>& command, bool terminal) {
-    auto out = podRunning(app, timeoutSeconds, command);
+                                    const std::vector<std::string>& command, bool terminal,
+                                    bool direct) {
+    auto out = podRunning(app, timeoutSeconds, command, direct);
     if (out) {
         (*out)["spec"]["containers"][0].update({{"stdinOnce", true}, {"tty", terminal}});
     }

@@ -22,11 +22,13 @@ inline constexpr const char* kRunTier = "run";
 inline constexpr const char* kIdleShell = "/bin/sh";
 
 // Its container only waits. An exec loses no early output and keeps stdout and stderr apart, which
-// neither attach nor logs can do.
-base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds);
+// neither attach nor logs can do. `direct`: it bypasses the pooler.
+base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds,
+                                 bool direct = false);
 
 // Its container runs the command, with standard input open for one attach.
 base::Result<base::Json> commandPod(const api::ScalableApp& app, int64_t timeoutSeconds,
-                                    const std::vector<std::string>& command, bool terminal);
+                                    const std::vector<std::string>& command, bool terminal,
+                                    bool direct = false);
 
 }  // namespace cli::remote

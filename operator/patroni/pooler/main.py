@@ -14,7 +14,7 @@ import certificates
 import http_api
 import logins
 import paths
-from pooler import holds, moves, pause, pgbouncer, routes
+from pooler import freshness, holds, moves, pause, peers, pgbouncer, routes
 from shards import number_of
 
 REFRESH_EVERY_SECONDS = 3
@@ -25,14 +25,17 @@ class Configuration:
         self._settings = settings
         self._lock = threading.Lock()
         self._databases: list[pgbouncer.Database] = []
+        self._others: list[str] = []
         self._must_reload = False
 
-    def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False) -> None:
+    def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False,
+              others: list[str] | None = None) -> None:
         """Raises OSError unless PgBouncer has it afterwards."""
         with self._lock:
             self._databases = self._databases if databases is None else databases
+            self._others = self._others if others is None else others
             self._must_reload |= has_new_certificate
-            self._must_reload |= pgbouncer.configure(self._settings, self._databases)
+            self._must_reload |= pgbouncer.configure(self._settings, self._databases, self._others)
             if self._must_reload and not pgbouncer.admin("RELOAD", 5):
                 raise OSError("PgBouncer did not confirm RELOAD")
             self._must_reload = False
@@ -59,7 +62,7 @@ def main() -> None:
         settings: dict[str, Any] = json.load(file)
     own = certificates.Certificates(settings["tlsNames"])
     own.refresh(time.time())
-    pgbouncer.configure(settings, [])
+    pgbouncer.configure(settings, [], [])
     # Container runtimes set a soft limit of 1,024 open files, and each client needs one.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
@@ -70,6 +73,10 @@ def main() -> None:
     shards = routes.Routes(settings, configuration.apply)
     pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held)
     threading.Thread(target=shards.follow, daemon=True).start()
+    threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
+    if "peersHost" in settings:
+        threading.Thread(target=peers.follow, args=(settings["peersHost"], lambda found: configuration.apply(others=found)),
+                         daemon=True).start()
     threading.Thread(target=await_first_login, args=(ready, shards), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if ready.is_set() else 503, {}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),

@@ -16,14 +16,15 @@ logger = logging.getLogger(__name__)
 
 
 def is_ready(pod: dict[str, Any]) -> bool:
-    return "deletionTimestamp" not in pod["metadata"] and any(
-        (condition["type"], condition["status"]) == ("Ready", "True") for condition in pod["status"].get("conditions", ()))
+    return any((condition["type"], condition["status"]) == ("Ready", "True") for condition in pod["status"].get("conditions", ()))
 
 
 def addresses(namespace: str, selector: str) -> dict[str, bool]:
-    """Each with whether the pod is ready. From the API server, because DNS may lack a pod that has just started."""
+    """Each with whether the pod is ready. From the API server, because DNS may lack a pod that has just started. Without
+    terminating pods: the requests have a password, and such an address may already belong to another pod."""
     pods = first_member.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
-    return {pod["status"]["podIP"]: is_ready(pod) for pod in pods if pod["status"].get("phase") == "Running" and "podIP" in pod["status"]}
+    return {pod["status"]["podIP"]: is_ready(pod) for pod in pods
+            if pod["status"].get("phase") == "Running" and "podIP" in pod["status"] and "deletionTimestamp" not in pod["metadata"]}
 
 
 def tell_all(hosts: list[str], path: str, cluster: int) -> None:

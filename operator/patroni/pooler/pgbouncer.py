@@ -15,6 +15,7 @@ import certificates
 import logins
 import paths
 import shards
+from pooler import peers
 
 PORT = 5432
 MOUNT = "pooler"
@@ -61,23 +62,34 @@ def lines_of(database: Database) -> list[str]:
 
 
 def access_rules(owners: list[str]) -> str:
-    """PgBouncer logs in to each database as a fixed user, so a client must reach only its own."""
-    rules = [rule for name in owners for rule in ((f"{name},{name}{READ_SUFFIX} {name}", "scram-sha-256"),
-                                                  (f"{name},{name}{READ_SUFFIX} all", "reject"), (f"all {name}", "reject"))]
-    return "".join(f"host {who} {network} {method}\n" for who, method in (*rules, ("all all", "scram-sha-256"))
-                   for network in ("0.0.0.0/0", "::/0"))
+    """PgBouncer logs in to each database as a fixed user, so a client must reach only its own. Only this pod has the Unix socket."""
+    rules = []
+    for owner in owners:
+        user = quoted(owner, '"')  # or `all` would be a keyword
+        databases = user + "," + quoted(owner + READ_SUFFIX, '"')
+        rules += [(f"{databases} {user}", "scram-sha-256"), (f"{databases} all", "reject"), (f"all {user}", "reject")]
+    return "local all all trust\n" + "".join(f"host {who} {network} {method}\n" for who, method in (*rules, ("all all", "scram-sha-256"))
+                                             for network in ("0.0.0.0/0", "::/0"))
 
 
-def configure(settings: dict[str, Any], databases: list[Database]) -> bool:
-    """True if PgBouncer has to reload."""
+def without_taken_names(databases: list[Database], first: str) -> list[Database]:
+    """Earlier releases accepted names that the pooler uses itself. Such a database must not take over the other's clients."""
+    taken = {ADMIN["dbname"], *(name + READ_SUFFIX for name in (first, *(database.name for database in databases)))}
+    return [database for database in databases if database.name not in taken]
+
+
+def configure(settings: dict[str, Any], databases: list[Database], others: list[str]) -> bool:
+    """others: the addresses of the other pooler pods. True if PgBouncer has to reload."""
     client, server = client_login(), server_login()
+    databases = without_taken_names(databases, client["dbname"])
     # PgBouncer goes on accepting a user that has logged in once and is then removed from this file.
     owners = {database.name: database.verifier or UNKNOWN_PASSWORD for database in databases if database.verifier is not None}
     users = {logins.OWNER: UNKNOWN_PASSWORD, logins.SECOND: UNKNOWN_PASSWORD, **owners, **logins.read(MOUNT).passwords}
     changed = paths.write_private("users.txt", "".join(" ".join(quoted(value, '"') for value in pair) + "\n" for pair in users.items()))
     target = " ".join(name + "=" + quoted(value, "'") for name, value in server.items())
     options = {"listen_addr": paths.LISTEN, "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
-               "auth_type": "scram-sha-256", "auth_file": os.path.join(paths.WORK, "users.txt"),
+               "auth_type": "hba", "auth_hba_file": os.path.join(paths.WORK, "hba.conf"),
+               "auth_file": os.path.join(paths.WORK, "users.txt"), "peer_id": peers.id_of(peers.own_address()),
                "pool_mode": settings["mode"].lower(), "max_client_conn": settings["maxClientConnections"],
                "default_pool_size": settings["poolSize"], "max_prepared_statements": 200,
                "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
@@ -93,13 +105,12 @@ def configure(settings: dict[str, Any], databases: list[Database]) -> bool:
                "tcp_keepidle": 5, "tcp_keepintvl": 2, "tcp_keepcnt": 3, "tcp_user_timeout": 15000,
                # Reads return to a standby that was away, because connections are replaced in time.
                "server_lifetime": 300, "log_connections": 0, "log_disconnections": 0, "log_stats": 0}
-    if owners:
-        changed |= paths.write_private("hba.conf", access_rules(list(owners)))
-        options.update(auth_type="hba", auth_hba_file=os.path.join(paths.WORK, "hba.conf"))
+    changed |= paths.write_private("hba.conf", access_rules(list(owners)))
     lines = ["[databases]", f"{client['dbname']} = host={settings['writeHost']} {target}",
              f"{client['dbname']}{READ_SUFFIX} = host={settings['readHost']} {target}",
              *(line for database in databases for line in lines_of(database)),
-             "[pgbouncer]", *(f"{name} = {value}" for name, value in options.items()), ""]
+             "[pgbouncer]", *(f"{name} = {value}" for name, value in options.items()),
+             "[peers]", *(f"{peers.id_of(address)} = host={address} port={PORT}" for address in others), ""]
     return paths.write_private(os.path.basename(CONFIGURATION), "\n".join(lines)) or changed
 
 
@@ -122,14 +133,42 @@ def started(query: str, seconds: float, **address: Any) -> Iterator[Any]:
         yield cursor
 
 
-def first_row(query: str, seconds: float, **address: Any) -> Any:
-    """None if there is no row or no answer in time."""
+def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[Any]] | None:
+    """The names of the columns and the rows, or None if they do not come in time."""
     deadline = time.monotonic() + seconds
     with contextlib.suppress(psycopg2.Error, TimeoutError), started(query, seconds, **address) as cursor:
         if finishes(cursor.connection, deadline):
-            return cursor.fetchone() if cursor.description else ()
+            return ([column.name for column in cursor.description], cursor.fetchall()) if cursor.description else ([], [()])
     return None
+
+
+def first_row(query: str, seconds: float, **address: Any) -> Any:
+    """None if there is no row or no answer in time."""
+    found = answer(query, seconds, **address)
+    return found[1][0] if found and found[1] else None
+
+
+def show(subject: str) -> list[dict[str, Any]]:
+    columns, rows = answer("SHOW " + subject, 2, **ADMIN) or ([], [])
+    return [dict(zip(columns, row)) for row in rows]
 
 
 def admin(command: str, seconds: float) -> bool:
     return first_row(command, seconds, **ADMIN) is not None
+
+
+def reconnect(database: str, seconds: float) -> bool:
+    """Has each server connection closed when its transaction has ended. PgBouncer would count one that is just logging in as a failed
+    login, and reject clients until the next has succeeded, so this waits for a moment without one."""
+    deadline = time.monotonic() + seconds
+    with contextlib.suppress(psycopg2.Error, TimeoutError), started("SHOW POOLS", seconds, **ADMIN) as cursor:
+        while finishes(cursor.connection, deadline):
+            pools = [dict(zip((column.name for column in cursor.description), row)) for row in cursor.fetchall()]
+            if not any(pool["database"] == database and pool["sv_login"] for pool in pools):
+                cursor.execute("RECONNECT " + quoted(database, '"'))
+                return finishes(cursor.connection, deadline)
+            if time.monotonic() > deadline:
+                break
+            time.sleep(0.005)
+            cursor.execute("SHOW POOLS")
+    return False

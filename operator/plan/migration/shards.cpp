@@ -17,13 +17,6 @@ bool isSharded(const ScalableApp& app) {
     return app.database && app.database->sharding;
 }
 
-void set(const std::string& name, std::string value, std::vector<api::EnvVar>& out) {
-    std::erase_if(out, [&](const api::EnvVar& one) { return one.name == name; });
-    auto& added = out.emplace_back();
-    added.name = name;
-    added.value = std::move(value);
-}
-
 }  // namespace
 
 bool ShardRun::isDone() const {
@@ -59,18 +52,7 @@ std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed
 std::vector<api::EnvVar> migrationEnvironment(const ScalableApp& app,
                                               std::optional<int64_t> shard) {
     auto out = app.migration->settings.env;
-    if (!isSharded(app)) {
-        return out;
-    }
-    for (const auto& one : shardMapOf(app.lastStatus)) {
-        if (shard && one.name == shardName(*shard)) {
-            set("DATABASE_URL", directUrlOf(app, one), out);
-            set("DATABASE_DIRECT_URL", directUrlOf(app, one), out);
-            set("DATABASE_SHARD", std::to_string(*shard), out);
-        } else if (isShard(one.name) ? !app.migration->forEachShard : isRouted(app, one.name)) {
-            set(variableOf(one.name, "URL"), directUrlOf(app, one), out);
-        }
-    }
+    addDirectUrls(app, shard, !app.migration->forEachShard, out);
     return out;
 }
 

@@ -21,6 +21,11 @@ inline std::string poolerName(const api::ScalableApp& app) {
     return app.name + "-pooler";
 }
 
+// The headless Service by which its pods find each other.
+inline std::string poolerPeersName(const api::ScalableApp& app) {
+    return poolerName(app) + "-peers";
+}
+
 inline std::string poolerSelector(const api::ScalableApp& app) {
     return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + "=" + kPoolerTier;
 }

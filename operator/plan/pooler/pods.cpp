@@ -26,6 +26,7 @@ Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             {"readHost", hostOf(app, databaseReadName(app))},
             // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
             {"secondHost", hostOf(app, writeNameOf(app, 1))},
+            {"peersHost", hostOf(app, poolerPeersName(app))},
             {"tlsNames", tlsNamesOf(app, poolerName(app))}};
 }
 

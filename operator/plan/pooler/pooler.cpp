@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
@@ -21,6 +22,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kCondition = "PoolerReady";
+constexpr const char* kPurposeAnnotation = "scalableapp.dev/password-purpose";
 
 bool wanted(const ScalableApp& app) {
     return app.database && app.database->pooler;
@@ -54,15 +56,33 @@ Json serviceOf(const ScalableApp& app) {
     return out;
 }
 
+// A pod that is terminating still has queries to cancel.
+Json peersServiceOf(const ScalableApp& app) {
+    Json out = childOf(app, "v1", "Service", poolerPeersName(app), kPoolerTier);
+    out["spec"] = serviceOf(app)["spec"];
+    out["spec"].update({{"clusterIP", "None"}, {"publishNotReadyAddresses", true}});
+    return out;
+}
+
+// A pooler that is added after `rotate` must not accept the database's first password. The poolers
+// of earlier releases have that one, and a deleted Secret has to come back as it was.
+std::string passwordPurpose(const Json* running) {
+    return running == nullptr || annotationOf(*running, kPurposeAnnotation) == kPoolerTier
+               ? kPoolerTier
+               : kDatabaseTier;
+}
+
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     const auto& pooler = *app.database->pooler;
     const auto name = poolerName(app);
+    const auto purpose = passwordPurpose(findChild(observed, "Deployment", name));
     TierIntents out;
     if (writesHere(app) && secretMayBeMissing(observed, "Deployment", name, name)) {
         out.secrets.push_back(loginSecret(app, {.secret = name,
                                                 .tier = kPoolerTier,
                                                 .host = hostOf(app, name),
                                                 .readHost = hostOf(app, name),
+                                                .purpose = purpose,
                                                 .readDatabase = "app_ro"}));
     }
     auto deployment = poolerDeployment(app, pooler, observed);
@@ -71,12 +91,13 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     if (out.problem) {
         return out;
     }
+    (*deployment)["metadata"]["annotations"][kPurposeAnnotation] = purpose;
     Opening members{.ports = {kPatroniPort}, .from = podsWith(selectorFor(app, kDatabaseTier))};
     if (app.database->sharding) {
         members.from.push_back(podsWith(selectorFor(app, kShardingTier)).front());
     }
     out.objects = {
-        serviceOf(app),
+        serviceOf(app), peersServiceOf(app),
         closedTo(
             app, name, kPoolerTier,
             {.application = {kPostgresPort}, .operator_ = {kPatroniPort}, .further = {members}},

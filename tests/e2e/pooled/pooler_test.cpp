@@ -78,6 +78,23 @@ TEST_F(Pooler, HidesASwitchoverAndADeletedPrimary) {
     ASSERT_NO_FATAL_FAILURE(expectNoError("the primary's deletion"));
 }
 
+TEST_F(Pooler, ItsPodsKnowEachOtherAndRunCanBypassThem) {
+    ASSERT_NO_FATAL_FAILURE(useSharedApplication("pooled", pooledShop()));
+    for (const auto& pod : readyPods("shop", "pooler")) {
+        EXPECT_TRUE(eventually(45s, "it forwards cancellations to the other pod", [&] {
+            return kubectl({"exec", base::textAt(pod, "/metadata/name"), "--",
+                            "/patroni/bin/python3", "-c",
+                            "print(open('/tmp/scalableapp/pgbouncer.ini').read().split('[peers]')"
+                            "[1].count('host='))"})
+                       .out == "1\n";
+        }));
+    }
+    EXPECT_THAT(plugin({"run", "shop", "--", "/usr/bin/shop", "--help"}).err,
+                HasSubstr("use --direct"));
+    EXPECT_THAT(plugin({"run", "shop", "--direct", "--", "/usr/bin/shop", "--help"}).err,
+                testing::Not(HasSubstr("use --direct")));
+}
+
 TEST_F(Pooler, HidesTenSwitchoversARolloutAndARestart) {
     apply(app("500Mi"));
     ASSERT_TRUE(becomesReady("shop", 240s));

@@ -47,7 +47,7 @@ TEST(Pooler, ARunningApplicationChangesOverOnceOneIsReadyAndKeepsItUntilItHasLef
     }
 
     const auto without = app(R"({"replicas": 0})");
-    EXPECT_EQ(plan::planApp(without, seen).removals.size(), 4U);
+    EXPECT_EQ(plan::planApp(without, seen).removals.size(), 5U);
     seen.children.push_back(*base::parseJson(R"({"kind": "Pod", "metadata": {"name": "old"},
         "spec": {"containers": [{"env": [{"valueFrom": {"secretKeyRef": {"name": "shop-pooler"}}}]}]}})"));
     EXPECT_EQ(plan::planApp(without, seen).removals.size(), 0U);
@@ -72,6 +72,25 @@ TEST(Pooler, ANewBundleDoesNotRestartIt) {
               (*find(seen, "Deployment", "shop-pooler"))["spec"]["template"]);
     EXPECT_THAT(conditionOf(plan, "RestartPending", "message"),
                 testing::HasSubstr("--tier pooler"));
+}
+
+TEST(Pooler, ANewOneHasAPasswordOfItsOwnAndAnOldOneKeepsThatOfTheDatabase) {
+    const auto shop = app(R"({"replicas": 0, "pooler": {}})");
+    auto password = [&](const plan::Observed& seen) {
+        for (const auto& secret : plan::planApp(shop, seen).secrets) {
+            if (base::textAt(secret.object, "/metadata/name") == "shop-pooler") {
+                return base::textAt(secret.object, "/stringData/password");
+            }
+        }
+        return std::string();
+    };
+    EXPECT_EQ(password({}), "${password:pooler}");
+    auto seen = running(shop, {{"leader"}});
+    (*find(seen, "Pod", podName(0)))["events"] =
+        Json::array({{{"message", R"(secret "shop-pooler" not found)"}}});
+    EXPECT_EQ(password(seen), "${password:pooler}");
+    (*find(seen, "Deployment", "shop-pooler"))["metadata"].erase("annotations");
+    EXPECT_EQ(password(seen), "${password:database}");
 }
 
 }  // namespace

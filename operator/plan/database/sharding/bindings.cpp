@@ -21,19 +21,42 @@ std::string variableOf(const std::string& name, const std::string& part) {
 
 std::string urlOf(const ScalableApp& app, const std::string& service, const std::string& database,
                   const std::string& owner) {
-    const std::string user = owner.empty() ? "$(" + variableOf("shard", "USERNAME") + ")" : owner;
-    return "postgresql://" + user + ":$(" +
-           variableOf(owner.empty() ? "shard" : owner, "PASSWORD") + ")@" + hostOf(app, service) +
-           ":" + std::to_string(kPostgresPort) + "/" + database;
+    // The pooler and the database each have a password of their own.
+    const std::string login = service == poolerName(app) ? "shard" : "direct";
+    const std::string user = owner.empty() ? "$(" + variableOf(login, "USERNAME") + ")" : owner;
+    return "postgresql://" + user + ":$(" + variableOf(owner.empty() ? login : owner, "PASSWORD") +
+           ")@" + hostOf(app, service) + ":" + std::to_string(kPostgresPort) + "/" + database;
 }
 
 std::string writeNameOf(const ScalableApp& app, int64_t cluster) {
     return databaseWriteName(forCluster(app, cluster));
 }
 
-std::string directUrlOf(const ScalableApp& app, const Shard& shard) {
-    return urlOf(app, writeNameOf(app, shard.cluster.value_or(0)), shard.inApp ? "app" : shard.name,
-                 isShard(shard.name) ? "" : shard.name);
+void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,
+                   std::vector<api::EnvVar>& out) {
+    if (!app.database || !app.database->sharding) {
+        return;
+    }
+    auto set = [&](const std::string& name) -> api::EnvVar& {
+        std::erase_if(out, [&](const api::EnvVar& one) { return one.name == name; });
+        out.emplace_back().name = name;
+        return out.back();
+    };
+    set(variableOf("direct", "USERNAME")).secretKeyRef = {databaseBindingName(app), "username"};
+    set(variableOf("direct", "PASSWORD")).secretKeyRef = {databaseBindingName(app), "password"};
+    for (const auto& one : shardMapOf(app.lastStatus)) {
+        auto url = [&] {
+            return urlOf(app, writeNameOf(app, one.cluster.value_or(0)),
+                         one.inApp ? "app" : one.name, isShard(one.name) ? "" : one.name);
+        };
+        if (shard && one.name == shardName(*shard)) {
+            set("DATABASE_URL").value = url();
+            set("DATABASE_DIRECT_URL").value = url();
+            set("DATABASE_SHARD").value = std::to_string(*shard);
+        } else if (isShard(one.name) ? withEveryShard : isRouted(app, one.name)) {
+            set(variableOf(one.name, "URL")).value = url();
+        }
+    }
 }
 
 bool shardsAreBound(const ScalableApp& app) {

@@ -7,6 +7,8 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,8 +28,10 @@ std::string urlOf(const api::ScalableApp& app, const std::string& service,
 // The Service that leads to the primary of a cluster.
 std::string writeNameOf(const api::ScalableApp& app, int64_t cluster);
 
-// Without the pooler, so it changes when the shard moves.
-std::string directUrlOf(const api::ScalableApp& app, const Shard& shard);
+// Adds the addresses that bypass the pooler, which change when a shard moves. `shard`: the one that
+// DATABASE_URL leads to, instead of `app`. `withEveryShard`: as DATABASE_SHARD_0_URL and so on.
+void addDirectUrls(const api::ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,
+                   std::vector<api::EnvVar>& out);
 
 // A running application gets the variables only when every pooler has the names.
 bool shardsAreBound(const api::ScalableApp& app);

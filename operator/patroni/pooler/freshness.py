@@ -1,0 +1,90 @@
+"""Replaces server connections that have outdated state: prepared statements from before a change of the schema, and the settings
+that a role or database had. PgBouncer would hand those to new clients for as long as the connection lives.
+
+PostgreSQL announces neither change, so this polls its catalog. It does that through PgBouncer, which costs no further connection."""
+import collections
+import concurrent.futures
+import logging
+import time
+from typing import Any
+
+import logins
+import paths
+from pooler import jdbc, pgbouncer
+
+POLL_SECONDS = 1
+ANSWER_SECONDS = 2
+REPEAT_AFTER_SECONDS = 5  # for standbys, of which a poll sees only one
+
+SETTINGS = """SELECT (SELECT sum(hashtext(concat(setdatabase, ' ', setrole, setconfig))) FROM pg_db_role_setting),
+                     (SELECT reset_val FROM pg_settings WHERE name = 'TimeZone')"""
+# What decides the columns of a result.
+SCHEMA = """SELECT sum(hash) FROM (
+    SELECT hashtext(concat(c.oid, ' ', attnum, attname, atttypid, ' ', atttypmod, ' ', attcollation))
+    FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
+    WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'f', 'c') AND relpersistence <> 't'
+    UNION ALL SELECT hashtext(concat(oid, proargnames)) FROM pg_proc WHERE oid >= 16384) AS parts (hash)"""
+
+logger = logging.getLogger("pooler")
+
+
+def ask(database: str, query: str) -> Any:
+    return pgbouncer.first_row(query, ANSWER_SECONDS, host=paths.WORK, user=logins.OWNER, dbname=database)
+
+
+class Freshness:
+    def __init__(self) -> None:
+        self._settings: dict[str, Any] = {}  # the last answers, by database
+        self._schemas: dict[str, Any] = {}
+        self._repeat_at: dict[str, float] = {}
+        self._jdbc = jdbc.Clients(ask)
+
+    def _settings_changed(self, database: str) -> bool:
+        before = self._settings.get(database)
+        self._settings[database] = ask(database, SETTINGS) or before
+        return bool(self._settings[database] != before)
+
+    def _schema_changed(self, database: str, has_jdbc_clients: bool) -> bool:
+        """Also at the first look, because a statement may have been prepared just before a change."""
+        if has_jdbc_clients:
+            self._jdbc.observe(database)
+        before = self._schemas.get(database)
+        self._schemas[database] = ask(database, SCHEMA) or before
+        return bool(self._schemas[database] != before)
+
+    def poll(self, pool: concurrent.futures.Executor) -> None:
+        servers = [server for server in pgbouncer.show("SERVERS") if server["state"] in ("active", "idle", "used")]
+        by_address = collections.defaultdict(set)
+        for server in servers:
+            by_address[server["addr"]].add(server["database"])
+        # The settings of all databases are in one catalog.
+        settings = {address: pool.submit(self._settings_changed, min(names)) for address, names in by_address.items()}
+        of_jdbc = {client["database"] for client in jdbc.clients()}
+        prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
+        schemas = {pool.submit(self._schema_changed, name, name in of_jdbc): name for name in prepared}
+        for future in concurrent.futures.as_completed(schemas):
+            if future.result():
+                self._reconnect(schemas[future])
+                self._jdbc.note_change(schemas[future])
+        for address, future in settings.items():
+            for name in by_address[address] if future.result() else ():
+                self._reconnect(name)
+        for name in [name for name, moment in self._repeat_at.items() if moment <= time.monotonic()]:
+            del self._repeat_at[name]
+            self._reconnect(name, is_repetition=True)
+        self._jdbc.disconnect_outdated()
+
+    def _reconnect(self, database: str, is_repetition: bool = False) -> None:
+        if not pgbouncer.reconnect(database, ANSWER_SECONDS):
+            self._repeat_at[database] = time.monotonic()
+        elif database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
+            self._repeat_at[database] = time.monotonic() + REPEAT_AFTER_SECONDS
+
+    def follow(self) -> None:
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            while True:
+                time.sleep(POLL_SECONDS)
+                try:
+                    self.poll(pool)
+                except Exception:
+                    logger.exception("cannot look for changes of the schema")

@@ -1,0 +1,36 @@
+"""The other pooler pods. A client cancels a query by a new connection, which the Service may give to any pod. The key of each
+connection has the ID of its PgBouncer, so the others can pass the request on."""
+import contextlib
+import functools
+import socket
+import time
+import zlib
+from collections.abc import Callable
+
+import paths
+
+HIGHEST_ID = 16383
+POLL_SECONDS = 5
+
+
+@functools.cache
+def own_address() -> str:
+    if paths.LISTEN == "0.0.0.0":
+        with contextlib.suppress(OSError):  # the kubelet writes it into /etc/hosts
+            return socket.gethostbyname(socket.gethostname())
+    return paths.LISTEN
+
+
+def id_of(address: str) -> int:
+    """Pods have no numbers, and each has to know the others' IDs. One pair in 16,383 collides, and loses some cancellations."""
+    return zlib.crc32(address.encode()) % HIGHEST_ID + 1
+
+
+def follow(host: str, on_answer: Callable[[list[str]], None]) -> None:
+    """host: the headless Service."""
+    while True:
+        with contextlib.suppress(OSError, ValueError):  # the last answer stays in force
+            by_id = {id_of(address): address for address in sorted(socket.gethostbyname_ex(host)[2])}
+            by_id.pop(id_of(own_address()), None)
+            on_answer(list(by_id.values()))
+        time.sleep(POLL_SECONDS)
