@@ -46,7 +46,8 @@ int ask(const Globals& globals, const ImportFlags& flags, const std::string& kin
         if (auto why = whyNoImportRequest(app.json, kind); !why.empty()) {
             return complain(why, kFailed);
         }
-        const auto request = kind + " " + base::formatTime(base::systemClock().wall());
+        const auto request = kind + " " + base::formatTime(base::systemClock().wall()) +
+                             (flags.acceptLoss ? " accept-loss" : "");
         const kube::ObjectKey members{app.key.namespace_, app.key.name + "-pg"};
         const Json patch{{"metadata", {{"annotations", {{plan::kImportRequest, request}}}}}};
         auto asked = app.client.patch(*reconcile::childType("apps/v1", "StatefulSet"), members,

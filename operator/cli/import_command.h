@@ -15,6 +15,7 @@ namespace cli {
 struct ImportFlags {
     std::string name;
     int64_t timeoutSeconds = 300;
+    bool acceptLoss = false;
 };
 
 // Empty if the application can take a request of this kind now.

@@ -6,6 +6,7 @@ import glob
 import os
 import shutil
 import sys
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -15,6 +16,7 @@ COMPLETE = "complete"
 CHANGING = ".changing"  # a file that exists while the directory is inconsistent
 DISCARDED = ".discarded"  # an inconsistent directory, kept until there is a primary to copy
 UNKNOWN = ".incomplete"  # a directory that no member of this cluster made
+PREVIOUS = ".previous"  # a consistent directory, kept while a newer one is copied
 CONTROL_FILE_BYTES = 8192
 
 
@@ -57,15 +59,42 @@ def set_aside(data: str, suffix: str, why: str = "is incomplete") -> None:
     print(f"{data} {why}: moved it to {data}{suffix}", flush=True)
 
 
+def size_of(folder: str) -> int:
+    return sum(os.lstat(os.path.join(parent, name)).st_size for parent, _, names in os.walk(folder) for name in names)
+
+
+def restore_previous(data: str) -> None:
+    """If its replacement did not arrive."""
+    if os.path.isdir(data + PREVIOUS):
+        if system_identifier(data) and not os.path.exists(data + CHANGING):
+            shutil.rmtree(data + PREVIOUS)
+        else:
+            shutil.rmtree(data, ignore_errors=True)
+            os.rename(data + PREVIOUS, data)
+            remove_marker(data + CHANGING)
+
+
+@contextlib.contextmanager
+def replaced(data: str) -> Iterator[None]:
+    """Keeps a stopped server's data until the block has copied other data, if there is room: that source may be lost meanwhile."""
+    if system_identifier(data) and shutil.disk_usage(data).free > size_of(data) * 1.5:
+        set_aside(data, PREVIOUS, "is being replaced")
+    try:
+        yield
+    finally:
+        restore_previous(data)
+
+
 def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
     """Leaves a consistent data directory or none. cluster_identifier returns the system identifier that Patroni recorded at the
     end of the bootstrap: empty during the bootstrap, None before it."""
+    restore_previous(data)
     if os.path.isdir(data) and os.listdir(data):
         identifier = None if os.path.exists(data + CHANGING) else system_identifier(data)
         if identifier is None or not os.path.exists(os.path.join(data, COMPLETE)):
             recorded = cluster_identifier()
             if recorded is None:
-                set_aside(data, UNKNOWN)
+                set_aside(data, f"{UNKNOWN}-{time.time_ns()}" if os.path.exists(data + UNKNOWN) else UNKNOWN)
             elif recorded == identifier and not os.path.exists(os.path.join(data, "backup_label")):
                 create_marker(os.path.join(data, COMPLETE))  # a power loss took only the marker
             else:

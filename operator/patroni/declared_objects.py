@@ -5,6 +5,7 @@ from typing import Any
 import psycopg2
 
 import sql
+from mover import Problem, access, catalog, source
 from shards import records
 
 APPLICATION = "app"  # its database and its role
@@ -22,7 +23,8 @@ def extensions_of(wanted: dict[str, Any]) -> dict[str, list[str]]:
 
 def local_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, list[str]]:
     """By database, for those that serve on this cluster. Shards have the extensions of `app`."""
-    serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0")]
+    serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0 AND "
+                                                  "has_database_privilege(datdba, oid, 'CONNECT')")]
     of_shards = {name: wanted["extensions"] for name in serving if wanted["extensions"] and re.fullmatch(r"shard_\d+", name)}
     return {**{name: extensions for name, extensions in extensions_of(wanted).items() if name in serving or name == APPLICATION},
             **of_shards}
@@ -50,11 +52,11 @@ def check_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, Any] | No
     return None
 
 
-def grant(cursor: Any, role: str, access: str) -> None:
+def grant(cursor: Any, role: str, level: str) -> None:
     """On what the application's role owns now, and on what it creates later. One transaction, so a reader never lacks a right."""
-    cursor.execute("BEGIN")
+    sql.run(cursor, "BEGIN; SET LOCAL ROLE {}", APPLICATION)
     defaults = "ALTER DEFAULT PRIVILEGES FOR ROLE {} "
-    for kind, rights in (("TABLES", TABLE_RIGHTS[access]), ("SEQUENCES", SEQUENCE_RIGHTS[access]), ("SCHEMAS", "USAGE")):
+    for kind, rights in (("TABLES", TABLE_RIGHTS[level]), ("SEQUENCES", SEQUENCE_RIGHTS[level]), ("SCHEMAS", "USAGE")):
         sql.run(cursor, defaults + f"REVOKE ALL ON {kind} FROM {{}}", APPLICATION, role)
         sql.run(cursor, defaults + f"GRANT {rights} ON {kind} TO {{}}", APPLICATION, role)
     for schema, in sql.rows(cursor, "SELECT nspname FROM pg_namespace WHERE nspowner = %s::regrole AND nspname !~ '^pg_'", APPLICATION):
@@ -62,17 +64,17 @@ def grant(cursor: Any, role: str, access: str) -> None:
     for schema, name, kind in sql.rows(cursor, "SELECT nspname, relname, relkind FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace "
                                                "WHERE relowner = %s::regrole AND relkind IN ('r', 'p', 'v', 'm', 'f', 'S') "
                                                "AND relpersistence <> 't'", APPLICATION):
-        rights = (SEQUENCE_RIGHTS if kind == "S" else TABLE_RIGHTS)[access]
+        rights = (SEQUENCE_RIGHTS if kind == "S" else TABLE_RIGHTS)[level]
         sql.run(cursor, "REVOKE ALL ON {}.{} FROM {}", schema, name, role)
         sql.run(cursor, f"GRANT {rights} ON {{}}.{{}} TO {{}}", schema, name, role)
     cursor.execute("COMMIT")
 
 
-def has_access(cursor: Any, role: str, access: str) -> bool:
+def has_access(cursor: Any, role: str, level: str) -> bool:
     """The default privileges show what was granted, and are gone if the database was recreated."""
     rights = sql.rows(cursor, "SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = %s::regrole "
                               "AND defaclobjtype = 'r' AND defaclnamespace = 0 AND grantee = quote_ident(%s)::regrole", APPLICATION, role)
-    return {right for right, in rights} == set(TABLE_RIGHTS[access].split(", "))
+    return {right for right, in rights} == set(TABLE_RIGHTS[level].split(", "))
 
 
 def create_roles_and_databases(cursor: Any, wanted: dict[str, Any]) -> None:
@@ -110,11 +112,13 @@ def ensure(wanted: dict[str, Any]) -> dict[str, Any]:
             with sql.superuser(subject) as cursor:
                 for role in wanted["roles"] if subject == APPLICATION else ():
                     if not has_access(cursor, role["name"], role["access"]):
-                        grant(cursor, role["name"], role["access"])
+                        with access.local(APPLICATION, APPLICATION).connect() as as_owner:
+                            grant(as_owner, role["name"], role["access"])
                 present = {name for name, in sql.rows(cursor, "SELECT extname FROM pg_extension")}
-                cursor.execute("SET search_path = public")  # where an extension without a schema of its own goes
                 for subject in (name for name in extensions if name not in present):
-                    sql.run(cursor, "CREATE EXTENSION IF NOT EXISTS {} CASCADE", subject)
-    except psycopg2.Error as error:
-        return problem("CannotCreate", subject, error.diag.message_primary or str(error).strip().split("\n")[0])
+                    catalog.check_event_functions(cursor)
+                    # Into `public`, unless it has a schema of its own.
+                    sql.run(cursor, "BEGIN; SET LOCAL search_path = public; CREATE EXTENSION IF NOT EXISTS {} CASCADE; COMMIT", subject)
+    except (Problem, psycopg2.Error) as error:
+        return problem("CannotCreate", subject, source.text_of(error))
     return {"needPassword": lacking} if lacking else {}

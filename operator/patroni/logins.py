@@ -20,7 +20,9 @@ import sql
 
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
-EVERY_SECONDS = 10
+MOVER = "scalableapp-mover"
+EVERY_SECONDS = 3
+MOST_ITERATIONS = 65536  # PostgreSQL uses 4,096, but a user may store any verifier as their own
 
 logger = logging.getLogger(__name__)
 
@@ -45,33 +47,51 @@ def poolers_password() -> str:
     return paths.secret("regions", "pooler") or hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
 
 
+def movers_password() -> str:
+    """Of all its logins (mover/access.py). Only members have the variable, and all clusters have the same."""
+    return hmac.new(os.environ["REPLICATION_PASSWORD"].encode(), MOVER.encode(), "sha256").hexdigest()
+
+
 def report_applied(binding: Binding) -> None:
     """`kubectl scalableapp rotate` waits for this file."""
     paths.write_private("logins-applied", binding.step + "\n")
 
 
-@functools.lru_cache(maxsize=16)
+@functools.lru_cache(maxsize=256)
 def matches(verifier: str | None, password: str) -> bool:
     """Compares with a SCRAM verifier (RFC 5802), which needs no login attempt and also works on a standby."""
-    found = re.fullmatch(r"SCRAM-SHA-256\$(\d+):(.+)\$(.+):.+", verifier or "")
-    if not found:
+    found = re.fullmatch(r"SCRAM-SHA-256\$([0-9]{1,5}):(.{1,128})\$(.{1,128}):.+", verifier or "")
+    if not found or not 0 < int(found[1]) <= MOST_ITERATIONS:
         return False
-    salted = hashlib.pbkdf2_hmac("sha256", password.encode(errors="surrogateescape"), base64.b64decode(found[2]), int(found[1]))
-    return hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest() == base64.b64decode(found[3])
+    try:
+        salt, stored = base64.b64decode(found[2]), base64.b64decode(found[3])
+    except ValueError:
+        return False
+    salted = hashlib.pbkdf2_hmac("sha256", password.encode(errors="surrogateescape"), salt, int(found[1]))
+    return hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest() == stored
 
 
-def copy_settings(cursor: Any, user: str) -> None:
+def copy_settings(cursor: Any, user: str, owner: str = OWNER) -> None:
     """Those of a role are not inherited. In the catalog, because ALTER ROLE would quote a list again."""
     def settings_of(role: str) -> dict[int, list[str]]:
-        return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = %s::regrole", role))
+        return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole",
+                             role))
 
-    wanted = settings_of(OWNER)
-    wanted[0] = [*wanted.get(0, ()), "role=" + OWNER]  # 0: in every database
+    wanted = settings_of(owner)
+    wanted[0] = [*wanted.get(0, ()), "role=" + owner]  # 0: in every database
     if settings_of(user) != wanted:
-        cursor.execute("BEGIN; DELETE FROM pg_db_role_setting WHERE setrole = %s::regrole", (user,))
+        cursor.execute("BEGIN; DELETE FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole", (user,))
         for database, settings in wanted.items():
-            cursor.execute("INSERT INTO pg_db_role_setting VALUES (%s, %s::regrole, %s)", (database, user, settings))
+            cursor.execute("INSERT INTO pg_db_role_setting VALUES (%s, quote_ident(%s)::regrole, %s)", (database, user, settings))
         cursor.execute("COMMIT")
+
+
+def keep_movers_passwords(cursor: Any) -> None:
+    """The application's code runs in those sessions, and could give itself a login that outlives a rotation."""
+    for user, verifier in sql.rows(cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE NOT rolsuper AND "
+                                           "shobj_description(oid, 'pg_authid') = %s", MOVER):
+        if not matches(verifier, movers_password()):
+            sql.set_password(cursor, user, movers_password())
 
 
 def hand_over_objects(cursor: Any, user: str) -> None:
@@ -96,6 +116,8 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
         former = [user for user in (OWNER, SECOND) if binding.user in ours and user not in ours and verifiers.get(user)]
         if not is_primary:
             return not wrong and not former
+        sql.reserve_public_schema(cursor)
+        keep_movers_passwords(cursor)
         for user in aliases:
             if user not in verifiers:
                 sql.run(cursor, "CREATE ROLE {} IN ROLE {}", user, OWNER)

@@ -98,6 +98,7 @@ def prepare(file):
     import duties
     import image_support
     import logins
+    import server_log
     from backup import restore
     from pooler import member as poolers
     from patroni.api import RestApiHandler
@@ -142,6 +143,7 @@ def prepare(file):
     own_duties.install(Ha, RestApiHandler)
     checks = agent.install(Ha, RestApiHandler)
     publish_tags(Ha, volume, tags, checks, own_duties, join_regions(volume, data, checks))
+    server_log.install()
 
 
 if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again

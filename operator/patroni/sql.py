@@ -33,6 +33,27 @@ def run(cursor: Any, command: str, *names: str) -> None:
     cursor.execute(sql.SQL(command).format(*map(sql.Identifier, names)))
 
 
+def has_own_table(cursor: Any, name: str) -> bool:
+    """In the database `postgres`, where PostgreSQL 14 lets every user create one first, with a trigger."""
+    return bool(rows(cursor, "SELECT FROM pg_class JOIN pg_roles r ON r.oid = relowner WHERE pg_class.oid = to_regclass(%s) AND rolsuper",
+                     "public." + name))
+
+
+def reserve_public_schema(cursor: Any) -> None:
+    """Of the database `postgres`, which has the bundle's records. Needs a primary."""
+    if rows(cursor, "SELECT has_schema_privilege('public', 'public', 'CREATE')")[0][0]:
+        cursor.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC")
+    for name, oid in rows(cursor, "SELECT relname, c.oid FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE NOT rolsuper AND "
+                                  "relnamespace = 'public'::regnamespace AND relname ~ '^scalableapp_'"):
+        run(cursor, "ALTER TABLE public.{} RENAME TO {}", name, f"untrusted_{oid}")
+
+
+def untrusted_event_triggers(cursor: Any) -> list[str]:
+    """Their functions run in a superuser's DDL, and a lesser user can replace them. An import by an earlier release left such ones."""
+    return [name for name, in rows(cursor, "SELECT evtfoid::regprocedure::text FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid "
+                                           "JOIN pg_roles r ON r.oid = proowner WHERE evtenabled <> 'D' AND NOT rolsuper ORDER BY 1")]
+
+
 def set_password(cursor: Any, role: str, password: str) -> None:
     """Sends only the SCRAM verifier, so the password reaches no log."""
     verifier = extensions.encrypt_password(password, role, cursor.connection, "scram-sha-256")

@@ -1,9 +1,11 @@
 """An import between two real servers, by a login that is no superuser. Each step runs in a new process, as after a failover."""
+import os
+import shutil
 import subprocess
 import unittest
 from typing import Any
 
-from lab import HOSTS, Lab, Pod, eventually
+from lab import HOSTS, USER, Lab, Pod, eventually
 
 URI = "postgresql://shop:p%3Aw%5Cd@source/shop"
 FOLLOW = """
@@ -21,16 +23,19 @@ SCHEMA = ('CREATE SCHEMA "a b"', 'CREATE TABLE "a b"."{0}%s" (id serial PRIMARY 
           "INSERT INTO log VALUES (1)", "CREATE MATERIALIZED VIEW days AS SELECT count(*) FROM log")
 
 
-class Import(Lab):
+class ImportLab(Lab):
     def setUp(self) -> None:
         super().setUp()
         self.source, self.target = Pod(self, "source", HOSTS["source"]), Pod(self, "pg", HOSTS["pg"])
-        self.source.create_database("wal_level=logical")
+        self.create_source()
         self.target.create_database("wal_retrieve_retry_interval=200ms", "wal_receiver_status_interval=1s")
-        self.source.sql("CREATE ROLE shop LOGIN REPLICATION PASSWORD 'p:w\\d'", "CREATE DATABASE shop OWNER shop")
         self.at_source("CREATE EXTENSION citext", "CREATE EXTENSION pg_buffercache", user="postgres")
         self.at_source(*SCHEMA)
         self.target.mount("import", {"uri": "\ufeff" + URI + "\r\n"})
+
+    def create_source(self) -> None:
+        self.source.create_database("wal_level=logical")
+        self.source.sql("CREATE ROLE shop LOGIN REPLICATION PASSWORD 'p:w\\d'", "CREATE DATABASE shop OWNER shop")
 
     def at_source(self, *commands: str, user: str = "shop") -> str:
         return self.source.sql(*commands, database="shop", user=user)
@@ -44,6 +49,8 @@ class Import(Lab):
     def leftovers(self) -> str:
         return self.source.sql("SELECT count(*) FROM pg_replication_slots") + self.target.sql("SELECT count(*) FROM pg_subscription")
 
+
+class Import(ImportLab):
     def test_no_acknowledged_write_is_lost(self) -> None:
         self.until_following()
         self.at_source("CREATE TABLE later (n int PRIMARY KEY)", "INSERT INTO later VALUES (7)")
@@ -79,7 +86,7 @@ class Import(Lab):
         eventually("it blocks the row", lambda: self.target.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
         self.at_source("INSERT INTO log VALUES (2)")
         self.assertIn("did not catch up", self.follow("Cutover 3", how="impatient")["refusal"])
-        self.assertIsNotNone(other.poll())
+        self.assertIsNone(other.poll())  # the source was not closed for it
         self.target.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
 
         self.assertEqual(self.follow("CancelImport 4")["step"], "Cancelled")
@@ -89,7 +96,7 @@ class Import(Lab):
 
     def test_what_cannot_be_replicated_is_named_before_anything_is_touched(self) -> None:
         for commands, undo, words in (
-                ("CREATE TABLE notes (n int)", "DROP TABLE notes", "without a primary key, updates of public.notes"),
+                ("SET ROLE shop; CREATE TABLE notes (n int)", "DROP TABLE notes", "without a primary key, updates of public.notes"),
                 ("ALTER TABLE orders SET UNLOGGED", "ALTER TABLE orders SET LOGGED", "SET LOGGED for public.orders"),
                 ("ALTER TABLE orders FORCE ROW LEVEL SECURITY", "ALTER TABLE orders NO FORCE ROW LEVEL SECURITY", "would hide rows"),
                 ("ALTER TABLE orders OWNER TO app", "ALTER TABLE orders OWNER TO shop", "does not own public.orders"),
@@ -108,6 +115,71 @@ class Import(Lab):
         self.assertIn("already has public.precious", self.follow()["problem"])
         self.assertEqual(self.follow("CancelImport 1")["step"], "Cancelled")
         self.assertEqual(self.target.sql("SELECT count(*) FROM precious") + self.leftovers(), "000")
+
+
+class Guards(ImportLab):
+    def recreate_source(self, *commands: str) -> None:
+        self.source.stop_postgres()
+        shutil.rmtree(self.source.data)
+        self.create_source()
+        if commands:
+            self.at_source(*commands)
+
+    def test_the_copy_outlives_its_source(self) -> None:
+        self.until_following()
+        self.at_source("INSERT INTO orders SELECT FROM generate_series(1, 5)")
+        eventually("the rows arrive", lambda: self.target.sql("SELECT count(*) FROM orders") == "5")
+        self.recreate_source()
+        self.assertIn("so the copy stays", self.follow()["problem"])
+        self.source.stop_postgres()
+        self.assertIn("the copy may be the only one", self.follow("CancelImport 1")["refusal"])
+        self.assertIn("use the copy with --accept-loss", self.follow("Cutover 2")["refusal"])
+        tag = self.follow("Cutover 3 accept-loss")
+        self.assertEqual((tag["step"], tag["sourceLost"]), ("Done", True))
+        self.assertEqual(self.target.sql("INSERT INTO orders DEFAULT VALUES RETURNING id", "SELECT count(*) FROM pg_subscription"), "6\n0")
+
+    def test_the_copy_is_kept_when_the_source_returns_with_older_data(self) -> None:
+        self.until_following()
+        self.recreate_source("CREATE TABLE orders (id bigint PRIMARY KEY)")
+        self.follow()
+        kept = self.until_following()["warning"].split("the database ")[1].split(":")[0]
+        self.assertEqual(self.target.sql("TABLE log", database=kept), "1")
+
+    def test_the_check_tries_the_copy(self) -> None:
+        for commands, words, remedy in (
+                ("CREATE TABLE events (body json)", "updates of public.events cannot be replicated without a key",
+                 "ALTER TABLE events ADD id serial PRIMARY KEY"),
+                ("ALTER TABLE log ADD CONSTRAINT late CHECK (day > 5) NOT VALID", 'violates check constraint "late"',
+                 "ALTER TABLE log DROP CONSTRAINT late")):
+            self.at_source(commands)
+            tag = self.follow()
+            self.assertIn(words, tag["problem"])
+            self.assertEqual((tag["step"], self.leftovers()), ("Checking", "00"))
+            self.at_source(remedy)
+        self.until_following()
+
+    def test_a_failing_replication_is_named_and_closes_no_source(self) -> None:
+        self.until_following()
+        self.target.sql("INSERT INTO log VALUES (31337)")
+        self.at_source("INSERT INTO log VALUES (31337)")
+        client = self.source.session(URI, "SELECT;")
+        eventually("it fails", lambda: self.target.sql("SELECT apply_error_count > 0 FROM pg_stat_subscription_stats") == "t")
+        refusal = self.follow("Cutover 1", how="impatient")["refusal"]
+        self.assertRegex(refusal, "the replication of public.log_1 fails: .*(unique constraint|conflict)")
+        self.assertNotIn("31337", refusal)
+        self.assertEqual(client.communicate(b"SELECT 'still connected';\n")[0], b"still connected\n")
+
+    def test_a_certificate_that_does_not_fit_is_refused(self) -> None:
+        key, certificate = self.self_signed("source")
+        self.source.stop_postgres()
+        path = self.source.write("server.pem", key + certificate)
+        shutil.chown(path, USER)
+        os.chmod(path, 0o600)
+        self.source.start_postgres("wal_level=logical", "ssl=on", "ssl_cert_file=" + path, "ssl_key_file=" + path)
+        self.target.mount("import", {"ca.crt": self.self_signed("source")[1]})
+        self.assertIn("certificate verify failed", self.follow()["problem"])
+        self.target.mount("import", {"ca.crt": certificate})
+        self.until_following()
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ from lab import HOSTS, Lab, Pod, eventually, get
 
 NAMES = ["pg", "pg-s1", "pg-s2"]
 POOLERS = ["pooler", "pooler-2"]
-SERVER = ("wal_level=logical", "wal_retrieve_retry_interval=200ms", "wal_receiver_status_interval=1s", "log_min_messages=fatal",
+SERVER = ("wal_level=logical", "wal_retrieve_retry_interval=200ms", "wal_receiver_status_interval=1s", "wal_sender_timeout=5s",
           "shared_buffers=32MB")
 SCHEMA = ("CREATE TABLE customers (id bigserial PRIMARY KEY, orders int NOT NULL DEFAULT 0)",
           "CREATE TABLE orders (id bigserial PRIMARY KEY, customer_id bigint NOT NULL REFERENCES customers, token text NOT NULL)",
@@ -24,27 +24,28 @@ TABLES = [{"name": "customers", "key": "id"}, {"name": "orders", "key": "custome
 
 
 class ShardLab(Lab):
-    shards = 6
+    shards, cluster_count, pooler_count = 6, 3, 2
 
     def setUp(self) -> None:
         super().setUp()
         for name in ("mover_stand_in.py", "shard_ledger.py"):
             shutil.copy(os.path.join(os.path.dirname(__file__), name), self.folder)
-        self.clusters = [Pod(self, name, HOSTS[name]) for name in NAMES]
+        self.clusters = [Pod(self, name, HOSTS[name]) for name in NAMES[:self.cluster_count]]
         self.first = self.clusters[0]
         for pod in self.clusters:
             pod.create_database(*SERVER)
             pod.evaluate("import logins\nfrom shards import member\nlogins.bring_in_line(logins.Binding('', {}, ''), True)\n"
                          "member.Member(values[0]).follow(True, True)", pod.data)
-        self.poolers = {name: Pod(self, name, HOSTS[name]) for name in POOLERS}
-        self.pooler_processes = {name: self.start_pooler(name) for name in POOLERS}
+        self.poolers = {name: Pod(self, name, HOSTS[name]) for name in POOLERS[:self.pooler_count]}
+        self.pooler_processes = {name: self.start_pooler(name) for name in self.poolers}
         self.await_poolers()
         self.mover: subprocess.Popen[bytes] | None = None
+        numbers = list(range(len(self.clusters)))
         self.settings: dict[str, Any] = {
             "logicalShards": self.shards, "tables": {"sharded": TABLES, "copied": []}, "extensions": [], "paused": False, "hold": "",
-            "backups": False, "connections": 45, "ready": [0, 1, 2], "accepting": [0, 1, 2], "createdSharded": False, "target": {},
-            "hosts": {str(number): {"write": name, "read": name} for number, name in enumerate(NAMES)},
-            "poolers": dict.fromkeys(POOLERS, True)}
+            "backups": False, "connections": 45, "ready": numbers, "accepting": numbers, "createdSharded": False, "target": {},
+            "hosts": {str(number): {"write": name, "read": name} for number, name in zip(numbers, NAMES)},
+            "poolers": dict.fromkeys(self.poolers, True)}
 
     def start_pooler(self, name: str) -> "subprocess.Popen[bytes]":
         pod = self.poolers[name]
@@ -54,7 +55,7 @@ class ShardLab(Lab):
                                                      "tlsNames": [name]}))
 
     def await_poolers(self) -> None:
-        eventually("the poolers are ready", lambda: all(get(name, "/ready") == {} for name in POOLERS))
+        eventually("the poolers are ready", lambda: all(get(name, "/ready") == {} for name in self.poolers))
 
     def restart_pooler(self, name: str) -> None:
         self.end(self.pooler_processes[name])
@@ -101,6 +102,31 @@ class ShardLab(Lab):
                               *("-c" + command for command in commands))
         return (done.stdout + done.stderr).strip()
 
+    def must(self, database: str, *commands: str) -> str:
+        answer = self.through_pooler(database, *commands)
+        self.assertNotRegex(answer, "ERROR|FATAL")
+        return answer
+
+    def session(self, database: str, text: str) -> "subprocess.Popen[bytes]":
+        return self.first.session(f"postgresql://app:of-clients@pooler/{database}", text)
+
+    @contextlib.contextmanager
+    def slow_copy(self, *clusters: int) -> Iterator[None]:
+        """Stands for the hours that a large shard takes: its copy follows, and the switch waits for a pooler that is not there."""
+        poolers = self.settings["poolers"]
+        self.place(*clusters, poolers={**poolers, "source": True})
+        self.await_problem("the pooler at source does not answer")
+        yield
+        self.ask(poolers=poolers)
+
+    def create_empty_shards(self, *clusters: int, **changes: Any) -> None:
+        self.start_mover(tables={"sharded": [], "copied": []}, target={f"shard_{n}": one for n, one in enumerate(clusters)}, **changes)
+        self.await_idle(*clusters)
+
+    def reshard(self, *clusters: int) -> dict[str, Any]:
+        self.place(*clusters)
+        return self.await_idle(*clusters)
+
     def name_shards(self, *more: str) -> None:
         self.first.sql(*SCHEMA, *more, user="app")
         self.start_mover()
@@ -115,12 +141,12 @@ class ShardLab(Lab):
         return [found for pod in self.clusters if (found := pod.sql(
             "SELECT slot_name FROM pg_replication_slots UNION ALL SELECT subname FROM pg_subscription UNION ALL "
             "SELECT pubname FROM pg_publication UNION ALL SELECT datname FROM pg_database WHERE NOT datistemplate AND "
-            "(NOT datallowconn OR datconnlimit = 0)"))]
+            "(NOT datallowconn OR datconnlimit = 0 OR NOT has_database_privilege(datdba, oid, 'CONNECT'))"))]
 
     @contextlib.contextmanager
     def ledger(self, scene: str) -> Iterator[dict[str, Any]]:
         """Yields what the ledger has found, once the block has ended."""
-        process = self.start(self.python, "-I", os.path.join(self.folder, "shard_ledger.py"), str(self.shards), *POOLERS,
+        process = self.start(self.python, "-I", os.path.join(self.folder, "shard_ledger.py"), str(self.shards), *self.poolers,
                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, **self.first.options())
         found: dict[str, Any] = {}
         self.await_orders()
@@ -139,3 +165,7 @@ class ShardLab(Lab):
     def assert_nothing_lost(self, found: dict[str, Any]) -> None:
         self.assertGreater(found["acknowledged"], 0)
         self.assertEqual((found["lost"], found["doubled"], found["miscounted"]), (0, 0, 0))
+
+
+class SmallShardLab(ShardLab):
+    shards, cluster_count, pooler_count = 2, 2, 1

@@ -11,7 +11,7 @@ UUID = "123e4567-e89b-12d3-a456-426614174000"
 BEFORE_COMMIT = ["shards.copies.create", "mover.schema.copy", "mover.source.create_slot", "shards.transfer.Transfer._subscribe",
                  "shards.transfer.Transfer._await_copy", "shards.copies.close", "shards.transfer.Transfer._fence",
                  "shards.transfer.Transfer._finish_copy"]
-BEFORE_COMPARISON = ["shards.copies.activate", "shards.transfer.checksum"]
+BEFORE_COMPARISON = ["shards.copies.activate", "mover.contents.checksum"]
 AFTER_COMPARISON = ["shards.copies.retire"]
 
 
@@ -49,10 +49,6 @@ class Moves(ShardLab):
         for query in ("DELETE FROM orders RETURNING id", "SELECT 1; COMMIT; DELETE FROM orders", "TABLE pg_authid"):
             self.assertTrue(all("error" in one for one in self.request("sql", query)["results"]), query)
 
-    def reshard(self, *clusters: int) -> None:
-        self.place(*clusters)
-        self.await_idle(*clusters)
-
 
 class Refusals(ShardLab):
     shards = 2
@@ -80,7 +76,7 @@ class Refusals(ShardLab):
         self.clusters[2].write("scalableapp-free-bytes", "1000")
         self.place(2, 1)
         self.await_problem("do not fit on cluster 2 with 0 MiB free: raise `database.storage.sizeGiB`")
-        self.through_pooler("shard_0", "CREATE UNLOGGED TABLE scratch (n int)")
+        self.through_pooler("shard_0", "CREATE UNLOGGED TABLE scratch AS SELECT 1 AS n")
         self.place(1, 1)
         self.await_problem("SET LOGGED for public.scratch")
         self.place(1, 0, hold="a migration")
@@ -219,11 +215,12 @@ class Faults(FaultLab):
                                                                          "shards.split.Split.finish"]), 0)
 
     def test_a_copy_that_differs_keeps_the_old_one(self) -> None:
-        self.name_shards("CREATE FUNCTION spoil() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.orders := 99; RETURN NEW; END'",
-                         "CREATE TRIGGER spoil BEFORE INSERT ON customers FOR EACH ROW EXECUTE FUNCTION spoil()",
-                         "ALTER TABLE customers ENABLE REPLICA TRIGGER spoil")
-        self.split(0, 1)
-        self.assertEqual([one["why"] for one in self.tag()["kept"]], ["it differs from the new copy in public.customers"] * 2)
+        self.name_shards()
+        self.request("split")
+        with self.slow_copy(1, 0):
+            self.clusters[1].sql("UPDATE customers SET orders = 99 WHERE id = 2", database="shard_0")
+        tag = self.await_idle(1, 0)
+        self.assertEqual([one["why"] for one in tag["kept"]], ["it differs from the new copy in public.customers"])
         self.assertEqual(self.first.sql("SELECT count(*) FROM customers"), "600")
 
 

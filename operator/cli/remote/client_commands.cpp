@@ -14,7 +14,8 @@ namespace {
 constexpr const char* kPsqlSettings =
     R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
     R"(PSQL_HISTORY=/dev/null; )";
-constexpr const char* kAsSuperuser = "export PGUSER=postgres; ";
+// The application can set a search_path for its database in which its own now() comes first.
+constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
 // The files follow a rotation. Pods of the first release have only the variables.
 constexpr const char* kAsApplication =
     R"sh(export PGUSER="$(cat /bindings/database/username 2>/dev/null || echo "$APPLICATION_USERNAME")" )sh"

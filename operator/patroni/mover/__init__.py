@@ -5,5 +5,9 @@ class Problem(Exception):
     """Its text is for the status: it names the remedy, and contains no password."""
 
 
+class Unfit(Problem):
+    """It lasts until somebody changes the schema or the spec."""
+
+
 def some(names: list[str]) -> str:
     return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")

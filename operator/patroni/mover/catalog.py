@@ -1,55 +1,71 @@
 """What a database consists of, and which of it logical replication cannot carry."""
 from typing import Any
 
-import sql
-from mover import Problem, some
+from psycopg2 import errors
 
+import sql
+from mover import Unfit, some, source
+
+IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
 # Without what belongs to PostgreSQL, to an extension or to a session.
 RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema' "
-             "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')")
+             "AND NOT " + IN_EXTENSION.format("pg_class", "c.oid"))
 HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND indisvalid AND "
                 "CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END))")
 NO_IDENTITY = {
     f"relkind = 'r' AND NOT {HAS_IDENTITY}":
         "without a primary key, updates of {} would fail at the source: add one, or run ALTER TABLE ... REPLICA IDENTITY FULL"}
-UNREPLICABLE = {
+UNPUBLISHABLE = {
     "relkind = 'r' AND relpersistence = 'u'": "unlogged tables are not replicated: run ALTER TABLE ... SET LOGGED for {}",
     "relkind = 'r' AND relforcerowsecurity":
-        "forced row-level security would hide rows of {}: run ALTER TABLE ... NO FORCE ROW LEVEL SECURITY until it has moved",
-    "relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')": "the login does not own {}: grant it the owner's role"}
-# By names and definitions, because REINDEX, TRUNCATE and VACUUM FULL change IDs and no schema.
-DEFINITIONS = f"""
-    WITH r AS (SELECT c.oid, nspname || '.' || relname AS name, relkind, relpersistence, relreplident, relrowsecurity,
-                      relforcerowsecurity FROM {RELATIONS} AND relname !~ '_cc(new|old)[0-9]*$')
-    SELECT concat_ws(' ', name, relkind, relpersistence, relreplident, relrowsecurity, relforcerowsecurity,
-                     CASE WHEN relkind <> 'i' THEN oid END) FROM r
-    UNION ALL SELECT concat_ws(' ', name, attname, atttypid, atttypmod, attnotnull) FROM r JOIN pg_attribute ON attrelid = r.oid
-              WHERE attnum > 0
-    UNION ALL SELECT concat_ws(' ', name, d.oid) FROM r JOIN pg_attrdef d ON adrelid = r.oid
-    UNION ALL SELECT concat_ws(' ', name, conname) FROM r JOIN pg_constraint ON conrelid = r.oid
-    UNION ALL SELECT concat_ws(' ', name, t.oid, tgenabled) FROM r JOIN pg_trigger t ON tgrelid = r.oid
-    UNION ALL SELECT concat_ws(' ', name, md5(ev_action::text)) FROM r JOIN pg_rewrite ON ev_class = r.oid
-    UNION ALL SELECT concat_ws(' ', name, p.oid) FROM r JOIN pg_policy p ON polrelid = r.oid
-    UNION ALL SELECT concat_ws(' ', name, inhparent) FROM r JOIN pg_inherits ON inhrelid = r.oid WHERE relkind <> 'i'
-    UNION ALL SELECT concat_ws(' ', p.oid, md5(prosrc)) FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace
-              WHERE p.oid >= 16384 AND nspname !~ '^pg_'
-    UNION ALL SELECT concat_ws(' ', enumtypid, enumlabel) FROM pg_enum
-    UNION ALL SELECT 'large objects' WHERE EXISTS (SELECT FROM pg_largeobject_metadata)"""
+        "forced row-level security would hide rows of {}: run ALTER TABLE ... NO FORCE ROW LEVEL SECURITY until it has moved"}
+NOT_OWNED = {"relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')":
+             "the login does not own {}: run ALTER TABLE ... OWNER TO the owner of the database"}
+# They describe the application's tables in catalogs of their own, which only their own tools can restore.
+IMMOVABLE_EXTENSIONS = ["citus", "timescaledb"]
+# The functions in what PostgreSQL evaluates when it stores a row. 0 stands for any table.
+CODE_OF_ROWS = r"""
+    SELECT conrelid, conbin::text FROM pg_constraint
+    UNION ALL SELECT indrelid, concat(indexprs, indpred) FROM pg_index
+    UNION ALL SELECT tgrelid, concat(':funcid ', tgfoid, tgqual) FROM pg_trigger WHERE tgenabled IN ('R', 'A')
+    UNION ALL SELECT 0, ':funcid ' || rngsubdiff::oid FROM pg_range"""
+# Those that it may evaluate as early as in CREATE TABLE.
+CODE_OF_TABLES = """
+    SELECT adrelid, adbin::text FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum WHERE attgenerated <> ''
+    UNION ALL SELECT 0, partexprs::text FROM pg_partitioned_table"""
+
+# The columns that own a sequence, or have it in their default.
+SEQUENCE_COLUMNS = """
+    SELECT objid AS seqrelid, refobjid AS attrelid, refobjsubid AS attnum FROM pg_depend
+    WHERE classid = 'pg_class'::regclass AND refclassid = 'pg_class'::regclass AND refobjsubid > 0
+    UNION SELECT refobjid, adrelid, adnum FROM pg_attrdef d JOIN pg_depend ON classid = 'pg_attrdef'::regclass AND objid = d.oid
+    WHERE refclassid = 'pg_class'::regclass"""
 
 
 def relations(cursor: Any, condition: str) -> list[tuple[str, str]]:
-    """By age, so a materialized view of a restored schema comes after those that it reads."""
     return sql.rows(cursor, f"SELECT nspname, relname FROM {RELATIONS} AND {condition} ORDER BY c.oid")
 
 
-def fingerprint(cursor: Any) -> str:
-    """Changes with the schema. No DDL is replicated, so a new table would be left behind without a sign."""
-    return str(sql.rows(cursor, f"SELECT md5(concat(string_agg(line, ',' ORDER BY line))) FROM ({DEFINITIONS}) AS lines (line)")[0][0])
-
-
-def tables(cursor: Any) -> list[tuple[int, str]]:
+def tables(cursor: Any, condition: str = "true") -> list[tuple[int, str]]:
     """The ID and the quoted name of each that has rows of its own."""
-    return sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {RELATIONS} AND relkind = 'r' ORDER BY c.oid")
+    return sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {RELATIONS} AND relkind = 'r' AND {condition} ORDER BY c.oid")
+
+
+def publishable_tables(cursor: Any) -> dict[int, str]:
+    return dict(tables(cursor, "NOT (" + " OR ".join(UNPUBLISHABLE) + ")"))
+
+
+def columns(cursor: Any, table: str, generated: bool = False) -> str:
+    """Quoted, and by name, because a restore can change the order of an inheriting table's columns."""
+    return ", ".join(name for name, in sql.rows(
+        cursor, "SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped AND "
+                "(%s OR attgenerated = '') ORDER BY attname", table, generated))
+
+
+def own_types(cursor: Any) -> dict[str, int]:
+    """The OIDs of the types that PostgreSQL does not have built in, and that drivers look up once."""
+    return dict(sql.rows(cursor, "SELECT t.oid::regtype::text, t.oid FROM pg_type t LEFT JOIN pg_class c ON c.oid = typrelid "
+                                 "WHERE t.oid >= 16384 AND typcategory <> 'A' AND coalesce(relkind, 'c') = 'c'"))
 
 
 def without_identity(cursor: Any, oids: list[int]) -> list[str]:
@@ -57,28 +73,69 @@ def without_identity(cursor: Any, oids: list[int]) -> list[str]:
     return [name for name, in found]
 
 
-def refuse(cursor: Any, messages: dict[str, str], among: str = "true") -> None:
+def among(oids: list[int]) -> str:
+    return "c.oid = ANY('{" + ",".join(map(str, oids)) + "}')"
+
+
+def refuse(cursor: Any, messages: dict[str, str], only: str = "true") -> None:
     for condition, message in messages.items():
-        if found := relations(cursor, f"{condition} AND {among}"):
-            raise Problem(message.format(some([".".join(name) for name in found])))
+        if found := relations(cursor, f"{condition} AND {only}"):
+            raise Unfit(message.format(some([".".join(name) for name in found])))
 
 
-def check_tables(cursor: Any, oids: list[int]) -> None:
+def check_comparable(cursor: Any, oids: list[int]) -> None:
+    """Without a key, the subscriber finds a row by comparing all its columns, which json and some other types cannot."""
+    for _, table in tables(cursor, among(oids) + " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND "
+                                                 "indisvalid AND (indisprimary OR indisreplident))"):
+        try:
+            cursor.execute(f"EXPLAIN SELECT DISTINCT {columns(cursor, table) or 1} FROM ONLY {table}")
+        except errors.UndefinedFunction as error:
+            raise Unfit(f"updates of {table} cannot be replicated without a key ({source.first_line(error)}): add a primary key that "
+                        "is not deferrable") from None
+
+
+def untrusted_functions(cursor: Any, code: str, oids: list[int] | None = None) -> list[str]:
+    """Those in `code` that a lesser user has written, and the built-in ones that run a query."""
+    return [name for name, in sql.rows(
+        cursor, rf"SELECT DISTINCT p.oid::regprocedure::text FROM ({code}) AS code (relation, tree), "
+                r"regexp_matches(tree, ':(?:op)?funcid (\d+)', 'g') AS called JOIN pg_proc p ON p.oid = called[1]::oid "
+                "JOIN pg_roles r ON r.oid = proowner WHERE (%s OR relation = ANY(%s::oid[])) AND (proname ~ '_to_xml|^ts_(stat|rewrite)$' "
+                f"OR NOT rolsuper AND NOT {IN_EXTENSION.format('pg_proc', 'p.oid')}) ORDER BY 1", oids is None, [0, *(oids or ())])]
+
+
+def check_tables(cursor: Any, oids: list[int], target_version: int) -> None:
     """For a caller that gives them a replica identity itself."""
-    refuse(cursor, UNREPLICABLE, "c.oid = ANY('{" + ",".join(map(str, oids)) + "}')")
+    refuse(cursor, {**UNPUBLISHABLE, **NOT_OWNED}, among(oids))
+    check_comparable(cursor, oids)
+    # Before 16 they run as the subscription's owner, who can point it at another server.
+    if target_version < 160000 and (found := untrusted_functions(cursor, f"{CODE_OF_ROWS} UNION ALL {CODE_OF_TABLES}", oids)):
+        raise Unfit(f"before PostgreSQL 16, replication would run {some(found)} with more than the application's privileges: use 16 or "
+                    "later, or review the function and run ALTER FUNCTION ... OWNER TO postgres")
 
 
-def check_large_objects(cursor: Any) -> None:
+def check_nothing_stays_behind(cursor: Any) -> None:
+    """Of a database that moves as a whole. A shard has an empty copy of every unsharded table, which need not be replicated."""
+    refuse(cursor, UNPUBLISHABLE, "pg_relation_size(c.oid) > 0")
     if sql.rows(cursor, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
-        raise Problem("large objects are not replicated: store them as bytea")
+        raise Unfit("large objects are not replicated: store them as bytea, and remove them with lo_unlink()")
 
 
-def check_replicable(cursor: Any) -> None:
-    refuse(cursor, {**NO_IDENTITY, **UNREPLICABLE})
-    check_large_objects(cursor)
+def check_event_functions(cursor: Any) -> None:
+    """Before a superuser's DDL."""
+    if found := sql.untrusted_event_triggers(cursor):
+        raise Unfit(f"an event trigger would run {some(found)} as a superuser: drop the trigger, or review the function and run "
+                    "ALTER FUNCTION ... OWNER TO postgres")
 
 
-def check_extensions(source: Any, target: Any) -> None:
+def check_schema(origin: Any, target: Any) -> None:
+    """What no copy of the schema can have."""
+    extensions = [name for name, in sql.rows(origin, "SELECT extname FROM pg_extension ORDER BY 1")]
     available = {name for name, in sql.rows(target, "SELECT name FROM pg_available_extensions")}
-    if missing := [name for name, in sql.rows(source, "SELECT extname FROM pg_extension ORDER BY 1") if name not in available]:
-        raise Problem(f"the image lacks the source's extension {some(missing)}: use an image that has it, or drop it at the source")
+    if missing := [name for name in extensions if name not in available]:
+        raise Unfit(f"the image lacks the source's extension {some(missing)}: use an image that has it, or drop it at the source")
+    if found := [name for name in extensions if name in IMMOVABLE_EXTENSIONS]:
+        raise Unfit(f"logical replication cannot carry the catalog of the extension {some(found)}: drop the extension if it is unused")
+    if found := [name for name, in sql.rows(origin, "SELECT evtname FROM pg_event_trigger e WHERE NOT " +
+                                            IN_EXTENSION.format("pg_event_trigger", "e.oid"))]:
+        raise Unfit(f"the copy of the event trigger {some(found)} would run the application's code as a superuser: drop it, and create "
+                    "it again afterwards")

@@ -16,13 +16,16 @@ import psycopg2
 import declared_objects
 import paths
 import sql
-from mover import Problem, move, source
+from mover import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
 SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "CuttingOver"}
 POLL_SECONDS = 3
 RETRY_SECONDS = 10
-RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and recreates the database
+RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and creates a database
+KEPT = "app-copy-"  # and its number: the name of a complete copy that may have rows which the source lacks
+CONSENT = " accept-loss"  # at the end of a request
+APPLICATION = declared_objects.APPLICATION
 
 logger = logging.getLogger(__name__)
 
@@ -33,12 +36,14 @@ def source_of_secret() -> source.Source:
         raise Problem("the Secret of `database.import` does not exist, or has no key `uri`")
     address = source.parse(uri.strip())
     if paths.secret(MOUNT, "ca.crt"):
-        address["sslrootcert"] = os.path.join(paths.MOUNTS, MOUNT, "ca.crt")
+        # With libpq's default, a certificate that does not fit leads to a connection without TLS.
+        address = {"sslmode": "verify-full", **address, "sslrootcert": os.path.join(paths.MOUNTS, MOUNT, "ca.crt")}
     return source.Source(MOUNT, address)
 
 
 def load() -> dict[str, Any]:
     with sql.superuser() as cursor:
+        sql.reserve_public_schema(cursor)
         cursor.execute("CREATE TABLE IF NOT EXISTS public.scalableapp_moves (name text PRIMARY KEY, state jsonb NOT NULL)")
         found = sql.rows(cursor, "SELECT state FROM public.scalableapp_moves WHERE name = %s", MOUNT)
     return dict(found[0][0]) if found else {"step": "Checking"}
@@ -51,21 +56,40 @@ def store(state: dict[str, Any]) -> None:
                        (MOUNT, json.dumps(state)))
 
 
+def kept_copies() -> list[str]:
+    with sql.superuser() as cursor:
+        return [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE starts_with(datname, %s) ORDER BY 1", KEPT)]
+
+
 class Importer:
     def __init__(self) -> None:
         self._state: dict[str, Any] = {}
-        self._progress: move.Progress | None = None
+        self._progress: replication.Progress | None = None
+        self._baseline = schema.Baseline("", "")
+        self._unreplicated = contents.Unreplicated()
+        self._kept: list[str] = []
         self._problem = ""
         self._next = 0.0
+        self._pause = RETRY_SECONDS  # after a failure of what is being tried
         self._request = ""
+
+    def _warning(self) -> str:
+        if different := self._state.get("different"):
+            return f"at the cutover the copy differed from the source in {different}: the source still has those rows, so compare them"
+        if self._kept:
+            return (f"the source lost its replication slot, so the earlier copy is kept as the database {some(self._kept)}: drop it if "
+                    "the source has all its rows")
+        return ""
 
     def tag(self) -> dict[str, Any]:
         """Empty until the state is known. The lag is coarse, because a tag is an annotation."""
         state, progress = self._state, self._progress
         if not state:
             return {}
-        tag = {name: state[name] for name in ("copies", "request", "refusal") if name in state}
+        tag = {name: state[name] for name in ("copies", "request", "refusal", "sourceLost") if name in state}
         tag.update(step=SHOWN_AS.get(state["step"], state["step"]), problem=self._problem[:400])
+        if warning := self._warning():
+            tag["warning"] = warning[:400]
         if "slot" in state and state["step"] != "Done":
             tag["slot"] = state["slot"]
         if progress and state["step"] in ("Copying", "Following"):
@@ -75,12 +99,13 @@ class Importer:
     def follow(self, settings: dict[str, Any] | None, is_primary: bool) -> None:
         if not settings or not is_primary:
             self._state, self._progress, self._problem, self._next = {}, None, "", 0.0
+            self._unreplicated = contents.Unreplicated()
         if not settings or (time.monotonic() < self._next and settings["request"] == self._request):
             return
-        self._request = settings["request"]
+        self._request, self._pause = settings["request"], RETRY_SECONDS
         try:
             if is_primary:
-                self._state = load()
+                self._state, self._kept = load(), kept_copies()
                 self._step(settings)
             else:
                 source_of_secret()  # the subscription needs the password file as soon as this member is promoted
@@ -88,8 +113,7 @@ class Importer:
         except (Problem, psycopg2.Error) as error:
             if is_primary and source.text_of(error) != self._problem:
                 logger.warning("import: %s", source.text_of(error))
-            pause = RETRY_COPY_SECONDS if self._state.get("step") == "Preparing" else RETRY_SECONDS
-            self._problem, self._next = source.text_of(error), time.monotonic() + pause
+            self._problem, self._next = source.text_of(error), time.monotonic() + self._pause
 
     def _record(self, **changes: Any) -> None:
         state = {name: value for name, value in {**self._state, **changes}.items() if value is not None}
@@ -100,20 +124,23 @@ class Importer:
         self._state = state
 
     def _move(self) -> move.Move:
-        return move.Move(source_of_secret(), self._state.get("slot", ""), declared_objects.APPLICATION, declared_objects.APPLICATION)
+        return move.Move(source_of_secret(), self._state.get("slot", ""), access.local(APPLICATION, APPLICATION))
+
+    def _schemas(self) -> schema.Baseline:
+        if self._baseline.original != self._state["schema"]:
+            self._baseline = schema.Baseline(self._state["schema"], self._state.get("copySchema", ""))
+        return self._baseline
 
     def _step(self, settings: dict[str, Any]) -> None:
         if self._state["step"] == "Fencing":
-            self._reopen("the cutover was interrupted")
+            self._give_up_cutover("the cutover was interrupted")
         if self._state["step"] == "Cancelled" and self._state["id"] != settings["id"]:
             self._record(step="Checking", copies=None)
         request = settings["request"]
         if request and request != self._state.get("request"):
             self._answer(request, settings["id"])
         if self._state["step"] == "Checking":
-            self._move().check_empty()
-            self._move().check()
-            self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0)
+            self._check()
         if self._state["step"] in ("Copying", "Following"):
             self._observe()
         if self._state["step"] == "Preparing":
@@ -123,74 +150,142 @@ class Importer:
         if self._state["step"] == "Done" and "slot" in self._state:
             self._release_source()
 
+    def _check(self) -> None:
+        mover = self._move()
+        mover.check_empty()
+        mover.check()
+        self._pause = RETRY_COPY_SECONDS
+        mover.try_out()
+        self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0)
+
+    def _loss_of_source(self) -> str:
+        """Why the copy may be the only one. Empty: the source has its data."""
+        try:
+            mover = self._move()
+            if self._state.get("closed"):
+                mover.reopen()
+            return "the source has none of the copy's tables" if mover.source_is_empty() else ""
+        except (Problem, psycopg2.Error) as error:
+            return source.text_of(error)
+
     def _answer(self, request: str, identity: str) -> None:
-        step = self._state["step"]
+        step, consents = self._state["step"], request.endswith(CONSENT)
         if step in ("Done", "Cancelled"):
             self._record(request=request, refusal="the import has already ended: " + step)
-        elif request.startswith("CancelImport"):
-            self._record(step="Cancelling", id=identity, pending=request)
+            return
+        loss = self._loss_of_source() if step in ("Copying", "Following") else ""
+        if request.startswith("CancelImport"):
+            if loss and not consents:
+                self._record(request=request, refusal=f"the copy may be the only one, so delete it with --accept-loss, or use it with "
+                                                      f"`import cutover --accept-loss`: {loss}")
+            else:
+                self._record(step="Cancelling", id=identity, pending=request)
         elif step != "Following":
             self._record(request=request, refusal="the copy does not follow the source yet")
-        else:
+        elif not loss:
             self._cut_over(request)
+        elif consents:
+            move.use_without_source(self._state["slot"], access.local(APPLICATION, APPLICATION))
+            self._record(step="Done", request=request, refusal=None, slot=None, sourceLost=True)
+        else:
+            self._record(request=request, refusal=f"if the source is lost for good, use the copy with --accept-loss: {loss}")
 
     def _begin_copy(self) -> None:
-        mover, self._progress = self._move(), None
-        move.discard_copy(mover.name, mover.database, mover.owner)
+        mover, self._progress, self._unreplicated, self._pause = self._move(), None, contents.Unreplicated(), RETRY_COPY_SECONDS
+        move.discard_copy(mover.name, APPLICATION, APPLICATION, self._state.get("keepAs"))
+        self._record(keepAs=None)
+        self._kept = kept_copies()
         mover.clean_source()
         mover.check()
-        self._record(schema=mover.start(), step="Copying", copies=self._state["copies"] + 1)
+        baseline = mover.start()
+        self._record(schema=baseline.original, copySchema=baseline.copy, step="Copying", copies=self._state["copies"] + 1)
+
+    def _begin_again(self, mover: move.Move, why: str, slot_is_lost: bool) -> None:
+        """Only a source that still has the slot is sure to have every row of the copy."""
+        if mover.source_is_empty():
+            raise Problem("the source has none of the copy's tables, so the copy stays: use it with `import cutover --accept-loss`, or "
+                          "delete it with `import cancel --accept-loss`")
+        logger.warning("import: %s", why)
+        keeps = slot_is_lost and self._state["step"] == "Following"
+        self._record(step="Preparing", keepAs=f"{KEPT}{self._state['copies']}-{secrets.token_hex(2)}" if keeps else None)
+
+    def _failure(self) -> str:
+        with sql.superuser() as cursor:
+            return replication.failure(cursor, "the primary")
 
     def _observe(self) -> None:
         mover, before = self._move(), self._progress
-        self._progress = now = mover.progress(self._state["schema"])
-        if now is None:
-            logger.warning("import: the source's schema has changed, or its slot is lost")
-            self._record(step="Preparing")
+        if self._state.get("closed"):
+            mover.reopen()
+            self._record(closed=None)
+        self._progress = now = mover.progress()
+        try:
+            if now is None:
+                raise schema.Changed("the source's replication slot is lost")
+            mover.check_schema(self._schemas())
+        except schema.Changed as change:
+            self._begin_again(mover, str(change), now is None)
             return
         if now.copied == now.tables and self._state["step"] == "Copying":
-            mover.prepare_for_queries()
+            mover.prepare_for_queries(self._unreplicated)
             self._record(step="Following")
         fails = before is not None and (now.errors > before.errors or not (now.runs or before.runs))
-        self._problem = "the replication fails: the primary's log has PostgreSQL's error" if fails else ""
+        self._problem = self._failure() if fails else ""
 
     def _cut_over(self, request: str) -> None:
         try:
             mover = self._move()
-            mover.prepare_for_queries()
-            now = mover.progress(self._state["schema"])
-            if now is None or not now.runs or now.lag_bytes > move.MOST_LAG_BYTES:
-                raise Problem("the copy is too far behind the source: try again when `status.database.import.lagMiB` is 0")
+            self._prepare_cutover(mover)
         except (Problem, psycopg2.Error) as error:
             self._record(request=request, refusal=source.text_of(error))
+            if isinstance(error, schema.Changed):
+                self._begin_again(mover, str(error), slot_is_lost=False)
             return
         self._record(step="Fencing", pending=request)
         try:
-            mover.cut_over(self._state["schema"], lambda: self._record(step="Done", request=request, pending=None, refusal=None))
+            different = mover.cut_over(self._schemas(), self._unreplicated,
+                                       lambda: self._record(step="Done", request=request, pending=None, refusal=None))
+            self._record(different=some(different) or None)
         except (Problem, psycopg2.Error) as error:
             # A commit without an answer may still count, so the record decides.
             self._state = load()
             if self._state["step"] == "Fencing":
-                self._reopen(source.text_of(error))
+                self._give_up_cutover(source.text_of(error))
 
-    def _reopen(self, why: str) -> None:
-        self._move().reopen()
-        self._record(step="Following", request=self._state["pending"], pending=None, refusal=why + "; the source is open again")
+    def _prepare_cutover(self, mover: move.Move) -> None:
+        before = mover.progress()
+        if before is None or before.lag_bytes > move.MOST_LAG_BYTES:
+            raise Problem("the copy is too far behind the source: try again when `status.database.import.lagMiB` is 0")
+        if self._problem.startswith("the replication"):
+            raise Unfit(self._problem)
+        try:
+            mover.prepare_cutover(self._schemas(), self._unreplicated)
+        except Problem:
+            if (now := mover.progress()) and now.errors > before.errors:
+                raise Unfit(self._failure()) from None
+            raise
+
+    def _give_up_cutover(self, why: str) -> None:
+        try:
+            self._move().reopen()
+            closed, outcome = None, "the source is open again"
+        except (Problem, psycopg2.Error):
+            closed, outcome = True, "the source is opened again as soon as it answers"
+        self._record(step="Following", request=self._state["pending"], pending=None, refusal=f"{why}; {outcome}", closed=closed)
 
     def _cancel(self) -> None:
-        """A source that is gone must not keep an import alive."""
         refusal = None
         if "slot" in self._state:
-            move.discard_copy(self._state["slot"], declared_objects.APPLICATION, declared_objects.APPLICATION)
+            move.discard_copy(self._state["slot"], APPLICATION, APPLICATION, self._state.get("keepAs"))
             try:
                 self._move().clean_source()
             except (Problem, psycopg2.Error) as error:
                 refusal = (f"the import is cancelled, but drop the source's slot and publication {self._state['slot']}: " +
                            source.text_of(error))
-        self._record(step="Cancelled", request=self._state["pending"], pending=None, slot=None, refusal=refusal)
+        self._record(step="Cancelled", request=self._state["pending"], pending=None, slot=None, keepAs=None, closed=None, refusal=refusal)
 
     def _release_source(self) -> None:
-        move.unsubscribe(self._state["slot"], declared_objects.APPLICATION)
+        move.unsubscribe(self._state["slot"], APPLICATION)
         try:
             self._move().drop_slots()
         except (Problem, psycopg2.Error) as error:

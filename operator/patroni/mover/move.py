@@ -1,4 +1,4 @@
-"""The steps of a move into a database on the local server. The caller records each step before it runs, and may repeat it."""
+"""The steps of an import into a database on the local server. The caller records each step before it runs, and may repeat it."""
 import contextlib
 import dataclasses
 import shutil
@@ -10,17 +10,11 @@ import psycopg2
 from psycopg2 import extras
 
 import sql
-from mover import Problem, catalog, schema, some, source
+from mover import Problem, access, catalog, contents, replication, schema, some, source, trial
 
 CATCH_UP_SECONDS = 30  # while the source is closed
 MOST_LAG_BYTES = 64 << 20  # at which the source may be closed
 USABLE_SHARE = 0.7  # of the free space; WAL needs the rest
-
-
-def drop_subscription(target: Any, name: str) -> None:
-    """Works without the source, and leaves its slot."""
-    for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
-        sql.run(target, command, name)
 
 
 def unsubscribe(name: str, database: str) -> None:
@@ -28,65 +22,43 @@ def unsubscribe(name: str, database: str) -> None:
         if not sql.rows(cursor, "SELECT FROM pg_subscription WHERE subname = %s", name):
             return
     with sql.superuser(database) as target:
-        drop_subscription(target, name)
+        replication.drop_subscription(target, name)
 
 
-def discard_copy(name: str, database: str, owner: str) -> None:
+def discard_copy(name: str, database: str, owner: str, keep_as: str | None = None) -> None:
     unsubscribe(name, database)
     with sql.superuser() as cursor:
+        if keep_as and not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", keep_as):
+            cursor.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = %s", (database,))
+            sql.run(cursor, "ALTER DATABASE {} RENAME TO {}", database, keep_as)
         sql.run(cursor, "DROP DATABASE IF EXISTS {} WITH (FORCE)", database)
         sql.run(cursor, "CREATE DATABASE {} OWNER {}", database, owner)
 
 
-@dataclasses.dataclass
-class Progress:
-    tables: int
-    copied: int
-    lag_bytes: int
-    errors: int  # since the subscription was created
-    runs: bool
-
-
-def progress_of(cursor: Any, target: Any, name: str, fingerprint: str) -> Progress | None:
-    """None: the copy can no longer follow, and has to begin again."""
-    lag = source.lag_bytes(cursor, name)
-    found = sql.rows(target, "SELECT oid FROM pg_subscription WHERE subname = %s", name)
-    if lag is None or not found or catalog.fingerprint(cursor) != fingerprint:
-        return None
-    subscription = found[0][0]
-    tables, copied = sql.rows(target, "SELECT count(*), count(*) FILTER (WHERE srsubstate = 'r') FROM pg_subscription_rel "
-                                      "WHERE srsubid = %s", subscription)[0]
-    errors = 0 if target.connection.server_version < 150000 else sql.rows(
-        target, "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subid = %s", subscription)[0][0]
-    runs = sql.rows(target, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
-    return Progress(tables, copied, lag, errors, bool(runs))
-
-
-def prepare_for_queries(cursor: Any, target: Any) -> None:
-    filled = catalog.relations(cursor, "relkind = 'm' AND relispopulated")
-    views = [view for view in catalog.relations(target, "relkind = 'm'") if view in filled]
-    target.execute("ANALYZE")
-    target.execute("SET search_path = public")  # for the functions that a view calls
-    for view in views:
-        sql.run(target, "REFRESH MATERIALIZED VIEW {}.{}", *view)
-    target.execute("SET search_path = pg_catalog")
-
-
-def copy_sequences(cursor: Any, target: Any) -> None:
-    for name in catalog.relations(cursor, "relkind = 'S'"):
-        sql.run(cursor, "SELECT last_value, is_called FROM {}.{}", *name)
-        sql.rows(target, "SELECT setval((quote_ident(%s) || '.' || quote_ident(%s))::regclass, %s, %s)", *name, *cursor.fetchone())
+def use_without_source(name: str, target: access.Database) -> None:
+    """Sequences are not replicated, so each goes on after the values in its columns."""
+    unsubscribe(name, target.name)
+    with target.connect() as cursor:
+        for sequence, table, column, rises in sql.rows(cursor, f"""
+                SELECT seqrelid::regclass::text, attrelid::regclass::text, quote_ident(attname), seqincrement > 0
+                FROM ({catalog.SEQUENCE_COLUMNS}) AS uses JOIN pg_sequence USING (seqrelid) JOIN pg_attribute USING (attrelid, attnum)
+                WHERE atttypid IN ('int2'::regtype, 'int4'::regtype, 'int8'::regtype) AND pg_has_role(
+                    (SELECT relowner FROM pg_class WHERE oid = attrelid), 'USAGE')"""):
+            used = sql.rows(cursor, f"SELECT {'max' if rises else 'min'}({column}) FROM {table}")[0][0]
+            last = sql.rows(cursor, f"SELECT last_value FROM {sequence}")[0][0]
+            if used is not None and (used >= last if rises else used <= last):
+                cursor.execute("SELECT setval(%s, %s)", (sequence, used))
+        contents.refresh_views(cursor, contents.filled_views(cursor))
 
 
 @dataclasses.dataclass
 class Move:
     source: source.Source
     name: str  # of the slot, the publication and the subscription
-    database: str
-    owner: str
+    target: access.Database
 
     def check_empty(self) -> None:
-        with sql.superuser(self.database) as target:
+        with sql.superuser(self.target.name) as target:
             if found := catalog.relations(target, "relkind IN ('r', 'p')"):
                 raise Problem(f"the database already has {some(['.'.join(name) for name in found])}, and an import overwrites nothing: "
                               "drop the tables, or import under another name")
@@ -105,8 +77,12 @@ class Move:
             if not owns:
                 raise Problem("the login does not own the source database, which it has to close at the cutover: grant it the "
                               "owner's role")
-            catalog.check_replicable(cursor)
-            catalog.check_extensions(cursor, target)
+            catalog.refuse(cursor, catalog.NOT_OWNED)
+            catalog.check_tables(cursor, [oid for oid, _ in catalog.tables(cursor)], target.connection.server_version)
+            catalog.refuse(cursor, catalog.NO_IDENTITY)  # only now, because its advice does not suit every table
+            catalog.check_nothing_stays_behind(cursor)
+            catalog.check_schema(cursor, target)
+            contents.check_readable(cursor)
             if size > shutil.disk_usage(sql.rows(target, "SHOW data_directory")[0][0]).free * USABLE_SHARE:
                 raise Problem(f"the source has {size >> 20} MiB, which do not fit: raise `database.storage.sizeGiB`")
         try:
@@ -115,41 +91,83 @@ class Move:
             raise Problem("the login may not replicate, so give it the REPLICATION attribute (on Amazon RDS: the role "
                           "rds_replication): " + source.first_line(error)) from None
 
-    def start(self) -> str:
-        """Returns the fingerprint of the schema that was copied."""
-        with self.source.connect() as cursor:
-            fingerprint, tables = catalog.fingerprint(cursor), catalog.relations(cursor, "relkind = 'r'")
-            schema.copy(self.source.conninfo(), self.database, self.owner)
-            source.publish(cursor, self.name, tables)
-        with sql.superuser(self.database) as target:
-            # The source forgets what is confirmed, so a standby that may take over must have it first.
-            target.execute(f"CREATE SUBSCRIPTION {self.name} CONNECTION %s PUBLICATION {self.name} "
-                           "WITH (create_slot = false, synchronous_commit = 'on')", (self.source.conninfo(),))
-        return fingerprint
+    def _copy_schema(self, cursor: Any, into: access.Database) -> schema.Objects:
+        copied = schema.copy(cursor, self.source, into, with_pg_cron=into == self.target)
+        with into.as_superuser.connect() as superuser:
+            contents.let_worker_use_extensions(superuser, into.owner, "ALL")
+        return copied
 
-    def progress(self, fingerprint: str) -> Progress | None:
-        with self.source.connect() as cursor, sql.superuser(self.database) as target:
+    def try_out(self) -> None:
+        with self.source.connect() as cursor, trial.database(self.target) as scratch:
+            self._copy_schema(cursor, scratch)
+            tables = [name for _, name in catalog.tables(cursor)]
+            with scratch.connect() as target:
+                trial.copy_samples(cursor, target, tables)
+                trial.copy_unreplicated(cursor, target, whole=True)
+
+    def start(self) -> schema.Baseline:
+        with self.source.connect() as cursor:
+            stored, tables = schema.storage(cursor), catalog.tables(cursor)
+            baseline = schema.Baseline.of(stored, self._copy_schema(cursor, self.target), self.target.as_superuser)
+            source.publish(cursor, self.name, {name: "true" for _, name in tables})
+            source.create_slot(cursor, self.name)
+        with sql.superuser(self.target.name) as target:
+            # The source forgets what is confirmed, so a standby that may take over must have it first.
+            replication.subscribe(target, self.name, self.source.conninfo(), self.target.owner, "synchronous_commit = 'on'")
+        return baseline
+
+    def progress(self) -> replication.Progress | None:
+        with self.source.connect() as cursor, sql.superuser(self.target.name) as target:
             if sql.rows(target, "SELECT FROM pg_subscription WHERE subname = %s AND subconninfo <> %s", self.name, self.source.conninfo()):
                 target.execute(f"ALTER SUBSCRIPTION {self.name} CONNECTION %s", (self.source.conninfo(),))
-            return progress_of(cursor, target, self.name, fingerprint)
+            return replication.progress_of(cursor, target, self.name)
 
-    def prepare_for_queries(self) -> None:
-        with self.source.connect() as cursor, sql.superuser(self.database) as target:
-            prepare_for_queries(cursor, target)
-
-    def cut_over(self, fingerprint: str, commit: Callable[[], None]) -> None:
-        """Closes the source, and calls `commit` once the copy has everything. If it raises before that, call reopen()."""
+    def check_schema(self, baseline: schema.Baseline) -> None:
         with self.source.connect() as cursor:
+            baseline.check(cursor, self.source)
+
+    def source_is_empty(self) -> bool:
+        """It has none of the copy's tables, as after it was created again."""
+        with self.source.connect() as cursor, sql.superuser(self.target.name) as target:
+            copied = set(catalog.relations(target, "relkind = 'r'"))
+            return bool(copied) and copied.isdisjoint(catalog.relations(cursor, "relkind = 'r'"))
+
+    def prepare_for_queries(self, unreplicated: contents.Unreplicated) -> None:
+        with self.source.connect() as cursor, self.target.connect() as target:
+            target.execute("SET client_min_messages = error; ANALYZE")
+            unreplicated.update(cursor, target, contents.versions(cursor))
+            contents.copy_sequences(cursor, target)
+
+    def prepare_cutover(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated) -> None:
+        """Everything that can fail or take long while the source is still open."""
+        with self.source.connect() as cursor, self.target.connect() as target:
+            seen = contents.versions(cursor)
+            self._catch_up(cursor, sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
+            unreplicated.update(cursor, target, seen)
+            catalog.check_nothing_stays_behind(cursor)
+            baseline.check(cursor, self.source, self.target.as_superuser)
+
+    def cut_over(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated, commit: Callable[[], None]) -> list[str]:
+        """Closes the source, and calls `commit` once the copy has everything. If it raises before that, call reopen().
+        Returns the tables that differ all the same."""
+        with self.source.connect() as cursor, self.target.connect() as target:
             self.source.set_open(False)
             source.end_sessions(cursor)
             self._catch_up(cursor, self.source.set_open(False))
-            if source.sessions(cursor) or catalog.fingerprint(cursor) != fingerprint:
+            if source.sessions(cursor) or schema.fingerprint(cursor) != baseline.verified:
                 raise Problem("the source's schema or sessions changed during the cutover: try again")
-            self._copy_sequences(cursor)
+            catalog.check_nothing_stays_behind(cursor)
+            unreplicated.check_current(cursor)
+            self._copy_sequences(cursor, target)
+            carried = contents.carried_extension_tables(cursor, target, whole=True)
+            left = contents.extension_tables(cursor).keys() - carried.keys()
+            contents.begin_comparison(target)
             commit()
             with contextlib.suppress(psycopg2.Error):  # nobody can connect to drop it later, and it harms nothing
-                unsubscribe(self.name, self.database)
+                unsubscribe(self.name, self.target.name)
                 sql.run(cursor, "DROP PUBLICATION IF EXISTS {}", self.name)
+            return contents.differences(cursor, target, {name: rows for name, rows in contents.everything(cursor).items()
+                                                         if name not in left})[0]
 
     def _catch_up(self, cursor: Any, position: str) -> None:
         deadline = time.monotonic() + CATCH_UP_SECONDS
@@ -158,9 +176,9 @@ class Move:
                 raise Problem(f"the copy did not catch up within {CATCH_UP_SECONDS} s: try again when there are fewer writes")
             time.sleep(0.05)
 
-    def _copy_sequences(self, cursor: Any) -> None:
-        with sql.superuser(self.database) as target:
-            copy_sequences(cursor, target)
+    def _copy_sequences(self, cursor: Any, target: Any) -> None:
+        contents.copy_sequences(cursor, target)
+        contents.check_sequences(cursor, target)
 
     def reopen(self) -> None:
         self.source.set_open(True)

@@ -9,11 +9,16 @@ from psycopg2 import errors, extensions
 
 import paths
 import sql
-from mover import Problem, some
+from mover import Problem, Unfit, some
 
 # They monitor managed servers, write no application data, and cannot be disconnected.
 PROVIDERS_USERS = ["rdsadmin", "cloudsqladmin", "cloudsqlagent", "azuresu", "azure_superuser"]
 SESSIONS_END_SECONDS = 5
+SLOT_SECONDS = 60
+# Most of them make rows print alike on every server.
+SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
+           "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
+           "SET extra_float_digits = 3; SET bytea_output = hex; SET jit = off")
 
 
 def first_line(error: psycopg2.Error) -> str:
@@ -58,8 +63,7 @@ class Source:
         with contextlib.closing(connection):
             connection.autocommit = True
             cursor = connection.cursor()
-            cursor.execute("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; "
-                           "SET synchronous_commit = local")
+            cursor.execute(SESSION + ("; SET transaction_timeout = 0" if connection.server_version >= 170000 else ""))
             yield cursor
 
     def connect_beside(self) -> contextlib.AbstractContextManager[Any]:
@@ -73,17 +77,17 @@ class Source:
             return str(sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
 
 
-def sessions(cursor: Any) -> list[tuple[int, str]]:
+def sessions(cursor: Any, spared: int = 0) -> list[tuple[int, str]]:
     return sql.rows(cursor, "SELECT pid, usename FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid() "
-                            "AND usename <> ALL(%s::name[]) AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE active_pid = pid)",
-                    PROVIDERS_USERS)
+                            "AND pid <> %s AND usename <> ALL(%s::name[]) "
+                            "AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE active_pid = pid)", spared, PROVIDERS_USERS)
 
 
-def end_sessions(cursor: Any) -> None:
+def end_sessions(cursor: Any, spared: int = 0) -> None:
     """A session that was let in just before the fence appears a moment later, so the list has to be empty twice."""
     deadline, empty = time.monotonic() + SESSIONS_END_SECONDS, 0
     while empty < 2:
-        found = sessions(cursor)
+        found = sessions(cursor, spared)
         empty = 0 if found else empty + 1
         if found and time.monotonic() > deadline:
             raise Problem(f"the source's sessions of {some(sorted({user for _, user in found}))} do not end: stop those clients")
@@ -98,15 +102,29 @@ def end_sessions(cursor: Any) -> None:
         raise Problem("the source has prepared transactions: commit them or roll them back")
 
 
-def publish(cursor: Any, name: str, tables: list[tuple[str, str]]) -> None:
-    listed = " FOR TABLE " + ", ".join(["ONLY {}.{}"] * len(tables)) if tables else ""
-    sql.run(cursor, "CREATE PUBLICATION {}" + listed, name, *(part for table in tables for part in table))
-    create_slot(cursor, name)
+def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
+    """filters: the condition for its rows, by quoted table. A publication makes PostgreSQL refuse updates of a table whose replica
+    identity does not suit it, so that is tried before the commit."""
+    listed = ", ".join("ONLY " + table + ("" if rows == "true" else f" WHERE ({rows})") for table, rows in filters.items())
+    cursor.execute(f"BEGIN; CREATE PUBLICATION {name}" + (" FOR TABLE " + listed if filters else ""))
+    try:
+        for table in filters:
+            cursor.execute(f"EXPLAIN DELETE FROM ONLY {table} WHERE false")
+    except (errors.InvalidColumnReference, errors.ObjectNotInPrerequisiteState) as error:
+        cursor.execute("ROLLBACK")
+        raise Unfit(f"replicating {table} would break its updates: {error.diag.message_detail or first_line(error)} Give it a primary "
+                    "key without generated columns, and REPLICA IDENTITY DEFAULT") from None
+    cursor.execute("COMMIT")
 
 
 def create_slot(cursor: Any, name: str) -> None:
-    cursor.execute("SET lock_timeout = 0")  # the slot waits for the transactions that are open
-    sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
+    """It waits for the transactions that are open."""
+    cursor.execute(f"SET lock_timeout = 0; SET statement_timeout = '{SLOT_SECONDS}s'")
+    try:
+        sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
+    except errors.QueryCanceled:
+        raise Problem("a long transaction on the source's server keeps the copy from starting: it goes on when that has ended") from None
+    cursor.execute("SET lock_timeout = '10s'; SET statement_timeout = 0")
 
 
 def system_identifier(cursor: Any) -> str:

@@ -1,18 +1,29 @@
 """`shards check`: what the schema of `app` has to change before the split, and what will be different afterwards."""
+import re
 from collections.abc import Iterator
 from typing import Any
 
 import sql
-from mover import Problem, catalog
-from shards import tables
+from mover import Problem, catalog, some
+from shards import sequences, tables
 from shards.tables import Table
 
+WRITES = r"insert\s+into|merge\s+into|update|delete\s+from"
 FOREIGN_KEYS = """
     SELECT conname, conrelid, conrelid::regclass::text, confrelid, confrelid::regclass::text,
            ARRAY(SELECT ARRAY[quote_ident(a.attname), quote_ident(b.attname)] FROM unnest(conkey, confkey) AS k (own, other)
                  JOIN pg_attribute a ON a.attrelid = conrelid AND a.attnum = own
                  JOIN pg_attribute b ON b.attrelid = confrelid AND b.attnum = other)
     FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 ORDER BY 3, 1"""
+# The code that a write to one of these tables runs, with that of the functions which it names.
+CODE_OF_WRITES = """
+    SELECT tgrelid::regclass::text, tgname, concat(p.prosrc, ' ', (
+        SELECT string_agg(pg_get_functiondef(called.oid), ' ') FROM pg_proc called WHERE called.oid >= 16384 AND prokind IN ('f', 'p')
+        AND prolang > 13 AND strpos(p.prosrc, called.proname || '(') > 0))
+    FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid WHERE NOT tgisinternal AND tgenabled IN ('O', 'A') AND tgrelid = ANY(%(oids)s::oid[])
+        AND tgname !~ '^scalableapp_' AND tgparentid = 0
+    UNION ALL SELECT ev_class::regclass::text, rulename, pg_get_ruledef(oid) FROM pg_rewrite WHERE ev_class = ANY(%(oids)s::oid[])
+    ORDER BY 1, 2"""
 
 
 def of_key(cursor: Any, table: Table) -> Iterator[str]:
@@ -55,6 +66,25 @@ def of_foreign_keys(cursor: Any, sharded: list[Table], copied: list[Table], coun
             yield f"rows of {child.name} refer to rows of {parent.name} in other shards by {name}: correct the keys, or drop the constraint"
 
 
+def uses_of_unsharded(cursor: Any, sharded: list[Table], copied: list[Table], verbs: str) -> Iterator[tuple[str, str]]:
+    """The trigger or rule, and the table that it names after one of `verbs`. It cannot see names in dynamic SQL."""
+    unsharded = {name.rpartition(".")[2].strip('"').lower(): name for name in tables.others(cursor, [*sharded, *copied]).values()}
+    for table in (*sharded, *copied):  # of the same name in another schema
+        unsharded.pop(table.name.rpartition(".")[2].lower(), None)
+    cursor.execute(CODE_OF_WRITES, {"oids": [oid for table in sharded for oid in (table.oid, *table.leaves)]})
+    for table, trigger, code in cursor.fetchall():
+        named = re.findall(rf'\b(?:{verbs})\s+(?:only\s+)?(?:"?\w+"?\.)?"?(\w+)', re.sub("--.*", "", code).lower())
+        for name in sorted(unsharded.keys() & set(named)):
+            yield f"{trigger} of {table}", unsharded[name]
+
+
+def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
+    for column, in sql.rows(cursor, "SELECT attrelid::regclass || '.' || attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid "
+                                    "WHERE attrelid = ANY(%s::oid[]) AND attnum > 0 AND 'oid'::regtype IN (t.oid, typbasetype, typelem) "
+                                    "AND EXISTS (SELECT FROM pg_largeobject_metadata) ORDER BY 1", oids):
+        yield f"{column} can refer to large objects, which would stay in `app`: store them as bytea, with lo_get()"
+
+
 def objections(cursor: Any, wanted: dict[str, Any], count: int, reads_rows: bool) -> list[str]:
     """wanted: `sharded` and `copied`, as in the spec. Changes nothing."""
     if cursor.connection.server_version < 150000:
@@ -70,24 +100,46 @@ def objections(cursor: Any, wanted: dict[str, Any], count: int, reads_rows: bool
               if oids.count(table.oid) > 1]
     of_keys = [text for table in sharded for text in of_key(cursor, table)]
     found += [*of_keys, *of_foreign_keys(cursor, sharded, copied, count, reads_rows and not of_keys)]
+    found += [f"{trigger} writes to {table}, which stays in `app`: give that table the key and add it to `sharding.tables`, or do that "
+              "write in the application" for trigger, table in uses_of_unsharded(cursor, sharded, copied, WRITES)]
+    found += of_large_objects(cursor, oids)
+    leaves = [oid for table in (*sharded, *copied) for oid in table.leaves]
     try:
-        catalog.check_tables(cursor, [oid for table in (*sharded, *copied) for oid in table.leaves])
+        catalog.check_tables(cursor, [*oids, *leaves], cursor.connection.server_version)
+        catalog.check_schema(cursor, cursor)
     except Problem as problem:
         found.append(str(problem))
     return found
 
 
-def warnings(cursor: Any, wanted: dict[str, Any]) -> Iterator[str]:
-    for table in tables.sharded(cursor, wanted["sharded"]):
-        interleaved = []
-        for _, column, is_bigint, _ in tables.sequences(cursor, table):
-            if column == table.key:
-                yield (f"{table.name}.{column} is the key, so a shard cannot generate it: take new keys from its sequence in `app`, "
-                       "and name them in the INSERT")
-            elif is_bigint:
-                interleaved.append(column)
-        for index, in sql.rows(cursor, "SELECT indexrelid::regclass::text FROM pg_index WHERE indrelid = %s AND "
-                                       "(indisunique OR indisexclusion) AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = indrelid "
-                                       "AND attnum = ANY((indkey::int2[])[0:indnkeyatts - 1]) AND attname = ANY(%s::name[])) ORDER BY 1",
-                               table.oid, [table.key, *interleaved]):
-            yield f"{index} will be unique only within a shard, because it does not include {table.name}.{table.key}"
+def of_unique_indexes(cursor: Any, table: Table, distinct: list[str]) -> Iterator[str]:
+    for index, in sql.rows(cursor, "SELECT indexrelid::regclass::text FROM pg_index WHERE indrelid = %s AND "
+                                   "(indisunique OR indisexclusion) AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = indrelid "
+                                   "AND attnum = ANY((indkey::int2[])[0:indnkeyatts - 1]) AND attname = ANY(%s::name[])) ORDER BY 1",
+                           table.oid, [table.key, *distinct]):
+        yield f"{index} will be unique only within a shard, because it does not include {table.name}.{table.key}"
+
+
+def warnings(cursor: Any, wanted: dict[str, Any], count: int) -> Iterator[str]:
+    sharded = tables.sharded(cursor, wanted["sharded"])
+    for table in sharded:
+        distinct = []
+        for sequence in sequences.of_tables(cursor, [table]).values():
+            if sequence.is_key:
+                yield (f"{table.name}.{sequence.column} is the key, so a shard cannot generate it: take new keys from its sequence in "
+                       "`app`, and name them in the INSERT")
+            elif sequence.is_interleaved(count) or sequence.has_ranges(count):
+                distinct.append(sequence.column)
+            else:
+                yield (f"{table.name}.{sequence.column} will get the same values in several shards: make it and its sequence bigint, "
+                       "rising and without MAXVALUE, if that matters")
+        yield from of_unique_indexes(cursor, table, distinct)
+    if loose := sequences.without_column(cursor):
+        yield (f"{some(loose)} will give the same values in several shards: call it in `app`, or run ALTER SEQUENCE ... OWNED BY the "
+               "bigint column of a sharded table")
+    by_number = [table.name for table in sharded if table.key_type in tables.INTEGERS]
+    if by_number and (by_text := [table.name for table in sharded if table.key_type and table.name not in by_number]):
+        yield (f"the key 42 of {some(by_number)} and the key '42' of {some(by_text)} are in different shards: give the columns one "
+               "type if they mean the same")
+    for trigger, name in uses_of_unsharded(cursor, sharded, tables.copied(cursor, wanted), "from|join"):
+        yield f"{trigger} reads {name}, which will be empty in the shards: add it to `sharding.copiedTables` if it never changes"

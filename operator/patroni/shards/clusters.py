@@ -1,34 +1,17 @@
 """The mover's connections to the primaries of all clusters."""
 import concurrent.futures
 import contextlib
-import hmac
-import os
 from collections.abc import Iterator
 from typing import Any
 
 import psycopg2
 
 import sql
-from mover import Problem, source
-from shards import records
+from mover import Problem, access, source
+from shards import owner_of, records
 from shards.records import Record
 
-USER = "scalableapp-mover"
 LOCK = 0x5348415244  # "SHARD"
-# The application owns its databases, and their settings must not affect these sessions. The rest makes rows print alike everywhere.
-OPTIONS = ("-c role=none -c default_transaction_read_only=off -c idle_in_transaction_session_timeout=0 -c idle_session_timeout=0 "
-           "-c statement_timeout=0 -c lock_timeout=0 -c timezone=UTC -c datestyle=ISO -c intervalstyle=postgres "
-           "-c extra_float_digits=3 -c bytea_output=hex")
-
-
-def password() -> str:
-    """Only members have the variable, and all clusters have the same."""
-    return hmac.new(os.environ["REPLICATION_PASSWORD"].encode(), USER.encode(), "sha256").hexdigest()
-
-
-def server(host: str, database: str = "postgres") -> source.Source:
-    return source.Source("shards", {"host": host, "dbname": database, "user": USER, "password": password(), "options": OPTIONS,
-                                    "connect_timeout": "3", "tcp_user_timeout": "15000"}, host)
 
 
 class Cluster:
@@ -38,8 +21,19 @@ class Cluster:
     def __init__(self, number: int, host: str, cursor: Any) -> None:
         self.number, self.host, self.cursor = number, host, cursor
 
+    def database(self, name: str) -> access.Database:
+        database = access.Database(self.host, name, owner_of(name))
+        with self.transaction():  # a cluster that lacks its standby must not hold up the others
+            self.cursor.execute("SET LOCAL synchronous_commit = local")
+            access.ensure_login(self.cursor, access.worker_of(database.owner), database.owner)
+        return database
+
     def connect(self, database: str) -> contextlib.AbstractContextManager[Any]:
-        return server(self.host, database).connect()
+        """With the privileges of its owner."""
+        return self.database(database).connect()
+
+    def connect_as_superuser(self, database: str) -> contextlib.AbstractContextManager[Any]:
+        return access.server(self.host, database).connect()
 
     def value(self, query: str, *values: Any) -> Any:
         return sql.rows(self.cursor, query, *values)[0][0]
@@ -47,8 +41,10 @@ class Cluster:
     def take_over(self) -> None:
         if not self.value("SELECT pg_try_advisory_lock(%s)", LOCK):
             raise Problem("an earlier mover is still connected")
+        sql.reserve_public_schema(self.cursor)
         if not self.value(records.EXISTS):
             self.cursor.execute(records.CREATE)
+        self.cursor.execute(records.CREATE_MOVED_ROWS)
         # A standby that could be promoted has every record before the mover acts on it, whatever `durability` is.
         self.cursor.execute("SET synchronous_commit = on")
 
@@ -105,7 +101,8 @@ class Clusters:
         try:
             if number not in self.reachable:
                 self._sessions[number] = contextlib.ExitStack()
-                self.reachable[number] = Cluster(number, host, self._sessions[number].enter_context(server(host).connect()))
+                self.reachable[number] = Cluster(number, host, self._sessions[number].enter_context(
+                    access.server(host).connect()))
                 if self._exclusive:
                     self.reachable[number].take_over()
             self.routing[number], found = self.reachable[number].read()

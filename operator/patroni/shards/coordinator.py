@@ -7,8 +7,8 @@ from typing import Any
 
 import psycopg2
 
-from mover import Problem, some, source
-from shards import number_of, poolers, records, repair, setup, shard_name, split, transfer
+from mover import Problem, Unfit, schema, some, source
+from shards import number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
 from shards.clusters import Clusters
 from shards.records import Record
 
@@ -31,6 +31,7 @@ def map_of(clusters: Clusters, count: int) -> dict[str, Any]:
             "epochs": [one.epoch if one else 0 for one in shards],
             "databases": {name: record.cluster for name, record in located.items() if number_of(name) is None},
             "empty": sorted(set(clusters.reachable) - {record.cluster for record in clusters.records}),
+            "typeChanges": sum(record.types_epoch for record in located.values()) or None,
             "oldCopies": any(record.state == records.COMPARED for record in clusters.records),
             "kept": [{"name": record.name, "cluster": record.cluster, "why": record.note[:200]}
                      for record in clusters.records if record.state == records.KEPT][:MOST_KEPT]}
@@ -47,6 +48,8 @@ class Coordinator:
         self._next = self._next_move = self._next_heartbeat = 0.0
         self._failures = 0
         self._move_problem = ""
+        self._needs_migration = False
+        self._upkeep = upkeep.Upkeep()
         self.tag: dict[str, Any] = {}  # replaced as a whole, because another thread reads it
 
     def _publish(self, **changes: Any) -> None:
@@ -68,8 +71,14 @@ class Coordinator:
         except (Problem, psycopg2.Error) as error:
             if source.text_of(error) != self.tag.get("problem"):
                 logger.warning("shards: %s", source.text_of(error))
-            self._publish(problem=source.text_of(error)[:400], move=None, held=None)
+            self._needs_migration |= isinstance(error, Unfit)
+            self._publish(problem=source.text_of(error)[:400], move=None, held=None, splitFirst=self._split_goes_first())
         self._next = time.monotonic() + POLL_SECONDS
+
+    def _split_goes_first(self) -> bool | None:
+        """Before a migration: `app` has rows that have moved, and nothing is known that only a change of the schema can correct."""
+        has_begun = any(record.is_in_app and record.state != records.UNSPLIT for record in self._clusters.records)
+        return (has_begun and not self._needs_migration) or None
 
     def _step(self, settings: Settings) -> bool:
         """True if there may be more to do at once."""
@@ -80,7 +89,8 @@ class Coordinator:
         if setup.name_shards(clusters, settings):
             return True
         self._routing = setup.publish_routing(clusters, settings)
-        self._publish(**map_of(clusters, settings["logicalShards"]), split=split.requested(clusters[0]) is not None, move=None)
+        self._publish(**map_of(clusters, settings["logicalShards"]), split=split.requested(clusters[0]) is not None, move=None,
+                      splitFirst=self._split_goes_first())
         if repair.repair(clusters, settings["backups"]) or setup.note_locations(clusters) or \
                 setup.enrol_databases(clusters, settings) or setup.create_empty_shard(clusters, settings):
             return True
@@ -89,6 +99,8 @@ class Coordinator:
         if self._routed != (wanted := (self._routing, len(records.locate(clusters.records)))):
             self._refresh_poolers()
             self._routed = wanted
+        self._upkeep.follow(clusters, settings)
+        self._publish(findings=self._upkeep.findings or None)
         moves = [] if settings["paused"] or settings["hold"] else self._possible_moves(settings)
         self._publish(id=settings["id"], routed=wanted[1], held=settings["hold"], problem=self._move_problem if moves else None)
         return time.monotonic() >= self._next_move and self._try_moves(settings, moves)
@@ -137,12 +149,13 @@ class Coordinator:
             except transfer.Interrupted:
                 return True
             except (Problem, psycopg2.Error) as error:
-                problems.append(source.text_of(error)[:400])
+                problems.append(source.text_of(error)[:400] + (": the copy starts again" if isinstance(error, schema.Changed) else ""))
+                self._needs_migration = isinstance(error, Unfit)
                 if attempt.has_begun or record.is_in_app:
                     self._failures += attempt.has_begun
                     break
                 continue
-            self._failures, self._move_problem = 0, ""
+            self._failures, self._move_problem, self._needs_migration = 0, "", False
             self._publish(last={"name": record.name, "cluster": target,
                                 "seconds": round(time.monotonic() - started), "pauseMilliseconds": round(attempt.pause_seconds * 1000)})
             return True

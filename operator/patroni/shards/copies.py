@@ -4,27 +4,27 @@ import dataclasses
 import psycopg2
 
 import sql
-from mover import Problem, move, source
+from mover import Problem, access, replication, source
 from shards import MOVE, number_of, owner_of, records, split
 from shards.clusters import Cluster
 from shards.records import Record
 
 
 def create(target: Cluster, name: str, epoch: int, origin: int) -> Record:
-    """Only superusers can connect until it is active."""
+    """Only the mover can connect until it is active."""
     if sql.rows(target.cursor, "SELECT FROM pg_database WHERE datname = %s", name):
         raise Problem(f"cluster {target.number} already has a database {name} that is not in the map: rename or drop it")
     record = Record(target.number, name, epoch, records.COPYING, origin)
     target.store(record)
-    sql.run(target.cursor, "CREATE DATABASE {} OWNER {} TEMPLATE template0 CONNECTION LIMIT 0", name, owner_of(name))
+    access.create_closed(target.cursor, name, owner_of(name))
     return record
 
 
-def activate(target: Cluster, record: Record) -> None:
+def activate(target: Cluster, record: Record, types_epoch: int = 0) -> None:
     """The commit of a move."""
     with target.transaction():
-        sql.run(target.cursor, "ALTER DATABASE {} CONNECTION LIMIT -1", record.name)
-        target.store(dataclasses.replace(record, state=records.ACTIVE, peer=None))
+        sql.run(target.cursor, "GRANT CONNECT ON DATABASE {} TO PUBLIC, {}", record.name, owner_of(record.name))
+        target.store(dataclasses.replace(record, state=records.ACTIVE, peer=None, note=str(types_epoch or "")))
 
 
 def drop(cluster: Cluster, record: Record) -> None:
@@ -45,14 +45,14 @@ def close(origin: Cluster, record: Record, target: int) -> Record:
 def reopen(origin: Cluster, record: Record) -> None:
     if record.is_in_app:
         with split.opened(origin) as rows:
-            rows.fence(split.departed(origin) - {number_of(record.name)}, attempts=3)
+            rows.fence(split.departed(origin) - {number_of(record.name)})
         origin.store(dataclasses.replace(record, state=records.UNSPLIT, peer=None, note=""))
         return
     with origin.transaction():
         if record.database != record.name:
             sql.run(origin.cursor, "ALTER DATABASE {} RENAME TO {}", record.database, record.name)
         sql.run(origin.cursor, "ALTER DATABASE {} ALLOW_CONNECTIONS true", record.name)
-        origin.store(dataclasses.replace(record, state=records.ACTIVE, peer=None, note=""))
+        origin.store(dataclasses.replace(record, state=records.ACTIVE, peer=None, note=str(record.types_epoch or "")))
 
 
 def retire(origin: Cluster, record: Record, state: str, note: str) -> None:
@@ -68,8 +68,8 @@ def retire(origin: Cluster, record: Record, state: str, note: str) -> None:
 def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
     for name, in sql.rows(target.cursor, "SELECT datname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE subname = %s",
                           MOVE):
-        with target.connect(name) as cursor:
-            move.drop_subscription(cursor, MOVE)
+        with target.connect_as_superuser(name) as cursor:
+            replication.drop_subscription(cursor, MOVE)
     subscriber = source.system_identifier(target.cursor)
     # A worker that still waits for its slot would create it afterwards.
     origin.cursor.execute("SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE database = %s AND "
@@ -77,10 +77,24 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
     source.drop_slots(origin.cursor, MOVE, database, subscriber)
     if sql.rows(origin.cursor, "SELECT FROM pg_database WHERE datname = %s AND datallowconn", database):
         try:
-            with origin.connect(database) as cursor:
-                sql.run(cursor, "DROP PUBLICATION IF EXISTS {}", MOVE)
+            with origin.connect_as_superuser(database) as cursor:  # earlier releases created it as a superuser
+                sql.run(cursor, "SET session_replication_role = replica; DROP PUBLICATION IF EXISTS {}", MOVE)
         except psycopg2.Error as error:
             raise Problem(f"cannot drop the publication in {database}: {source.text_of(error)}") from None
+
+
+def copy_settings(origin: Cluster, database: str, target: Cluster, name: str) -> None:
+    """Those of the database and of its owner, such as search_path. In the catalog, because ALTER DATABASE would quote a list again."""
+    found = sql.rows(origin.cursor, "SELECT setconfig FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase "
+                                    "WHERE (datname = %s OR setdatabase = 0) AND setrole IN (0, quote_ident(%s)::regrole) "
+                                    "ORDER BY setrole, setdatabase", database, owner_of(database))
+    settings = {setting.partition("=")[0]: setting for settings, in found for setting in settings}
+    with target.transaction():
+        target.cursor.execute("SET LOCAL synchronous_commit = local; DELETE FROM pg_db_role_setting USING pg_database d "
+                              "WHERE d.oid = setdatabase AND setrole = 0 AND datname = %s", (name,))
+        if settings:
+            target.cursor.execute("INSERT INTO pg_db_role_setting SELECT oid, 0, %s FROM pg_database WHERE datname = %s",
+                                  (list(settings.values()), name))
 
 
 def note_location(first: Cluster, name: str, cluster: int) -> None:

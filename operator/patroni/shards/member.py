@@ -9,7 +9,8 @@ from psycopg2 import errors
 import logins
 import paths
 import sql
-from shards import MOVE, clusters
+from mover import access
+from shards import MOVE
 
 FREE_BYTES = "scalableapp-free-bytes"  # a file beside the server's socket, which the mover reads by SQL
 EVERY_SECONDS = 10
@@ -17,13 +18,13 @@ EVERY_SECONDS = 10
 
 def set_login(wanted: bool) -> None:
     with sql.superuser() as cursor:
-        found = sql.rows(cursor, "SELECT rolpassword FROM pg_authid WHERE rolname = %s", clusters.USER)
+        found = sql.rows(cursor, "SELECT rolpassword FROM pg_authid WHERE rolname = %s", logins.MOVER)
         if wanted and not found:
-            sql.run(cursor, "CREATE ROLE {} SUPERUSER REPLICATION", clusters.USER)
-        if wanted and not (found and logins.matches(found[0][0], clusters.password())):
-            sql.set_password(cursor, clusters.USER, clusters.password())
+            sql.run(cursor, "CREATE ROLE {} SUPERUSER REPLICATION", logins.MOVER)
+        if wanted and not (found and logins.matches(found[0][0], logins.movers_password())):
+            sql.set_password(cursor, logins.MOVER, logins.movers_password())
         if not wanted and found and found[0][0]:
-            sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", clusters.USER)
+            sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", logins.MOVER)
 
 
 def drop_slots_of_former_primary() -> None:
@@ -50,7 +51,7 @@ class Member:
         if self._done_for == (is_sharded, is_primary) and (not is_sharded or time.monotonic() < self._next):
             return
         if is_sharded:
-            clusters.server("")  # writes the password file that subscriptions name
+            access.server("")  # writes the password file that subscriptions name
             report_free_space(self._data)
         if is_primary:
             set_login(is_sharded)

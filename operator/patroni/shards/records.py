@@ -22,7 +22,13 @@ CREATE = """
     CREATE TABLE public.scalableapp_sharding (routing jsonb NOT NULL, tables jsonb, split jsonb, touched timestamptz);
     INSERT INTO public.scalableapp_sharding VALUES ('{}');
     GRANT SELECT ON public.scalableapp_shards, public.scalableapp_sharding TO app"""
-EXISTS = "SELECT to_regclass('public.scalableapp_shards') IS NOT NULL"
+# On cluster 0: how many rows of each table of `app` a shard was found to have taken.
+CREATE_MOVED_ROWS = """
+    SET client_min_messages = warning;
+    CREATE TABLE IF NOT EXISTS public.scalableapp_moved_rows (shard int PRIMARY KEY, counts jsonb NOT NULL)"""
+# PostgreSQL 14 lets every user create tables here.
+EXISTS = ("SELECT count(*) = 2 FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE rolsuper AND "
+          "c.oid IN (to_regclass('public.scalableapp_shards'), to_regclass('public.scalableapp_sharding'))")
 READ = ("SELECT routing, (SELECT coalesce(json_agg(json_build_array(name, epoch, state, peer, note) ORDER BY name, epoch), '[]') "
         "FROM public.scalableapp_shards) FROM public.scalableapp_sharding")
 
@@ -39,6 +45,11 @@ class Record:
     @property
     def is_in_app(self) -> bool:
         return self.epoch == 0 and number_of(self.name) is not None
+
+    @property
+    def types_epoch(self) -> int:
+        """The last epoch in which the OIDs of its own types changed. It is the note of a copy that serves."""
+        return int(self.note) if self.state in (ACTIVE, FENCED) and self.note.isdigit() else 0
 
     @property
     def database(self) -> str:

@@ -35,7 +35,7 @@ def supersede(clusters: Clusters, record: Record, newer: Record) -> None:
         record = copies.close(origin, record, newer.cluster)
         if record.is_in_app:
             with split.opened(origin) as rows:
-                rows.fence(split.departed(origin), attempts=3)
+                rows.fence(split.departed(origin))
     copies.note_location(clusters[0], record.name, newer.cluster)
     copies.end_replication(origin, record.database, clusters[newer.cluster])
     copies.retire(origin, record, records.KEPT, "the move was interrupted before the comparison")

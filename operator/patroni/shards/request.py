@@ -11,7 +11,7 @@ from psycopg2 import extensions
 import logins
 import sql
 from mover import Problem, source
-from shards import APPLICATION, check, number_of, records, repair
+from shards import APPLICATION, check, number_of, records, rehearsal, repair
 from shards.clusters import Clusters
 
 MOST_ROWS = 10000  # of each shard
@@ -30,7 +30,8 @@ def check_schema(clusters: Clusters, count: int, tables: dict[str, Any], then_sp
     if not any(record.state == records.UNSPLIT for record in clusters.records):
         raise Problem("no shard is in the database `app`, so there is nothing to split")
     with clusters[0].connect(APPLICATION) as cursor:
-        found = {"objections": check.objections(cursor, tables, count, reads_rows=True), "warnings": list(check.warnings(cursor, tables))}
+        objections = check.objections(cursor, tables, count, reads_rows=True) or rehearsal.objections(clusters[0], cursor, tables, count)
+        found = {"objections": objections, "warnings": list(check.warnings(cursor, tables, count))}
     if then_split and not found["objections"]:
         clusters[0].cursor.execute("SET synchronous_commit = on; UPDATE public.scalableapp_sharding SET split = coalesce(split, tables)")
     return found

@@ -28,6 +28,7 @@ def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:
     if state == records.NEW and clusters.unreachable:  # one of them may have the shards of an earlier cluster 0
         raise Problem(f"waiting for cluster {min(clusters.unreachable)}")
     with first.transaction():
+        first.cursor.execute("DELETE FROM public.scalableapp_moved_rows")
         first.cursor.execute("DELETE FROM public.scalableapp_shards WHERE epoch = 0; UPDATE public.scalableapp_sharding SET split = NULL, "
                              "routing = routing || %s", (json.dumps({"logicalShards": count}),))
         for number in range(count):
@@ -40,7 +41,7 @@ def create_empty_shard(clusters: Clusters, settings: dict[str, Any]) -> bool:
         target = settings["target"].get(record.name)
         if record.state == records.NEW and target in settings["ready"] and target in clusters.reachable:
             copy = copies.create(clusters[target], record.name, 1, 0)
-            with clusters[target].connect(record.name) as cursor:
+            with clusters[target].connect_as_superuser(record.name) as cursor:
                 cursor.execute("SET search_path = public")
                 for extension in settings["extensions"]:
                     sql.run(cursor, "CREATE EXTENSION IF NOT EXISTS {} CASCADE", extension)
@@ -72,11 +73,13 @@ def note_locations(clusters: Clusters) -> bool:
 def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
     user = pooler_user(owner)
     verifiers = dict(sql.rows(cluster.cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolname IN (%s, %s)", owner, user))
-    if owner not in verifiers or logins.matches(verifiers.get(user), logins.poolers_password()):
+    if owner not in verifiers:
         return
     if user not in verifiers:
-        sql.run(cluster.cursor, "CREATE ROLE {0} IN ROLE {1}; ALTER ROLE {0} SET role = {1}", user, owner)
-    sql.set_password(cluster.cursor, user, logins.poolers_password())
+        sql.run(cluster.cursor, "CREATE ROLE {} IN ROLE {}", user, owner)
+    logins.copy_settings(cluster.cursor, user, owner)
+    if not logins.matches(verifiers.get(user), logins.poolers_password()):
+        sql.set_password(cluster.cursor, user, logins.poolers_password())
 
 
 def publish_routing(clusters: Clusters, settings: dict[str, Any]) -> str:

@@ -5,36 +5,14 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from psycopg2 import errors
-
 import sql
-from mover import Problem
-from shards import APPLICATION, check, number_of, records, tables
+from mover import Problem, Unfit, catalog
+from shards import APPLICATION, check, guards, identity, number_of, records, sequences, tables
 from shards.clusters import Cluster
+from shards.guards import SCHEMA
 from shards.tables import Table
 
-SCHEMA = "scalableapp"
-REFUSE = f"""
-    CREATE SCHEMA IF NOT EXISTS {SCHEMA};
-    CREATE OR REPLACE FUNCTION {SCHEMA}.refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-        RAISE object_not_in_prerequisite_state USING MESSAGE = 'this row of ' || TG_TABLE_NAME || ' belongs to a shard that has moved',
-                                                     HINT = 'Connect with DATABASE_SHARD_URL.';
-    END $$"""
-# Writers queue behind a statement that waits for its lock. Autovacuum gives way after deadlock_timeout.
-SHORT_WAITS = "SET lock_timeout = '500ms'; SET deadlock_timeout = '100ms'"
-
-
-def alter(cursor: Any, table: str, command: str, attempts: int = 3) -> None:
-    cursor.execute(SHORT_WAITS)
-    try:
-        for attempt in range(attempts):
-            time.sleep(attempt)
-            with contextlib.suppress(errors.LockNotAvailable, errors.DeadlockDetected):
-                cursor.execute(command)
-                return
-    finally:
-        cursor.execute("SET lock_timeout = '10s'")
-    raise Problem(f"a long transaction holds a lock on {table}: the move goes on when it has ended")
+WRITERS_SECONDS = 1
 
 
 def requested(first: Cluster) -> dict[str, Any] | None:
@@ -48,6 +26,24 @@ def departed(first: Cluster) -> set[int]:
             if record.epoch == 0 and record.state != records.UNSPLIT and (number := number_of(record.name)) is not None}
 
 
+def adopt_schema(first: Cluster, cursor: Any) -> None:
+    """Earlier releases created the fence as a superuser."""
+    if sql.rows(cursor, "SELECT FROM pg_namespace WHERE nspname = %s AND NOT pg_has_role(nspowner, 'USAGE')", SCHEMA):
+        with first.connect_as_superuser(APPLICATION) as superuser:
+            catalog.check_event_functions(superuser)
+            superuser.execute(f"ALTER SCHEMA {SCHEMA} OWNER TO {APPLICATION}; ALTER FUNCTION {SCHEMA}.refuse OWNER TO {APPLICATION}")
+
+
+def strip_copy(target: Any, wanted: dict[str, Any]) -> list[Table]:
+    """Removes from a copy of the schema what the split has added to `app`. Returns the sharded tables."""
+    target.execute(f"SET client_min_messages = warning; DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
+    sharded = tables.with_key(target, wanted["sharded"])
+    for table in sharded:
+        identity.narrow(target, table)
+    catalog.check_comparable(target, [oid for table in sharded for oid in table.leaves])
+    return sharded
+
+
 class Split:
     def __init__(self, first: Cluster, cursor: Any) -> None:
         self._first, self._cursor = first, cursor
@@ -56,7 +52,7 @@ class Split:
 
     @property
     def sharded(self) -> list[Table]:
-        return [table for table in tables.sharded(self._cursor, self._wanted["sharded"]) if table.key_type]
+        return tables.with_key(self._cursor, self._wanted["sharded"])
 
     def filters(self, shard: int) -> dict[str, str]:
         """The condition for the shard's rows, by quoted table."""
@@ -71,71 +67,100 @@ class Split:
     def follow_spec(self, wanted: dict[str, Any]) -> None:
         """A migration may add a table in the middle of the split. Any other change would leave rows behind."""
         if found := check.objections(self._cursor, wanted, self._count, reads_rows=False):
-            raise Problem(found[0])
+            raise Unfit(found[0])
         if wanted == self._wanted:
             return
         if gone := sorted(departed(self._first)):
             for one in self._wanted["sharded"]:
                 if one not in wanted["sharded"] and tables.find(self._cursor, one["name"]):
-                    raise Problem(f"shards have already taken their rows of {one['name']}: put it back into `sharding.tables`, with "
-                                  f"the key {one['key']}")
+                    raise Unfit(f"shards have already taken their rows of {one['name']}: put it back into `sharding.tables`, with "
+                                f"the key {one['key']}")
             for table in tables.sharded(self._cursor, [one for one in wanted["sharded"] if one not in self._wanted["sharded"]]):
                 if sql.rows(self._cursor, f"SELECT FROM {table.quoted} WHERE {table.shard_of(self._count)} = ANY('{array(gone)}') LIMIT 1"):
-                    raise Problem(f"{table.name} has rows of shards that have already moved: remove it from `sharding.tables`")
+                    raise Unfit(f"{table.name} has rows of shards that have already moved: remove it from `sharding.tables`")
         self._first.cursor.execute("UPDATE public.scalableapp_sharding SET split = %s", (json.dumps(wanted),))
         self._wanted = wanted
 
     def prepare_source(self) -> None:
-        self._cursor.execute(REFUSE)
         for table in self.sharded:
-            for oid, leaf in table.leaves.items():
-                # The application's own updates would fail if the filter's column were not in the replica identity.
-                if not sql.rows(self._cursor, "SELECT FROM pg_class c WHERE oid = %s AND (relreplident = 'f' OR EXISTS (SELECT FROM "
-                                              "pg_index JOIN pg_attribute ON attrelid = indrelid AND attname = %s WHERE indrelid = c.oid "
-                                              "AND attnum = ANY((indkey::int2[])[0:indnkeyatts - 1]) AND indimmediate AND CASE "
-                                              "relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END))", oid, table.key):
-                    alter(self._cursor, leaf, f"ALTER TABLE {leaf} REPLICA IDENTITY FULL")
-            for sequence, column, is_bigint, increment in tables.sequences(self._cursor, table):
-                if is_bigint and column != table.key and increment == 1:
-                    alter(self._cursor, table.name, f"ALTER SEQUENCE {sequence} INCREMENT BY {self._count + 1}")
-        self.fence(departed(self._first), attempts=3)
+            identity.widen(self._cursor, table)
+        for sequence in sequences.of_tables(self._cursor, self.sharded).values():
+            if sequence.is_interleaved(self._count) and sequence.step == 1:
+                tables.alter(self._cursor, sequence.table, f"ALTER SEQUENCE {sequence.name} INCREMENT BY {self._count + 1}")
+        self.fence(departed(self._first))
 
     def prepare_target(self, target: Any, shard: int) -> None:
-        target.execute(f"DROP SCHEMA {SCHEMA} CASCADE")
-        for table in self.sharded:
-            target.execute(f"ALTER TABLE {table.quoted} ADD CONSTRAINT scalableapp_shard CHECK ({table.shard_of(self._count)} = {shard})")
-            for leaf in table.leaves.values():
-                if sql.rows(target, "SELECT FROM pg_index JOIN pg_class c ON c.oid = indrelid WHERE indrelid = %s::regclass AND "
-                                    "indisprimary AND indimmediate AND relreplident = 'f'", leaf):
-                    target.execute(f"ALTER TABLE {leaf} REPLICA IDENTITY DEFAULT")
+        for table in strip_copy(target, self._wanted):
+            guards.add_key_check(target, table, shard, self._count)
+        guards.close_unsharded(target, self._wanted)
 
     def separate_sequences(self, target: Any, shard: int) -> None:
-        """After they were copied. `app` and each shard count in the same steps, each with a remainder of its own."""
-        for table in self.sharded:
-            for sequence, column, _, increment in tables.sequences(self._cursor, table):
-                if column == table.key:  # exhausted, because a key made here would mostly belong to another shard
-                    target.execute("SELECT setval(seqrelid, CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END) FROM pg_sequence "
-                                   "WHERE seqrelid = %s::regclass", (sequence,))
-                elif increment == self._count + 1:
-                    last = sql.rows(target, f"SELECT last_value FROM {sequence}")[0][0]
-                    target.execute("SELECT setval(%s, %s)", (sequence, last + shard + 1))
+        """After they were copied."""
+        for sequence in sequences.of_tables(target, tables.with_key(target, self._wanted["sharded"])).values():
+            if command := sequences.after_split(sequence, shard, self._count):
+                target.execute(command)
 
-    def fence(self, shards: set[int], attempts: int = 1) -> None:
-        """Makes `app` refuse writes of these shards. Each trigger's lock waits for the table's open writes, so none commits later.
-        One table at a time, or it could deadlock with the application."""
+    def fence(self, shards: set[int]) -> None:
+        """Makes `app` refuse the writes of these shards, in every transaction that has not written to the table yet. The triggers
+        are created once. After that only their function changes, which waits for no transaction of another shard."""
+        adopt_schema(self._first, self._cursor)
+        guards.define(self._cursor, "has_left(bigint)",
+                      f"RETURNS boolean LANGUAGE sql STABLE AS $$SELECT $1 = ANY('{array(sorted(shards))}'::pg_catalog.int8[])$$")
         for table in self.sharded:
-            alter(self._cursor, table.name, ";".join(
-                f"CREATE OR REPLACE TRIGGER scalableapp_{row} AFTER {events} ON {table.quoted} FOR EACH ROW "
-                f"WHEN ({table.shard_of(self._count, row + '.')} = ANY('{array(sorted(shards))}')) EXECUTE FUNCTION {SCHEMA}.refuse()"
-                for row, events in (("new", "INSERT OR UPDATE"), ("old", "UPDATE OR DELETE"))), attempts)
+            if len(sql.rows(self._cursor, "SELECT FROM pg_trigger t WHERE tgrelid = %s AND tgenabled <> 'D' AND "
+                                          "pg_get_triggerdef(t.oid) LIKE '%%scalableapp.has_left(%%'", table.oid)) < 2:
+                guards.define(self._cursor, "refuse()", guards.MOVED)
+                tables.alter(self._cursor, table.name, ";".join(
+                    f"CREATE OR REPLACE TRIGGER scalableapp_{row} AFTER {events} ON {table.quoted} FOR EACH ROW "
+                    f"WHEN ({SCHEMA}.has_left({table.shard_of(self._count, row + '.')})) EXECUTE FUNCTION {SCHEMA}.refuse()"
+                    for row, events in (("new", "INSERT OR UPDATE"), ("old", "UPDATE OR DELETE"))))
+
+    def await_writers(self) -> None:
+        """The transactions that have written before the fence. Nothing tells those of other shards from this one's."""
+        def writers() -> dict[str, str]:
+            return dict(sql.rows(self._cursor, "SELECT virtualtransaction, relation::regclass::text FROM pg_locks WHERE granted AND "
+                                               "database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND relation = "
+                                               "ANY(%s::oid[]) AND mode = 'RowExclusiveLock'", oids))
+
+        oids = [oid for table in self.sharded for oid in (table.oid, *table.leaves)]
+        waited_for, deadline = writers(), time.monotonic() + WRITERS_SECONDS
+        while waited_for := {one: table for one, table in writers().items() if one in waited_for}:
+            if time.monotonic() > deadline:
+                raise Problem(f"a long transaction writes to {min(waited_for.values())} in `app`: the move goes on when it has ended")
+            time.sleep(0.01)
+
+    def note_moved(self, shard: int, counts: dict[str, int]) -> None:
+        """By OID, which outlives a rename."""
+        by_oid = {oid: counts.get(leaf, 0) for table in self.sharded for oid, leaf in table.leaves.items()}
+        self._first.cursor.execute("INSERT INTO public.scalableapp_moved_rows VALUES (%s, %s) ON CONFLICT (shard) DO UPDATE SET "
+                                   "counts = excluded.counts", (shard, json.dumps(by_oid)))
+
+    def _check_all_moved(self) -> None:
+        """A row can get past the fence, as in a partition that is attached later. A shard without counts was discarded by a person."""
+        moved = dict(sql.rows(self._first.cursor, "SELECT shard, counts FROM public.scalableapp_moved_rows"))
+        for table in self.sharded:
+            for oid, leaf in table.leaves.items():
+                for shard, rows in sql.rows(self._cursor, f"SELECT {table.shard_of(self._count)}, count(*) FROM ONLY {leaf} GROUP BY 1"):
+                    if shard is None or (shard in moved and rows > moved[shard].get(str(oid), 0)):
+                        raise Unfit(f"{leaf} in `app` has rows that no shard has taken, so the split does not empty it: copy those to "
+                                    f"their shards, and run TRUNCATE {leaf} in `app`")
 
     def finish(self) -> None:
-        """Empties the tables without a cascade or a trigger. The new trigger depends on no column, which migrations may change."""
-        self._cursor.execute("SET session_replication_role = replica")
-        if sharded := self.sharded:
-            alter(self._cursor, "a sharded table in `app`", "TRUNCATE " + ", ".join(table.quoted for table in sharded) + "".join(
-                f"; DROP TRIGGER IF EXISTS scalableapp_old ON {table.quoted}; CREATE OR REPLACE TRIGGER scalableapp_new AFTER INSERT ON "
-                f"{table.quoted} FOR EACH ROW EXECUTE FUNCTION {SCHEMA}.refuse()" for table in sharded))
+        """Empties the tables without a cascade, and without the application's TRUNCATE triggers."""
+        if not (sharded := self.sharded):
+            return
+        adopt_schema(self._first, self._cursor)
+        self._check_all_moved()
+        triggers = sql.rows(self._cursor, "SELECT tgrelid::regclass::text, quote_ident(tgname), CASE tgenabled WHEN 'A' THEN 'ALWAYS' "
+                                          "ELSE '' END FROM pg_trigger WHERE tgtype & 32 > 0 AND tgenabled IN ('O', 'A') AND "
+                                          "coalesce(pg_partition_root(tgrelid), tgrelid) = ANY(%s::oid[])", [one.oid for one in sharded])
+        tables.alter(self._cursor, "a sharded table in `app`", ";".join([
+            *(f"ALTER TABLE {table} DISABLE TRIGGER {name}" for table, name, _ in triggers),
+            "TRUNCATE " + ", ".join(table.quoted for table in sharded),
+            *(f"ALTER TABLE {table} ENABLE {mode} TRIGGER {name}" for table, name, mode in triggers),
+            *(f"DROP TRIGGER IF EXISTS scalableapp_old ON {table.quoted}; {guards.refuse_inserts(table)}" for table in sharded)]))
+        for table in sharded:
+            identity.narrow(self._cursor, table)
 
 
 def array(numbers: list[int]) -> str:

@@ -1,13 +1,19 @@
 """The tables of `sharding.tables` and `copiedTables`, as the database `app` has them."""
+import contextlib
 import dataclasses
+import time
 from collections.abc import Iterable
 from typing import Any
 
+from psycopg2 import errors
+
 import sql
+from mover import Problem, catalog
 
 # Without them a framework would run all its migrations again in each shard.
 BOOKKEEPING = ["django_migrations", "django_content_type", "auth_permission", "schema_migrations", "ar_internal_metadata",
                "alembic_version", "flyway_schema_history", "pgmigrations", "_prisma_migrations", "goose_db_version"]
+OF_OPERATOR = "^scalableapp_"
 INTEGERS = ("smallint", "integer", "bigint")
 KEY_TYPES = (*INTEGERS, "text", "character varying", "uuid")
 
@@ -65,9 +71,31 @@ def bytes_per_shard(cursor: Any, found: list[Table], count: int) -> int:
     return total_bytes(cursor, (oid for table in found for oid in table.leaves)) // count
 
 
-def sequences(cursor: Any, table: Table) -> list[tuple[str, str, bool, int]]:
-    """Of its serial and identity columns: the quoted name, the column, whether both are bigint, and the increment."""
-    return sql.rows(cursor, "SELECT seqrelid::regclass::text, attname, seqtypid = 'int8'::regtype AND atttypid = 'int8'::regtype, "
-                            "seqincrement FROM pg_sequence JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid "
-                            "JOIN pg_attribute ON attrelid = refobjid AND attnum = refobjsubid "
-                            "WHERE refclassid = 'pg_class'::regclass AND refobjid = %s ORDER BY 1", table.oid)
+def with_key(cursor: Any, wanted: list[dict[str, str]]) -> list[Table]:
+    return [table for table in sharded(cursor, wanted) if table.key_type in KEY_TYPES]
+
+
+def others(cursor: Any, known: list[Table]) -> dict[int, str]:
+    """Quoted, with their partitions. Without those of a chaos run."""
+    return dict(sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind IN ('r', 'p') AND "
+                                 "relname !~ %s AND coalesce(pg_partition_root(c.oid), c.oid) <> ALL(%s::oid[]) ORDER BY 2",
+                         OF_OPERATOR, [table.oid for table in known]))
+
+
+def alter(cursor: Any, table: str, command: str, attempts: int = 3) -> None:
+    """Writers queue behind a statement that waits for its lock. Autovacuum gives way after a second."""
+    try:
+        for attempt in range(attempts):
+            time.sleep(attempt)
+            with contextlib.suppress(errors.LockNotAvailable, errors.DeadlockDetected):
+                cursor.execute(f"SET lock_timeout = '{'1200ms' if is_vacuumed(cursor) else '500ms'}'")
+                cursor.execute(command)
+                return
+    finally:
+        cursor.execute("SET lock_timeout = '10s'")
+    raise Problem(f"a long transaction holds a lock on {table}: it goes on when that has ended")
+
+
+def is_vacuumed(cursor: Any) -> bool:
+    return bool(sql.rows(cursor, "SELECT FROM pg_locks WHERE mode = 'ShareUpdateExclusiveLock' AND "
+                                 "database = (SELECT oid FROM pg_database WHERE datname = current_database()) LIMIT 1"))

@@ -7,14 +7,11 @@ from typing import Any
 
 import psycopg2
 
+import data_directory
 from backup import request
 from upgrade import convert, job, old_programs
 
 USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has to stay free
-
-
-def size_of(folder: str) -> int:
-    return sum(os.lstat(os.path.join(parent, name)).st_size for parent, _, names in os.walk(folder) for name in names)
 
 
 def rehearse(settings: dict[str, Any], data: str) -> None:
@@ -22,7 +19,7 @@ def rehearse(settings: dict[str, Any], data: str) -> None:
     job.run(os.path.join(about["programs"], "pg_basebackup"), "--pgdata=" + data, "--checkpoint=fast", "--no-sync", "--no-password",
             "--host=" + settings["primary"], "--username=replicator",
             env={**os.environ, "PGPASSWORD": os.environ["REPLICATION_PASSWORD"], "PGOPTIONS": "-c wal_sender_timeout=5min"})
-    needed = 2 * size_of(data) / USABLE_SHARE
+    needed = 2 * data_directory.size_of(data) / USABLE_SHARE
     if needed > settings["volumeGiB"] << 30:
         raise job.Refusal(f"the volume has to hold the old and the new data: raise `database.storage.sizeGiB` to {(int(needed) >> 30) + 1}")
     os.chmod(data, 0o700)

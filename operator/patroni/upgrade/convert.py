@@ -14,6 +14,7 @@ import data_directory
 import paths
 import sql
 from backup import recovery, restore
+from mover import catalog, some
 from upgrade import job, old_programs
 
 # The new server needs them to load the schema.
@@ -43,9 +44,19 @@ def connected(database: str = "postgres") -> Iterator[Any]:
         yield connection.cursor()
 
 
+def refuse_code_of_application(cursor: Any) -> None:
+    """pg_upgrade creates the tables as a superuser, and PostgreSQL then evaluates the constant parts of some expressions."""
+    for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
+        with connected(database) as inside:
+            if found := catalog.untrusted_functions(inside, catalog.CODE_OF_TABLES):
+                raise job.Refusal(f"pg_upgrade would run {some(found)} in {database} as a superuser, for a generated column or a "
+                                  "partition key: review the function and run ALTER FUNCTION ... OWNER TO postgres")
+
+
 def describe(data: str, programs: str) -> tuple[dict[str, str], dict[str, Any]]:
     """The settings and template0. The start also recovers data that was not shut down cleanly, which pg_upgrade refuses."""
     with running(data, os.path.join(programs, "postgres"), {}), connected() as cursor:
+        refuse_code_of_application(cursor)
         return (dict(sql.rows(cursor, "SELECT name, setting FROM pg_settings")),
                 sql.rows(cursor, "SELECT to_jsonb(d) || jsonb_build_object('encoding', pg_encoding_to_char(encoding)) "
                                  "FROM pg_database d WHERE datname = 'template0'")[0][0])

@@ -46,6 +46,11 @@ Operation resume(const ScalableApp& app, const Operation& operation, const Json*
     if (auto refusal = lineAt(*tag, "/refusal", kLongestImportMessage); !refusal.empty()) {
         return operation.at(kFailed, refusal);
     }
+    if (operation.kind == kCutover && base::boolAt(*tag, "/sourceLost").value_or(false)) {
+        return operation.at(kSucceeded,
+                            "this database has the writes that had arrived; the source could not "
+                            "be closed, so keep it from coming back");
+    }
     return operation.at(kSucceeded, operation.kind == kCutover
                                         ? "this database has every write, and the source is closed"
                                         : "the copy and the source's replication slot are removed");
@@ -177,6 +182,10 @@ void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierSt
         }
     }
     out.conditions.push_back(std::move(condition));
+    if (auto note = tag == nullptr ? "" : lineAt(*tag, "/warning", kLongestImportMessage);
+        !note.empty()) {
+        out.warnings.push_back({.reason = "ImportNeedsAttention", .message = std::move(note)});
+    }
     // The pods get the new binding in the next reconcile, and Ready has to wait for that.
     if (done && usesImportSource(app) && out.doing.empty()) {
         out.doing = "CuttingOver";

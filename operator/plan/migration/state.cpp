@@ -142,6 +142,11 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
     } else if (const auto* earlier = unfinishedMigration(observed)) {
         out.doing = "WaitingForEarlierMigration";
         out.progress = waitsFor(app, *earlier);
+    } else if (base::boolAt(app.lastStatus, "/sharding/migrationWaits").value_or(false)) {
+        out.doing = "WaitingForSplit";
+        out.progress =
+            "waits for the split of the database to end; to migrate first, set "
+            "`database.sharding.paused`";
     } else {
         const auto moving = textAt(app.lastStatus, "/sharding/move/name");
         out.doing = "WaitingForServers";

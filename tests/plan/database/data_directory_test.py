@@ -83,6 +83,18 @@ class DataDirectory(unittest.TestCase):
         options = self.patroni(lambda _, url, environment, options: environment["PGOPTIONS"]).basebackup("url", {}, [])
         self.assertEqual((os.listdir(self.volume), options), ([], "-c wal_sender_timeout=5min"))
 
+    def test_data_that_is_being_replaced_returns_unless_the_new_arrives(self) -> None:
+        with data_directory.replaced(str(self.data)):
+            self.data.mkdir()
+            self.assertEqual(sorted(os.listdir(self.volume)), ["pgdata", "pgdata.previous"])
+        self.assertTrue(self.control.exists())
+        shutil.move(self.data, self.volume / "pgdata.previous")  # killed meanwhile
+        self.assertEqual(self.after_start(), ["pgdata"])
+        with data_directory.replaced(str(self.data)):
+            shutil.copytree(self.volume / "pgdata.previous", self.data)
+            (self.data / "new").touch()
+        self.assertEqual((self.after_start(), (self.data / "new").exists()), (["pgdata"], True))
+
     def test_lock_files_are_removed(self) -> None:
         locks = [self.data / "postmaster.pid", self.volume / ".s.PGSQL.5432.lock"]
         for lock in locks:

@@ -80,7 +80,6 @@ class Sharded : public testing::Test {
     Json mover_;  // its tag, to which it adds what it repeats of its settings
     std::set<std::string> down_;
 
-  private:
     plan::Observed observe() {
         plan::Observed seen{.children = {},
                             .now = base::WallTime(std::chrono::seconds(1'800'000'000))};
@@ -261,6 +260,43 @@ TEST_F(Sharded, AMigrationWaitsForTheMoveAndResumesAtTheShardThatFailed) {
     EXPECT_EQ(told()["hold"], "");
 }
 
+TEST_F(Sharded, AMigrationWaitsForASplitUnlessThatIsPausedOrNeedsIt) {
+    const std::string migrated = R"({"migration":{"command":["up"]}})";
+    ask(R"("sharding":{"logicalShards":2,"clusters":1})", migrated);
+    mover_ = placedOn({0, -1});
+    mover_["splitFirst"] = true;
+    settle();
+    EXPECT_THAT(named("Job"), IsEmpty());
+    EXPECT_EQ(told()["hold"], "");
+    EXPECT_EQ(said("Migrated"), "WaitingForSplit");
+
+    ask(R"("sharding":{"logicalShards":2,"clusters":1,"paused":true})", migrated);
+    settle();
+    ASSERT_THAT(named("Job"), ElementsAre(HasSubstr("shop-shard-0")));
+    ask(R"("sharding":{"logicalShards":2,"clusters":1})", migrated);
+    settle();
+    EXPECT_NE(told()["hold"], "") << "a migration that runs is not overtaken";
+
+    mover_.erase("splitFirst");
+    endJob(named("Job").front(), "Failed");
+    settle();
+    EXPECT_EQ(told()["hold"], "") << "a failed migration does not hold up the split";
+}
+
+TEST_F(Sharded, AMoveThatChangesTypesRollsTheApplicationOnce) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":1})");
+    mover_ = placedOn({0, 0});
+    EXPECT_THAT(settle().patches, IsEmpty());
+    mover_["typeChanges"] = 2;
+    mover_["findings"] = Json::array({{{"reason", "SchemasDiffer"}, {"message", "shard_1 lacks"}}});
+    ASSERT_EQ(settle().patches.size(), 1U);
+    EXPECT_EQ(textAt(plan_.status, "/warnings/0/reason"), "SchemasDiffer");
+    auto& web = objects_.at("Deployment/" + plan_.patches[0].name);
+    web = web.patch(plan_.patches[0].operations);
+    mover_["typeChanges"] = 1;
+    EXPECT_THAT(plan::planApp(spec_, observe()).patches, IsEmpty()) << "a cluster is down";
+}
+
 TEST_F(Sharded, AMigrationThatRunsOnceHasEveryDirectUrl) {
     ask(R"("sharding":{"logicalShards":2,"clusters":2})",
         R"({"migration":{"command":["up"],"shards":"Once"}})");
@@ -270,7 +306,8 @@ TEST_F(Sharded, AMigrationThatRunsOnceHasEveryDirectUrl) {
     const auto job = "Job/" + named("Job").front();
     EXPECT_THAT(variable(job, "DATABASE_SHARD_0_URL"), HasSubstr("@shop-pg-rw.ns.svc:5432/app"));
     EXPECT_THAT(variable(job, "DATABASE_SHARD_1_URL"),
-                HasSubstr("@shop-pg-s1-rw.ns.svc:5432/shard_1"));
+                HasSubstr("$(DATABASE_DIRECT_PASSWORD)@shop-pg-s1-rw.ns.svc:5432/shard_1"));
+    EXPECT_EQ(variable(job, "DATABASE_DIRECT_PASSWORD"), "shop-database");
 }
 
 TEST_F(Sharded, ADatabaseMovesOnlyWhenNoPodConnectsToItDirectly) {

@@ -17,10 +17,25 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
+bool isSplitting(const ShardMap& map) {
+    return std::ranges::any_of(map, &Shard::inApp) &&
+           std::ranges::any_of(map, [](const Shard& one) {
+               return isShard(one.name) && one.cluster && !one.inApp;
+           });
+}
+
+bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
+    const auto release = migrationName(app);
+    return std::ranges::any_of(jobsOf(observed, kMigrationTier), [&](const Json* job) {
+        return endedAs(*job, "Failed") != nullptr &&
+               base::viewAt(*job, "/metadata/name").ends_with(release.substr(release.rfind('-')));
+    });
+}
+
 // Empty: none.
 std::string migrationToWaitFor(const ScalableApp& app, const Observed& observed) {
     if (!mayRollOut(app, observed)) {
-        return migrationName(app);
+        return splitGoesFirst(app, observed) ? "" : migrationName(app);
     }
     return unfinishedMigration(observed) == nullptr ? "" : "an earlier migration";
 }
@@ -63,6 +78,16 @@ Json tablesOf(const api::Sharding& sharding) {
 }
 
 }  // namespace
+
+bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
+    if (mayRollOut(app, observed) || unfinishedMigration(observed) != nullptr ||
+        app.database->sharding->paused) {
+        return false;
+    }
+    const Json tag = primaryTag(app, observed, "shards").value_or(Json());
+    return base::boolAt(tag, "/splitFirst").value_or(false) ||
+           (isSplitting(shardMapOf(app.lastStatus)) && releaseHasFailedJob(app, observed));
+}
 
 int64_t connectionsPerPooler(const api::Database& database) {
     return (maxConnections(database) - kReservedConnections) / database.pooler->replicas;

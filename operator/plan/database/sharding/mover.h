@@ -17,6 +17,11 @@ namespace plan {
 // The tag repeats `id` once the mover acts on these settings, and `hold` once no shard moves.
 base::Json moverSettings(const api::ScalableApp& app, const Observed& observed);
 
+// Whether a migration that is due waits for the split. Until the split ends, `app` has rows that
+// have moved and refuses to change them, which fails a backfill. The migration goes first if the
+// split is paused or needs a change of the schema.
+bool splitGoesFirst(const api::ScalableApp& app, const Observed& observed);
+
 // Of each cluster, for each pooler pod.
 int64_t connectionsPerPooler(const api::Database& database);
 

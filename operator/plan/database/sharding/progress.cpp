@@ -222,6 +222,10 @@ void reportShards(const ScalableApp& app, const MoverReport& report, TierState& 
         }
     }
     reportMoves(app, report.tag, out);
+    for (const auto& finding : base::arrayAt(report.tag, "/findings")) {
+        out.warnings.push_back({.reason = lineAt(finding, "/reason", kLongestName),
+                                .message = lineAt(finding, "/message", kLongestMessage)});
+    }
     const bool holdsData = std::ranges::any_of(report.map, [](const Shard& one) {
         return one.cluster && (isShard(one.name) ? !one.inApp : one.cluster != 0);
     });

@@ -11,6 +11,7 @@
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/progress.h"
 #include "plan/database/sharding/state.h"
+#include "plan/database/sharding/type_changes.h"
 
 namespace plan {
 namespace {
@@ -60,6 +61,7 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     out.staying = lingering(app, observed);
+    out.patches = rolloutsForTypeChanges(app, observed);
     for (const int64_t number : furtherClusters(app, observed)) {
         const auto cluster = forPlanning(app, number, observed);
         for (const auto* part : {&tierOfMembers(), &tierOfBackups()}) {

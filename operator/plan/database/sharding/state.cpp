@@ -9,6 +9,7 @@
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/mover.h"
 #include "plan/database/sharding/progress.h"
+#include "plan/database/sharding/type_changes.h"
 #include "plan/database/state.h"
 
 namespace plan {
@@ -75,6 +76,7 @@ void reportMembers(const ScalableApp& app, int64_t number, const TierState& stat
     }
     out.operations.insert(out.operations.end(), state.operations.begin(), state.operations.end());
     out.events.insert(out.events.end(), state.events.begin(), state.events.end());
+    out.warnings.insert(out.warnings.end(), state.warnings.begin(), state.warnings.end());
     for (const auto& condition : state.conditions) {
         join(kShardsReplicated, number, condition, out);
     }
@@ -198,6 +200,10 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     reportShards(app, report, out);
     warnOfBackups(app, out);
     holdMigration(app, report, out);
+    if (splitGoesFirst(app, observed)) {
+        out.summary["migrationWaits"] = true;
+    }
+    reportTypeChanges(app, report.tag, observed.now, out);
     const auto shards = to_string(sharding.logicalShards) + " shards";
     const auto clusters = out.summary["clusters"].size();
     out.summary["summary"] =

@@ -1,0 +1,89 @@
+"""The logins with which the bundle works in a database that the application owns.
+
+The owner's functions run in whatever session restores, reads or writes its tables: even planning a SELECT evaluates those of an
+index. They can also undo SET ROLE. So all that is done by a login that has only the owner's privileges. The superuser creates
+databases, extensions, slots and subscriptions, and reads the catalog."""
+import contextlib
+import dataclasses
+from typing import Any
+
+import logins
+import paths
+import sql
+from mover import source
+
+# The application's settings for its database must not affect these sessions.
+NEUTRAL = {"role": "none", "default_transaction_read_only": "off", "idle_in_transaction_session_timeout": "0",
+           "idle_session_timeout": "0", "statement_timeout": "0", "lock_timeout": "0", "row_security": "off"}
+# A subscriber is silent while it applies a large transaction, and the members' 5 s are meant for standbys.
+OF_REPLICATION = {**NEUTRAL, "wal_sender_timeout": "60s"}
+
+
+def worker_of(owner: str) -> str:
+    """No role of the spec can have a hyphen."""
+    return owner + "-mover"
+
+
+def replicator_of(owner: str) -> str:
+    return owner + "-replication"
+
+
+def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> source.Source:
+    """Every member writes this password file, because a subscription names it."""
+    return source.Source("shards", {"host": host, "dbname": database, "user": user, "password": logins.movers_password(),
+                                    "options": " ".join(f"-c {name}={value}" for name, value in NEUTRAL.items()),
+                                    "connect_timeout": "3", "tcp_user_timeout": "15000"}, host)
+
+
+def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
+    found = sql.rows(cursor, "SELECT rolpassword FROM pg_authid WHERE rolname = %s", user)
+    if not found:
+        sql.run(cursor, f"CREATE ROLE {{0}} {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
+    if not (found and logins.matches(found[0][0], logins.movers_password())):
+        sql.set_password(cursor, user, logins.movers_password())
+
+
+def ensure_replicator(cursor: Any, owner: str) -> None:
+    """It reads only in a read-only transaction. Its settings are the role's, because a subscriber sends `options` of its own."""
+    ensure_login(cursor, replicator_of(owner), owner, "REPLICATION")
+    settings = {**OF_REPLICATION, **({"transaction_timeout": "0"} if cursor.connection.server_version >= 170000 else {})}
+    sql.run(cursor, ";".join(f"ALTER ROLE {{0}} SET {name} = '{value}'" for name, value in settings.items()), replicator_of(owner))
+
+
+@dataclasses.dataclass(frozen=True)
+class Database:
+    host: str
+    name: str
+    owner: str
+    superuser: str = logins.MOVER
+
+    @property
+    def as_superuser(self) -> source.Source:
+        return server(self.host, self.name, self.superuser)
+
+    @property
+    def as_owner(self) -> source.Source:
+        return server(self.host, self.name, worker_of(self.owner))
+
+    @property
+    def as_replicator(self) -> source.Source:
+        return server(self.host, self.name, replicator_of(self.owner))
+
+    def connect(self) -> contextlib.AbstractContextManager[Any]:
+        """With the owner's privileges."""
+        return self.as_owner.connect()
+
+
+def local(name: str, owner: str) -> Database:
+    """On this member, which has to be the primary."""
+    with sql.superuser() as cursor:
+        ensure_login(cursor, worker_of(owner), owner)
+    return Database(paths.SOCKETS, name, owner, "postgres")
+
+
+def create_closed(cursor: Any, name: str, owner: str) -> None:
+    """A database to which no client of the application can connect."""
+    ensure_login(cursor, worker_of(owner), owner)
+    sql.run(cursor, "CREATE DATABASE {} OWNER {} TEMPLATE template0 CONNECTION LIMIT 0", name, owner)
+    sql.run(cursor, "REVOKE CONNECT ON DATABASE {0} FROM PUBLIC, {1}; GRANT CONNECT ON DATABASE {0} TO {2}; "
+                    "ALTER DATABASE {0} CONNECTION LIMIT -1", name, owner, worker_of(owner))

@@ -1,0 +1,220 @@
+"""What logical replication does not carry, and the comparison of two copies.
+
+Sequences are copied while the source is closed. Materialized views and the tables of extensions may be large, so they are copied
+before that, and again whenever they have changed."""
+import dataclasses
+import tempfile
+from typing import Any
+
+import psycopg2
+
+import paths
+import sql
+from mover import Problem, Unfit, access, catalog, some
+
+# pg_cron would run its jobs in the copy too.
+OF_EXTENSIONS = """
+    pg_class c JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
+    JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND e.oid = refobjid AND extname <> 'pg_cron'"""
+# Changes with each write, once the writer's session has ended or reported its statistics.
+VERSION = ("concat_ws(' ', relfilenode, relispopulated, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), "
+           "pg_stat_get_tuples_deleted(c.oid))")
+
+
+@dataclasses.dataclass(frozen=True)
+class ExtensionTable:
+    extension: str  # with its version
+    condition: str | None  # which rows are the user's, as pg_dump selects them; None: the extension declares none as such
+    is_readable: bool
+
+    @property
+    def rows(self) -> str:
+        return (self.condition or "").strip()[len("WHERE"):] or "true"
+
+
+def extension_tables(cursor: Any) -> dict[str, ExtensionTable]:
+    return {name: ExtensionTable(*rest) for name, *rest in sql.rows(
+        cursor, "SELECT c.oid::regclass::text, extname || ' ' || extversion, extcondition[array_position(extconfig, c.oid)], "
+                f"has_table_privilege(c.oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') FROM {OF_EXTENSIONS} "
+                "WHERE relkind = 'r' ORDER BY c.oid")}
+
+
+def let_worker_use_extensions(superuser: Any, owner: str, privileges: str) -> None:
+    for name, space in sql.rows(superuser, f"SELECT c.oid::regclass::text, relnamespace::regnamespace::text FROM {OF_EXTENSIONS} WHERE "
+                                           "relkind IN ('r', 'S') AND NOT (has_schema_privilege(%s, relnamespace, 'USAGE') AND "
+                                           "has_table_privilege(%s, c.oid, %s))", *[access.worker_of(owner)] * 2,
+                                "UPDATE" if privileges == "ALL" else privileges):
+        worker = psycopg2.extensions.quote_ident(access.worker_of(owner), superuser)
+        superuser.execute(f"GRANT USAGE ON SCHEMA {space} TO {worker}; GRANT {privileges} ON {name} TO {worker}")
+
+
+def copy_grants_on_extensions(origin: Any, superuser: Any, owner: str) -> None:
+    """The owner does not own these objects, so it could not use them without."""
+    for command, in sql.rows(origin, f"""
+            SELECT format('GRANT %%s ON %%s TO %%I', privilege_type, name, %s) FROM (
+                SELECT c.oid::regclass::text, relacl, relowner FROM {OF_EXTENSIONS}
+                UNION ALL SELECT 'ROUTINE ' || p.oid::regprocedure::text, proacl, proowner FROM pg_proc p
+                          WHERE proacl IS NOT NULL AND {catalog.IN_EXTENSION.format('pg_proc', 'p.oid')}
+            ) AS objects (name, acl, holder), aclexplode(acl) WHERE grantee = quote_ident(%s)::regrole AND grantee <> holder""",
+                             owner, owner):
+        superuser.execute(command)
+
+
+def share_extensions(original: access.Database, copy: access.Database) -> None:
+    """Between two databases of the operator."""
+    with original.as_superuser.connect() as old, copy.as_superuser.connect() as new:
+        let_worker_use_extensions(old, original.owner, "SELECT")
+        let_worker_use_extensions(new, copy.owner, "ALL")
+        copy_grants_on_extensions(old, new, copy.owner)
+
+
+def check_readable(origin: Any) -> None:
+    if found := [name for name, table in extension_tables(origin).items() if table.condition is not None and not table.is_readable]:
+        raise Unfit(f"the login may not read {some(found)}, in which an extension keeps your data: grant it SELECT, and USAGE on "
+                    "the schema")
+
+
+def copy_rows(origin: Any, query: str, target: Any, table: str, columns: str) -> None:
+    with tempfile.TemporaryFile(dir=paths.WORK) as rows:
+        origin.copy_expert(f"COPY ({query}) TO STDOUT", rows)
+        rows.seek(0)
+        target.copy_expert(f"COPY {table} ({columns}) FROM STDIN", rows)
+
+
+def checksum(cursor: Any, table: str, condition: str, recode: bool = False) -> Any:
+    """recode: the two databases have different encodings."""
+    row = f"ROW({catalog.columns(cursor, table, generated=True)})::text"
+    row = f"encode(convert_to({row}, 'UTF8'), 'hex')" if recode else row
+    return sql.rows(cursor, f'SELECT count(*), sum(hashtextextended({row} COLLATE "C", 0)) FROM ONLY {table} WHERE {condition}')[0]
+
+
+def carried_extension_tables(origin: Any, target: Any, whole: bool) -> dict[str, tuple[str, str]]:
+    """With the conditions for their rows on both sides. A table without the user's rows is left to a different version."""
+    theirs, found = extension_tables(target), {}
+    for name, table in extension_tables(origin).items():
+        if name not in theirs:
+            if whole:
+                raise Unfit(f"a new installation of the extension {table.extension} lacks {name}: update the extension, or run "
+                            "ALTER EXTENSION ... DROP TABLE, which makes it an ordinary table")
+        elif table.is_readable and (table.condition is not None or (whole and table.extension == theirs[name].extension)):
+            found[name] = (table.rows, theirs[name].rows)
+    return found
+
+
+def versions(cursor: Any) -> dict[str, str]:
+    return dict(sql.rows(cursor, f"SELECT c.oid::regclass::text, {VERSION} FROM {catalog.RELATIONS} AND relkind = 'm' UNION ALL "
+                                 f"SELECT c.oid::regclass::text, {VERSION} FROM {OF_EXTENSIONS} WHERE relkind = 'r'"))
+
+
+def filled_views(cursor: Any) -> list[str]:
+    return [name for name, in sql.rows(cursor, "SELECT oid::regclass::text FROM pg_class WHERE relkind = 'm' AND relispopulated")]
+
+
+def refresh_views(target: Any, filled: list[str], only: set[str] | None = None) -> None:
+    """By age, so a view of a restored schema comes after those that it reads."""
+    for view, in sql.rows(target, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind = 'm' ORDER BY c.oid"):
+        if only is None or view in only:
+            # With the database's own search_path, for the functions that it calls. As its owner sees the rows.
+            target.execute(f"SET LOCAL search_path TO DEFAULT; SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {view}" +
+                           ("" if view in filled else " WITH NO DATA"))
+
+
+class Unreplicated:
+    """The materialized views and the extensions' tables of one copy. `whole` is false for a split, whose source stays in use."""
+
+    def __init__(self, whole: bool = True) -> None:
+        self._whole = whole
+        self._copied: dict[str, str] = {}
+
+    def changed(self, now: dict[str, str]) -> list[str]:
+        return [name for name, version in now.items() if self._copied.get(name) != version]
+
+    def update(self, origin: Any, target: Any, seen: dict[str, str]) -> None:
+        """seen: versions() from before the copy last caught up."""
+        changed = set(self.changed(seen))
+        tables = {name: rows for name, rows in carried_extension_tables(origin, target, self._whole).items() if name in changed}
+        if any(checksum(origin, name, ours) != checksum(target, name, theirs) for name, (ours, theirs) in tables.items()):
+            self._replace(origin, target, carried_extension_tables(origin, target, self._whole))
+        refresh_views(target, filled_views(origin), changed)
+        self._copied = seen
+
+    @staticmethod
+    def _replace(origin: Any, target: Any, tables: dict[str, tuple[str, str]]) -> None:
+        """All together and in the order of their creation, because of their foreign keys."""
+        target.execute("BEGIN; SET LOCAL search_path TO DEFAULT")
+        try:
+            for name, (_, rows) in reversed(tables.items()):
+                target.execute(f"DELETE FROM ONLY {name} WHERE {rows}")
+            for name, (rows, _) in tables.items():
+                columns = catalog.columns(origin, name)
+                copy_rows(origin, f"SELECT {columns} FROM ONLY {name} WHERE {rows}", target, name, columns)
+        except psycopg2.Error as error:
+            target.execute("ROLLBACK")
+            raise Unfit(f"cannot copy {name}, which belongs to an extension ({type(error).__name__}): drop the extension until the "
+                        "move has ended") from None
+        target.execute("COMMIT")
+
+    def check_current(self, origin: Any) -> None:
+        """While the source is closed."""
+        if changed := self.changed(versions(origin)):
+            raise Problem(f"{some(changed)} changed while being copied: it is tried again, and works once that pauses")
+
+
+def sequence_values(cursor: Any) -> dict[str, int]:
+    return dict(sql.rows(cursor, "SELECT quote_ident(schemaname) || '.' || quote_ident(sequencename), last_value FROM pg_sequences "
+                                 "WHERE last_value IS NOT NULL AND schemaname !~ '^(pg_|cron$)'"))
+
+
+def copy_sequences(origin: Any, target: Any) -> None:
+    usable = ("SELECT c.oid::regclass::text FROM pg_class c WHERE relkind = 'S' AND relpersistence <> 't' AND "
+              "has_schema_privilege(relnamespace, 'USAGE') AND has_table_privilege(c.oid, %s)")
+    names = sorted(set(sql.rows(origin, usable, "SELECT")) & set(sql.rows(target, usable, "UPDATE")))
+    for start in range(0, len(names), 100):
+        batch = [name for name, in names[start:start + 100]]
+        found = sql.rows(origin, " UNION ALL ".join(f"SELECT {number}, last_value, is_called FROM {name}"
+                                                    for number, name in enumerate(batch)))
+        _, values, called = zip(*sorted(found))
+        target.execute("SELECT setval(name::regclass, value, called) FROM unnest(%s::text[], %s::int8[], %s::bool[]) "
+                       "AS s (name, value, called)", (batch, list(values), list(called)))
+
+
+def check_sequences(origin: Any, target: Any) -> None:
+    """Before the commit, because no snapshot keeps a sequence's value."""
+    copied = sequence_values(target)
+    if different := [name for name, value in sequence_values(origin).items() if copied.get(name) != value]:
+        raise Problem(f"the sequence {some(different)} has another value in the copy: it is tried again")
+
+
+def begin_comparison(target: Any) -> None:
+    """Clients write again right after the commit, so the comparison needs a snapshot from before."""
+    target.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1")
+
+
+def everything(origin: Any) -> dict[str, str]:
+    """Each table that has data, as the catalog lists it and whatever was copied, with the condition for the user's rows."""
+    of_extensions = extension_tables(origin)
+    return {name: of_extensions[name].rows if name in of_extensions else "true" for name, in sql.rows(
+        origin, "SELECT oid::regclass::text FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't' AND "
+                "relnamespace::regnamespace::text <> 'cron' ORDER BY oid")}
+
+
+def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool = False) -> tuple[list[str], dict[str, int]]:
+    """The tables that differ or cannot be compared, and the origin's number of rows in each. is_part: the filters select a shard."""
+    recode = len({cursor.connection.get_parameter_status("server_encoding") for cursor in (origin, target)}) > 1
+    different, counts = [], {}
+    for table, rows in filters.items():
+        target.execute("SAVEPOINT comparison")
+        try:
+            if not is_part and sql.rows(origin, "SELECT FROM pg_class WHERE oid = %s::regclass AND pg_relation_size(oid) = 0 AND "
+                                                "(relforcerowsecurity OR relpersistence = 'u')", table):
+                continue
+            ours = checksum(origin, table, rows, recode)
+            counts[table] = ours[0]
+            different += [table] * (ours != checksum(target, table, "true" if is_part else rows, recode))
+        except (psycopg2.ProgrammingError, psycopg2.DataError):
+            different.append(table)
+        finally:
+            target.execute("ROLLBACK TO comparison; RELEASE comparison")  # so that a migration does not wait for this table
+    if not is_part and sql.rows(origin, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
+        different.append("large objects")
+    return different, counts

@@ -1,0 +1,62 @@
+"""The subscription of a copy, for imports and for shards."""
+import dataclasses
+import json
+from typing import Any
+
+import server_log
+import sql
+from mover import access, source, trial
+
+
+def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str) -> None:
+    """From PostgreSQL 16 on, its workers switch to each table's owner. Before, they run as the subscription's owner, which has to
+    be a superuser only at the moment when it gets the subscription."""
+    superuser.execute("BEGIN")
+    superuser.execute(f"CREATE SUBSCRIPTION {name} CONNECTION %s PUBLICATION {name} WITH (create_slot = false, {options})", (conninfo,))
+    if superuser.connection.server_version < 160000:
+        sql.run(superuser, "ALTER ROLE {0} SUPERUSER; ALTER SUBSCRIPTION {1} OWNER TO {0}; ALTER ROLE {0} NOSUPERUSER",
+                access.worker_of(owner), name)
+    superuser.execute("COMMIT")
+
+
+def drop_subscription(superuser: Any, name: str) -> None:
+    """Works without the source, and leaves its slot. Event triggers do not fire."""
+    superuser.execute("SET session_replication_role = replica")
+    for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
+        sql.run(superuser, command, name)
+
+
+@dataclasses.dataclass
+class Progress:
+    tables: int
+    copied: int
+    lag_bytes: int
+    errors: int  # since the subscription was created
+    runs: bool
+
+
+def progress_of(origin: Any, superuser: Any, name: str) -> Progress | None:
+    """None: the slot or the subscription is lost."""
+    lag = source.lag_bytes(origin, name)
+    found = sql.rows(superuser, "SELECT oid FROM pg_subscription WHERE subname = %s", name)
+    if lag is None or not found:
+        return None
+    subscription = found[0][0]
+    tables, copied = sql.rows(superuser, "SELECT count(*), count(*) FILTER (WHERE srsubstate = 'r') FROM pg_subscription_rel "
+                                         "WHERE srsubid = %s", subscription)[0]
+    errors = 0 if superuser.connection.server_version < 150000 else sql.rows(
+        superuser, "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subid = %s", subscription)[0][0]
+    runs = sql.rows(superuser, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
+    return Progress(tables, copied, lag, errors, bool(runs))
+
+
+def failure(superuser: Any, server: str) -> str:
+    """With what server_log.py has noted. A member of an earlier release notes nothing."""
+    noted = sql.rows(superuser, "SELECT pg_read_file(current_setting('unix_socket_directories') || '/' || %s, 0, 4096, true)",
+                     server_log.ERROR_FILE)[0][0]
+    if not noted:
+        return f"the replication fails: the log of {server} has PostgreSQL's error"
+    found = json.loads(noted)
+    if not found["table"]:
+        return f"the replication fails: {found['error']}"
+    return f"the replication of {found['table']} fails: {found['error']}. {trial.remedy_for(found['error'])}"

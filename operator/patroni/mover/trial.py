@@ -1,0 +1,82 @@
+"""Tries a copy in a throw-away database: the whole schema and the first rows of each table. What PostgreSQL refuses here would stop
+the real copy after hours, or after a step that cannot be undone."""
+import contextlib
+import dataclasses
+from collections.abc import Iterator
+from typing import Any
+
+import psycopg2
+
+import server_log
+import sql
+from mover import Problem, Unfit, access, catalog, contents
+
+DATABASE = "scalableapp-trial"
+LOCK = 0x545249414C  # "TRIAL"
+MOST_ROWS, MOST_BYTES = 200, 4 << 20  # of each table
+
+
+@contextlib.contextmanager
+def database(beside: access.Database) -> Iterator[access.Database]:
+    with dataclasses.replace(beside, name="postgres").as_superuser.connect() as cursor:
+        if not sql.rows(cursor, "SELECT pg_try_advisory_lock(%s)", LOCK)[0][0]:
+            raise Problem("another check is running: try again when it has ended")
+        drop = "DROP DATABASE IF EXISTS {} WITH (FORCE)"
+        sql.run(cursor, drop, DATABASE)
+        try:
+            access.create_closed(cursor, DATABASE, beside.owner)
+            yield dataclasses.replace(beside, name=DATABASE)
+        finally:
+            sql.run(cursor, drop, DATABASE)
+
+
+def remedy_for(message: str) -> str:
+    if "does not exist" in message:
+        return ("Replication has an empty search_path: give the functions that this table calls their own, with ALTER FUNCTION ... "
+                "SET search_path = public")
+    if "violates" in message:
+        return "Correct those rows, or drop the constraint until the copy has ended"
+    return "Correct the table or its rows at the source"
+
+
+def refusal(subject: str, error: psycopg2.Error) -> Unfit:
+    message = server_log.without_values(error.diag.message_primary or type(error).__name__, error.diag.context or "")
+    return Unfit(f"PostgreSQL refuses a copy of {subject}: {message}. {remedy_for(message)}")
+
+
+def act_as_subscriber(target: Any) -> None:
+    """It checks no foreign key, fires only some triggers, and has no search_path. Only a superuser could ask for that by a setting."""
+    for command, in sql.rows(target, """
+            SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) FROM pg_constraint
+            WHERE contype = 'f' AND conparentid = 0 AND conrelid IN (SELECT c.oid FROM """ + catalog.RELATIONS + """)
+            UNION ALL SELECT format('ALTER TABLE %s %s TRIGGER %I', tgrelid::regclass,
+                                    CASE WHEN tgenabled IN ('R', 'A') THEN 'ENABLE' ELSE 'DISABLE' END, tgname) FROM pg_trigger
+            WHERE NOT tgisinternal AND tgrelid IN (SELECT c.oid FROM """ + catalog.RELATIONS + " AND relkind = 'r')"):
+        target.execute(command)
+    target.execute("SET search_path = ''; SET row_security = on")
+
+
+def copy_samples(origin: Any, target: Any, tables: list[str]) -> None:
+    act_as_subscriber(target)
+    for table in tables:
+        if columns := catalog.columns(origin, table):
+            # A row counts from where it begins, so the first one is always taken.
+            sample = (f"SELECT {columns} FROM (SELECT *, sum(octet_length(ROW({columns})::text)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING "
+                      f"AND 1 PRECEDING) AS scalableapp_bytes FROM ONLY {table} LIMIT {MOST_ROWS}) AS first "
+                      f"WHERE coalesce(scalableapp_bytes, 0) < {MOST_BYTES}")
+            try:
+                contents.copy_rows(origin, sample, target, table, columns)
+            except psycopg2.OperationalError:
+                raise
+            except psycopg2.Error as error:
+                raise refusal(table, error) from None
+
+
+def copy_unreplicated(origin: Any, target: Any, whole: bool) -> None:
+    """A view may fail for the rows that the sample lacks, so only a missing object counts."""
+    try:
+        contents.Unreplicated(whole).update(origin, target, contents.versions(origin))
+    except psycopg2.ProgrammingError as error:
+        raise refusal("a materialized view", error) from None
+    except (psycopg2.DataError, psycopg2.IntegrityError, psycopg2.InternalError):
+        pass

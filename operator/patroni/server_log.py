@@ -1,0 +1,90 @@
+"""python3 -m server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL only counts
+those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs."""
+import collections
+import contextlib
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+
+import paths
+
+ERROR_FILE = "scalableapp-replication-error"  # beside the server's socket, where the mover reads it by SQL
+LINE = re.compile(r"\[(\d+)\] ([A-Z]+):  (.*)")
+WORKER_FAILED = re.compile(r'background worker "logical replication[^"]*" \(PID (\d+)\) exited')
+NOUNS = ("relation", "table", "column", "constraint", "index", "type", "domain", "function", "schema", "slot", "publication",
+         "subscription", "user", "database", "dictionary", "configuration", "view", "role")
+MOST_PROCESSES = 64
+LONGEST_TEXT = 2000
+LONGEST_MESSAGE = 200
+
+
+def without_values(message: str, context: str) -> str:
+    """Only the names of objects stay. PostgreSQL quotes values, and a function may raise any text."""
+    if re.search(r"function .* at (RAISE|ASSERT)", context):
+        return "a function raised an exception"
+    parts = message.partition(': "')[0].split('"')
+    for i in range(1, len(parts), 2):
+        parts[i] = parts[i] if parts[i - 1].rstrip().endswith(NOUNS) else "..."
+    return '"'.join(parts)[:LONGEST_MESSAGE]
+
+
+def note(message: str, context: str) -> None:
+    table = re.search(r'target relation "([^"]+)"|(?:^|\t)COPY (.+?), line \d', context)
+    path = os.path.join(paths.SOCKETS, ERROR_FILE)
+    with contextlib.suppress(OSError):
+        with open(path + ".new", "w", encoding="ascii") as file:
+            json.dump({"error": without_values(message, context), "table": (table[1] or table[2])[:130] if table else ""}, file)
+        os.replace(path + ".new", path)
+
+
+class Errors:
+    def __init__(self) -> None:
+        self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # its message and its context
+        self._continued: list[str] | None = None
+
+    def read(self, line: str) -> None:
+        if line.startswith("\t"):
+            if self._continued:
+                self._continued[1] = (self._continued[1] + line)[:LONGEST_TEXT]
+            return
+        found, self._continued = LINE.search(line), None
+        if not found:
+            return
+        process, level, text = found.groups()
+        if level == "ERROR":
+            self._of_process[process] = [text, ""]
+            if len(self._of_process) > MOST_PROCESSES:
+                self._of_process.popitem(last=False)
+        elif level == "CONTEXT" and process in self._of_process:
+            self._continued = self._of_process[process]
+            self._continued[1] = text
+        elif level == "LOG" and (worker := WORKER_FAILED.match(text)) and worker[1] in self._of_process:
+            note(*self._of_process.pop(worker[1]))
+
+
+def install() -> None:
+    """The standard error of every later child leads through this program. Python's own does not."""
+    own = os.dup(2)
+    reading, writing = os.pipe()
+    subprocess.Popen([os.path.join(paths.BIN, "python3"), "-I", "-m", "server_log"], stdin=reading, start_new_session=True)
+    os.dup2(writing, 2)
+    os.close(reading)
+    os.close(writing)
+    sys.stderr = open(own, "w", buffering=1, encoding="utf-8", errors="backslashreplace")
+
+
+def main() -> None:
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)  # it ends with its input
+    errors = Errors()
+    while line := sys.stdin.buffer.readline(1 << 16):
+        with contextlib.suppress(OSError):
+            sys.stderr.buffer.write(line)
+            sys.stderr.buffer.flush()
+        errors.read(line[:LONGEST_TEXT].decode(errors="replace").rstrip("\n"))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,59 @@
+"""The replica identity of a table whose rows are filtered by their key. It has to include the key, or PostgreSQL refuses the
+application's own updates. Most primary keys do not."""
+from typing import Any
+
+import sql
+from mover import catalog
+from shards import tables
+from shards.tables import Table
+
+INDEX = "scalableapp_identity_"  # and the table's OID
+KEY_COLUMNS = "(indkey::int2[])[0:indnkeyatts - 1]"
+
+
+def includes_key(cursor: Any, oid: int, key: str) -> bool:
+    return bool(sql.rows(cursor, "SELECT FROM pg_class c JOIN pg_index ON indrelid = c.oid JOIN pg_attribute ON attrelid = c.oid "
+                                 f"WHERE c.oid = %s AND attname = %s AND attnum = ANY({KEY_COLUMNS}) AND indimmediate AND indisvalid AND "
+                                 "CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END", oid, key))
+
+
+def primary_key(cursor: Any, table: str) -> list[str]:
+    return [name for name, in sql.rows(cursor, "SELECT quote_ident(attname) FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND "
+                                               f"attnum = ANY({KEY_COLUMNS}) WHERE indrelid = %s::regclass AND indisprimary AND "
+                                               "indimmediate ORDER BY attnum", table)]
+
+
+def own_indexes(cursor: Any, table: str) -> list[str]:
+    return [name for name, in sql.rows(cursor, "SELECT c.oid::regclass::text FROM pg_index JOIN pg_class c ON c.oid = indexrelid "
+                                               "WHERE indrelid = %s::regclass AND starts_with(relname, %s)", table, INDEX)]
+
+
+def ensure_any(cursor: Any, oids: list[int]) -> None:
+    """For tables whose rows are all copied."""
+    for table in catalog.without_identity(cursor, oids):
+        tables.alter(cursor, table, f"ALTER TABLE {table} REPLICA IDENTITY FULL")
+
+
+def widen(cursor: Any, table: Table) -> None:
+    """To the whole row, which costs only WAL. PostgreSQL 18 does not allow that with a generated column, so there it is an index."""
+    for oid, leaf in table.leaves.items():
+        if includes_key(cursor, oid, table.key):
+            continue
+        is_full, is_generated = sql.rows(cursor, "SELECT relreplident = 'f', EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND "
+                                                 "attgenerated <> '' AND NOT attisdropped) FROM pg_class c WHERE oid = %s", oid)[0]
+        if is_generated and cursor.connection.server_version >= 180000 and (columns := primary_key(cursor, leaf)):
+            for index in own_indexes(cursor, leaf):  # of an attempt that failed
+                cursor.execute("DROP INDEX CONCURRENTLY " + index)
+            cursor.execute(f"CREATE UNIQUE INDEX CONCURRENTLY {INDEX}{oid} ON {leaf} ({', '.join(columns)}, {table.quoted_key})")
+            tables.alter(cursor, leaf, f"ALTER TABLE {leaf} REPLICA IDENTITY USING INDEX {INDEX}{oid}")
+        elif not is_full:
+            tables.alter(cursor, leaf, f"ALTER TABLE {leaf} REPLICA IDENTITY FULL")
+
+
+def narrow(cursor: Any, table: Table) -> None:
+    """Back to the primary key, in a copy or in the emptied original."""
+    for leaf in table.leaves.values():
+        indexes = own_indexes(cursor, leaf)
+        is_full = sql.rows(cursor, "SELECT relreplident = 'f' FROM pg_class WHERE oid = %s::regclass", leaf)[0][0]
+        if (indexes or is_full) and primary_key(cursor, leaf):
+            tables.alter(cursor, leaf, f"ALTER TABLE {leaf} REPLICA IDENTITY DEFAULT" + "".join("; DROP INDEX " + one for one in indexes))

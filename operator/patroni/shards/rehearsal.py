@@ -1,0 +1,38 @@
+"""The last part of `shards check`: the steps of a split, in a throw-away database with the first rows of each table."""
+from typing import Any
+
+from mover import Unfit, contents, schema, source, trial
+from shards import APPLICATION, MOVE, copies, identity, split, tables
+from shards.clusters import Cluster
+
+
+def objections(first: Cluster, origin: Any, wanted: dict[str, Any], count: int) -> list[str]:
+    """origin: a cursor in `app`, where nothing changes but the mover's permission to read the tables of extensions."""
+    original = first.database(APPLICATION)
+    try:
+        with trial.database(original) as scratch:
+            copies.copy_settings(first, APPLICATION, first, scratch.name)
+            schema.copy(origin, original.as_superuser, scratch)
+            contents.share_extensions(original, scratch)
+            with scratch.connect() as target:
+                rows = publish(target, wanted, count)
+                split.strip_copy(target, wanted)
+                trial.copy_samples(origin, target, rows)
+                trial.copy_unreplicated(origin, target, whole=False)
+    except Unfit as problem:
+        return [str(problem)]
+    return []
+
+
+def publish(cursor: Any, wanted: dict[str, Any], count: int) -> list[str]:
+    """As in `app`. Returns the tables that have rows to copy."""
+    filters = {}
+    for table in tables.with_key(cursor, wanted["sharded"]):
+        identity.widen(cursor, table)
+        filters.update(dict.fromkeys(table.leaves.values(), f"{table.shard_of(count)} = 0"))
+    copied = {oid: leaf for table in tables.copied(cursor, wanted) for oid, leaf in table.leaves.items()}
+    identity.ensure_any(cursor, list(copied))
+    filters.update(dict.fromkeys(copied.values(), "true"))
+    source.publish(cursor, MOVE, filters)
+    cursor.execute("DROP PUBLICATION " + MOVE)
+    return list(filters)

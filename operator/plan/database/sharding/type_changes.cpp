@@ -1,0 +1,65 @@
+#include "plan/database/sharding/type_changes.h"
+
+#include <string>
+#include <utility>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kTypesAnnotation = "scalableapp.dev/shard-types";
+
+Patch typesPatch(const Json& deployment, const std::string& value) {
+    const std::string annotations = "/spec/template/metadata/annotations";
+    const Json sameOne{{"op", "test"},
+                       {"path", "/metadata/uid"},
+                       {"value", base::textAt(deployment, "/metadata/uid")}};
+    Json add{{"op", "add"}, {"path", annotations}, {"value", {{kTypesAnnotation, value}}}};
+    if (base::at(deployment, annotations) != nullptr) {
+        add["path"] = annotations + "/scalableapp.dev~1shard-types";
+        add["value"] = value;
+    }
+    return {.apiVersion = "apps/v1",
+            .kind = "Deployment",
+            .namespace_ = base::textAt(deployment, "/metadata/namespace"),
+            .name = base::textAt(deployment, "/metadata/name"),
+            .subresource = "",
+            .operations = Json::array({sameOne, std::move(add)})};
+}
+
+}  // namespace
+
+// The mover's count is lower while a cluster is down, so only a rise is a change.
+void reportTypeChanges(const api::ScalableApp& app, const Json& tag, base::WallTime now,
+                       TierState& out) {
+    const auto* before = base::at(app.lastStatus, "/sharding/typeChanges");
+    const int64_t count = base::intAt(tag, "/typeChanges").value_or(0);
+    if (count > base::intAt(app.lastStatus, "/sharding/typeChanges/count").value_or(0)) {
+        out.summary["typeChanges"] = {{"count", count}, {"lastSeenAt", base::formatTime(now)}};
+    } else if (before != nullptr) {
+        out.summary["typeChanges"] = *before;
+    }
+}
+
+std::vector<Patch> rolloutsForTypeChanges(const api::ScalableApp& app, const Observed& observed) {
+    std::vector<Patch> out;
+    const auto seenAt = base::textAt(app.lastStatus, "/sharding/typeChanges/lastSeenAt");
+    const auto count =
+        std::to_string(base::intAt(app.lastStatus, "/sharding/typeChanges/count").value_or(0));
+    for (const char* tier : {"web", "workers"}) {
+        for (const auto* child : childrenOf(observed, tier)) {
+            if (base::viewAt(*child, "/kind") == "Deployment" && !seenAt.empty() &&
+                base::viewAt(*child, "/metadata/creationTimestamp") <= seenAt &&
+                annotationOf(child->at("spec").at("template"), kTypesAnnotation) != count) {
+                out.push_back(typesPatch(*child, count));
+            }
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
