@@ -1,10 +1,30 @@
 # The programs of operator/patroni, as built, against real servers on loopback.
-foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.InABucket Pooler Objects Certificates Logins Reload Import
-             Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
+# bundle_test(NAME FILE [CLASSES CLASS...] [ENVIRONMENT NAME=VALUE...])
+function(bundle_test name file)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "CLASSES;ENVIRONMENT")
+  add_test(NAME component.Bundle.${name}
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${PROJECT_BINARY_DIR}/images ${file}_test.py ${arg_CLASSES})
+  set_tests_properties(component.Bundle.${name} PROPERTIES LABELS component TIMEOUT 1800 SKIP_RETURN_CODE 77
+                                                           ENVIRONMENT "${arg_ENVIRONMENT}")
+endfunction()
+
+foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.Stalled Backup.InABucket Pooler Pooler.Freshness Pooler.Jdbc
+             Objects Certificates Logins Reload Import Import.Guards Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
   string(REGEX MATCH "^[A-Za-z]+" file ${test})
   string(TOLOWER ${file} file)
   string(REGEX REPLACE ".*\\." "" class ${test})
-  add_test(NAME component.Bundle.${test}
-           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${PROJECT_BINARY_DIR}/images ${file}_test.py ${class})
-  set_tests_properties(component.Bundle.${test} PROPERTIES LABELS component TIMEOUT 1200)
+  bundle_test(${test} ${file} CLASSES ${class})
 endforeach()
+foreach(class InAMove InASplit EachChange Rules)
+  bundle_test(Shards.${class} shard_schemas CLASSES ${class})
+endforeach()
+bundle_test(Shards.InASplit.On18 shard_schemas CLASSES InASplit ENVIRONMENT POSTGRESQL=18)
+
+bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
+bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
+
+# Debian 12 has PostgreSQL 15.
+bundle_test(Twin twin ENVIRONMENT SEEDS=1-2)
+bundle_test(Twin.Seeds twin ENVIRONMENT SEEDS=3-22)
+bundle_test(Twin.Seeds.On17 twin ENVIRONMENT SEEDS=23-42 POSTGRESQL=17)
+bundle_test(Twin.Seeds.On18 twin ENVIRONMENT SEEDS=43-62 POSTGRESQL=18)
