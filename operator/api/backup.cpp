@@ -93,6 +93,11 @@ void readBackup(Fields& database, std::optional<Backup>& out) {
                       "usually UTC.");
             from.integer("retentionDays", backup.retentionDays, 1, 3650,
                          "Number of days for which every moment can be restored.");
+            from.oneOf("whenStalled", backup.keepsServing,
+                       {{"KeepWAL", false}, {"KeepServing", true}},
+                       "What the primary does while it cannot archive. `KeepWAL` keeps all WAL, "
+                       "until its volume is full and it stops. `KeepServing` discards the waiting "
+                       "WAL before that, which leaves a gap until the next full backup.");
             from.object(
                 "s3", "Stores the backups in a bucket instead of on a PVC.", [&](Fields& s3) {
                     readBucket(

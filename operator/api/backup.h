@@ -36,6 +36,7 @@ struct Backup {
     std::string schedule = "0 3 * * *";
     std::string timeZone;
     int64_t retentionDays = 14;
+    bool keepsServing = false;  // `whenStalled`
     std::optional<Bucket> s3;
     std::string encryptionSecretName;  // empty: the operator creates one
     Storage storage{.sizeGiB = 20};    // without `s3`

@@ -81,6 +81,7 @@ const std::vector<Example>& examples() {
         {"port-forward shop queue --port 0", "any free port leads to a broker"},
         {"backup list shop", "the backups, and the range of time that they restore", true},
         {"backup now shop --full", "takes a full backup and waits for it"},
+        {"backup discard shop --yes", "deletes the backups of an earlier database of this name"},
         {"restore shop --time 2027-01-31T09:30:00Z", "the manifest of a copy as it was then"},
         {"import cutover shop", "the application changes to its imported database"},
         {"import cancel shop", "stops the import, and removes its slot from the source"},

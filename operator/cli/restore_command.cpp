@@ -1,6 +1,7 @@
 #include "cli/restore_command.h"
 
 #include <iostream>
+#include <regex>
 
 #include "base/clock.h"
 #include "cli/lookup.h"
@@ -12,6 +13,67 @@ namespace {
 
 using base::Json;
 using base::textAt;
+
+// psql prints a time as 2027-01-31 09:30:00.25+01.
+std::string asRfc3339(const std::string& time) {
+    static const std::regex kOfPsql(R"((\d{4}-\d\d-\d\d)[ T]([:.\d]{8,18})([-+]\d\d)(:\d\d)?)");
+    std::smatch parts;
+    if (!std::regex_match(time, parts, kOfPsql)) {
+        return time;
+    }
+    return parts.str(1) + "T" + parts.str(2) + parts.str(3) +
+           (parts[4].matched ? parts.str(4) : ":00");
+}
+
+// Of `status.backup.databases`, which lists them if there are several. Null: the newest.
+const Json* earlierDatabaseAt(const api::ScalableApp& app, const std::string& time) {
+    const auto& databases = base::arrayAt(app.lastStatus, "/backup/databases");
+    base::WallTime target;
+    base::WallTime next;
+    for (size_t i = 0; i + 1 < databases.size() && base::parseTime(time, target); ++i) {
+        if (base::parseTime(textAt(databases[i + 1], "/earliest"), next) && target < next) {
+            return &databases[i];
+        }
+    }
+    return nullptr;
+}
+
+// The major version that a backup needs, if it is not the one that runs now.
+std::optional<int64_t> earlierMajorAt(const api::ScalableApp& app, const std::string& time) {
+    const auto* database = earlierDatabaseAt(app, time);
+    if (database == nullptr) {
+        return std::nullopt;
+    }
+    const auto& newest = base::arrayAt(app.lastStatus, "/backup/databases").back();
+    const auto major = base::intAt(*database, "/majorVersion");
+    return major == base::intAt(newest, "/majorVersion") ? std::nullopt : major;
+}
+
+// Keeps the variant, as in postgres:17.2-alpine. Empty: the tag does not begin with a version.
+std::string imageOfMajor(const std::string& image, int64_t major) {
+    static const std::regex kTagged(R"((.*:(pg)?)\d\d(\.\d+)?(-[-.\w]*)?)");
+    std::smatch parts;
+    return std::regex_match(image, parts, kTagged)
+               ? parts.str(1) + std::to_string(major) + parts.str(4)
+               : "";
+}
+
+std::string notesFor(const api::ScalableApp& app, const std::string& time) {
+    std::string out;
+    if (const auto major = earlierMajorAt(app, time)) {
+        out += "# That moment is of PostgreSQL " + std::to_string(*major) +
+               ": check that `database.image` has this version.\n";
+    }
+    for (const auto& database : base::arrayAt(app.lastStatus, "/backup/databases")) {
+        if (time.empty() && database.contains("replaced")) {
+            out +=
+                "# This restores the present database. For the earlier one of this name, use "
+                "--time " +
+                textAt(database, "/latest") + "\n";
+        }
+    }
+    return out;
+}
 
 // The status's `latest` may be five minutes old, so only the members check the upper end.
 std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
@@ -26,6 +88,12 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
     const auto earliest = textAt(app.lastStatus, "/backup/earliest");
     if (base::parseTime(earliest, bound) && target < bound) {
         return "--time " + time + " is before the first backup: use " + earliest + " or later";
+    }
+    if (const auto* database = earlierDatabaseAt(app, time);
+        database != nullptr && base::parseTime(textAt(*database, "/latest"), bound) &&
+        target > bound) {
+        return "--time " + time + " is between the backups of two databases: use " +
+               textAt(*database, "/latest") + " or earlier for the first";
     }
     for (const auto& gap : base::arrayAt(app.lastStatus, "/backup/gaps")) {
         if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
@@ -49,18 +117,19 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
 std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
     const auto name = textAt(manifest, "/metadata/name");
     const auto in = " -n " + app.namespace_;
-    return "# Restores the database of " + app.name +
-           " into a new application, which has no web pods, workers or jobs yet.\n"
-           "# 1. Apply this manifest, and wait:\n"
-           "#      kubectl wait --for=condition=DatabaseReady scalableapp/" +
-           name + in +
-           " --timeout=2h\n"
-           "# 2. Check the data:\n"
-           "#      kubectl scalableapp psql " +
-           name + in +
-           "\n"
-           "# To copy back only some tables, use pg_dump, and then delete " +
-           name +
+    const auto first = "# Restores the database of " + app.name +
+                       " into a new application, which has no web pods, workers or jobs yet.\n"
+                       "# 1. Apply this manifest, and wait:\n"
+                       "#      kubectl wait --for=condition=DatabaseReady scalableapp/" +
+                       name + in +
+                       " --timeout=2h\n"
+                       "# 2. Check the data:\n"
+                       "#      kubectl scalableapp psql " +
+                       name + in + "\n";
+    if (name == app.name) {
+        return first + "# 3. Apply the original manifest, which starts the rest.\n";
+    }
+    return first + "# To copy back only some tables, use pg_dump, and then delete " + name +
            " and its PVCs. To swap:\n"
            "# 3. In the manifest of " +
            app.name +
@@ -81,8 +150,10 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& ap
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
-    std::cout << (globals.output == "text" ? stepsFor(app, *manifest) + render(*manifest, "yaml")
-                                           : render(*manifest, globals.output));
+    std::cout << (globals.output == "text"
+                      ? notesFor(app, asRfc3339(flags.time)) + stepsFor(app, *manifest) +
+                            render(*manifest, "yaml")
+                      : render(*manifest, globals.output));
     return kOk;
 }
 
@@ -111,7 +182,8 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (!app.database || !app.database->backup) {
         return base::fail(app.name + " has no `database.backup`, so there is nothing to restore");
     }
-    if (auto problem = timeProblem(app, flags.time); !problem.empty()) {
+    const auto time = asRfc3339(flags.time);
+    if (auto problem = timeProblem(app, time); !problem.empty()) {
         return base::fail(problem);
     }
     const auto& given = object.at("spec");
@@ -123,8 +195,13 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     spec["database"].erase("import");
     spec["database"].erase("upgradeTo");
     spec["database"]["restore"] = {{"from", sourceOf(object, app, *app.database->backup)}};
-    if (!flags.time.empty()) {
-        spec["database"]["restore"]["targetTime"] = flags.time;
+    if (!time.empty()) {
+        spec["database"]["restore"]["targetTime"] = time;
+    }
+    if (const auto major = earlierMajorAt(app, time)) {
+        if (auto image = imageOfMajor(app.database->image, *major); !image.empty()) {
+            spec["database"]["image"] = image;
+        }
     }
     Json out{{"apiVersion", api::kApiVersion},
              {"kind", api::kKind},

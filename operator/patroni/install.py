@@ -12,3 +12,7 @@ for part in ("bin", "lib"):
     # The exporters run from this image, in a container of their own.
     shutil.copytree(os.path.join(here, part), target, symlinks=True, copy_function=shutil.copy,
                     ignore=shutil.ignore_patterns("prometheus-*-exporter"))
+if os.path.isdir("/etc/scalableapp/restore-ca"):
+    from backup import restore
+
+    restore.sign_certificate()

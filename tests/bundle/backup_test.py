@@ -40,7 +40,7 @@ class Backups(Lab):
     def start_backup_pod(self) -> None:
         self.backup = self.pod("backup")
         self.backup.mount("encryption", PASSPHRASE)
-        self.backup.start(*self.backup.module("backup.repository", {
+        self.backup_process = self.backup.start(*self.backup.module("backup.repository", {
             "repository": self.repository, "retentionDays": 14, "members": "pg", "dataDirectory": self.primary.data,
             "sockets": self.primary.folder, "volumePath": self.backup.path("repository"), "tlsNames": ["backup"]}))
 
@@ -72,10 +72,11 @@ class Backups(Lab):
         pod = self.pod(f"restore-{time.monotonic_ns()}", "restore-")
         for mount, secret in secrets.items():
             pod.mount(mount, secret)
-        if not pod.evaluate("from backup import restore\nresult = restore.try_restore(*values)",
+        if not pod.evaluate("from backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)",
                             {"source": {**self.source, **source}, "targetTime": target, "for": "ns/new"}, pod.data):
             self.assertFalse(os.path.exists(pod.data))
             return pod.read("last-words")
+        self.assertFalse(os.path.exists(pod.path("work/restore.pem")))  # with which it could delete the source's backups
         self.assertNotIn("archive_command", pod.read("pgdata/postgresql.auto.conf"))
         pod.start_postgres()
         rows = pod.sql("SELECT string_agg(n::text, ',' ORDER BY n) FROM orders WHERE NOT pg_is_in_recovery()")
@@ -160,6 +161,28 @@ class OnAVolume(VolumeBackups):
             self.assertFalse(get("backup", "/status")["running"])
 
 
+class Stalled(VolumeBackups):
+    def waiting(self) -> int:
+        return len(glob.glob(self.primary.data + "/pg_wal/archive_status/*.ready"))
+
+    def test_keep_serving_gives_up_wal_reports_the_gap_and_closes_it(self) -> None:
+        self.insert(2)
+        before_gap = self.moment()
+        self.insert(3)
+        os.chmod(self.stored + "/archive", 0)
+        for _ in range(6):
+            self.primary.sql("INSERT INTO orders VALUES (4)", "SELECT pg_switch_wal()")
+        eventually("the time left is known", lambda: "minutesLeft" in get("pg", "/cluster")["members"][0]["tags"]["archive"])
+        self.assertGreaterEqual(self.waiting(), 6)
+        self.primary.write("duties.json", json.dumps({"backupServer": True, "archive": self.repository, "mostWaitingMiB": 64}))
+        eventually("the WAL is given up", lambda: self.waiting() < 4)
+        os.chmod(self.stored + "/archive", 0o750)
+        self.primary.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'archiver'")
+        listed = eventually("a new backup has closed the gap", lambda: (found := self.ask("list"))["count"] == 2 and found)
+        self.assertEqual((listed["last"]["type"], sorted(listed["gaps"][0])), ("Full", ["from", "missing", "to"]))
+        self.assertEqual([self.restore(before_gap), self.restore()], ["1,2", "1,2,3,4,4,4,4,4,4"])
+
+
 class Retention(Backups):
     repository, source = VolumeBackups.repository, VolumeBackups.source
 
@@ -187,6 +210,28 @@ class Retention(Backups):
         self.assertEqual(self.ask("now")["type"], "Full")
         self.assertEqual(self.ask("list")["count"], 2)
         self.assertEqual(self.restore(before_newest), "1,2")
+
+    def test_those_of_an_earlier_database_stay_until_they_are_discarded(self) -> None:
+        self.start_primary()
+        self.primary.sql("ALTER FUNCTION pg_catalog.clock_timestamp RENAME TO real_clock", database="postgres")
+        self.backdate(40)
+        self.start_backup_pod()
+        self.await_first_backup()
+        self.insert(2)
+        in_first_database = self.moment()
+        self.insert(3)
+        self.primary.stop_postgres()
+        shutil.rmtree(self.primary.data)
+        self.primary.create_database(*self.archiving)
+        self.end(self.backup_process)
+        self.backup_process = self.backup.start(self.python, "-I", "-m", "backup.repository", self.backup.path("settings.json"))
+        eventually("the new database has a backup", lambda: len(get("backup", "/status").get("databases", ())) == 2)
+        self.assertEqual(self.ask("full")["database"], 2)
+        self.assertEqual([one.get("replaced") for one in self.ask("list")["databases"]], [True, None])
+        self.assertEqual(self.restore(in_first_database), "1,2")
+        self.assertEqual(self.ask("discard"), {"discarded": 1})
+        self.assertEqual([one["database"] for one in self.ask("list")["backups"]], [2, 2])
+        self.assertEqual(len(glob.glob(self.backup.path("repository/archive/app/*-*"))), 1)
 
 
 class PodIdentityAgent(http.server.BaseHTTPRequestHandler):
@@ -273,6 +318,7 @@ class InABucket(Backups):
         self.assertRegex(self.restore(s3={**self.bucket, "path": "ns/other"}), 'nothing below "ns/other"')
         shutil.copytree(self.store.path("buckets/backups/ns/shop/uid"), self.store.path("buckets/backups/ns/shop/second"))
         self.assertRegex(self.restore(), "append one of second, uid")
+        self.assertEqual(self.restore(before_drop, ownUid="second"), "1,2")
         self.assertEqual(self.rehearse("SELECT sum(n) FROM orders"), "12")
 
 

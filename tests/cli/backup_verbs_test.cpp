@@ -50,4 +50,36 @@ TEST(BackupList, ShowsTheRangeItsGapsAndEachBackup) {
     EXPECT_THAT(text, HasSubstr("Full (lacks WAL)  A         1.0 GiB   1.5 KiB"));
 }
 
+TEST(Restore, TakesATimeAsPsqlPrintsIt) {
+    EXPECT_EQ(
+        base::textAt(*manifestAt("2027-01-04 02:00:00.25+01"), "/spec/database/restore/targetTime"),
+        "2027-01-04T02:00:00.25+01:00");
+}
+
+TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
+    Json object = *base::parseJson(kApp);
+    object["spec"]["database"]["image"] = "postgres:18.1-alpine";
+    object["status"]["backup"]["databases"] = *base::parseJson(R"([
+        {"majorVersion": 17, "earliest": "2027-01-01T00:00:00Z", "latest": "2027-01-05T00:00:00Z"},
+        {"majorVersion": 18, "earliest": "2027-01-06T00:00:00Z", "latest": "2027-01-09T00:00:00Z"}])");
+    auto imageAt = [&](const char* time) {
+        const auto manifest =
+            cli::restoreManifest(object, *api::parseScalableApp(object, api::UnknownFields::Ignore),
+                                 {.name = "shop", .file = "", .time = time, .newName = ""});
+        return manifest ? base::textAt(*manifest, "/spec/database/image")
+                        : manifest.error().message;
+    };
+    EXPECT_EQ(imageAt("2027-01-04T00:00:00Z"), "postgres:17-alpine");
+    EXPECT_THAT(imageAt("2027-01-05T12:00:00Z"), HasSubstr("between the backups of two databases"));
+    EXPECT_EQ(imageAt("2027-01-07T00:00:00Z"), "postgres:18.1-alpine");
+}
+
+TEST(BackupList, HasARangeForEachDatabase) {
+    EXPECT_THAT(cli::remote::backupListText(*base::parseJson(R"({"databases": [
+        {"number": 1, "majorVersion": 15, "earliest": "A", "latest": "B", "replaced": true},
+        {"number": 2, "majorVersion": 17, "earliest": "C", "latest": "D"}]})")),
+                HasSubstr("A to B of database 1, PostgreSQL 15, which was replaced by another "
+                          "one\nRestores any moment from C to D of database 2, PostgreSQL 17\n"));
+}
+
 }  // namespace

@@ -223,6 +223,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
                                           "queue purge",
                                           "backup now",
                                           "backup list",
+                                          "backup discard",
                                           "rotate",
                                           "import cutover",
                                           "import cancel",

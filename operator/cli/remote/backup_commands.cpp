@@ -84,22 +84,50 @@ std::string finishedText(const Json& backup) {
            sizeAt(backup, "/databaseBytes") + "\n";
 }
 
+std::string discardedText(const Json& answer) {
+    return "deleted the backups of earlier databases: " +
+           std::to_string(base::intAt(answer, "/discarded").value_or(0)) + "\n";
+}
+
+std::string numberAt(const Json& object, const char* pointer) {
+    const auto number = base::intAt(object, pointer);
+    return number ? std::to_string(*number) : "-";
+}
+
+std::string rangeOf(const Json& range) {
+    return "any moment from " + textAt(range, "/earliest") + " to " + textAt(range, "/latest");
+}
+
+// No moment between two databases can be restored.
+std::string rangesText(const Json& list) {
+    const auto& databases = base::arrayAt(list, "/databases");
+    if (databases.empty()) {
+        return list.contains("earliest") ? "Restores " + rangeOf(list) + "\n"
+                                         : "No backup can be restored yet\n";
+    }
+    std::string out;
+    for (const auto& database : databases) {
+        out += "Restores " + rangeOf(database) + " of database " + numberAt(database, "/number") +
+               ", PostgreSQL " + numberAt(database, "/majorVersion") +
+               (database.contains("replaced") ? ", which was replaced by another one\n" : "\n");
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string backupListText(const Json& list) {
     std::vector<std::vector<std::string>> rows{
-        {"BACKUP", "TYPE", "FINISHED", "DATABASE", "STORED"}};
+        {"BACKUP", "TYPE", "FINISHED", "DATABASE", "STORED", "OF-DATABASE", "POSTGRESQL"}};
     for (const auto& backup : base::arrayAt(list, "/backups")) {
         rows.push_back(
             {textAt(backup, "/name"),
              textAt(backup, "/type") + (backup.contains("restoresUntil") ? "" : " (lacks WAL)"),
              textAt(backup, "/finishedAt"), sizeAt(backup, "/databaseBytes"),
-             sizeAt(backup, "/storedBytes")});
+             sizeAt(backup, "/storedBytes"), numberAt(backup, "/database"),
+             numberAt(backup, "/majorVersion")});
     }
-    std::string out = "Location: " + textAt(list, "/location") + "\n";
-    out += list.contains("earliest") ? "Restores any moment from " + textAt(list, "/earliest") +
-                                           " to " + textAt(list, "/latest") + "\n"
-                                     : "No backup can be restored yet\n";
+    std::string out = "Location: " + textAt(list, "/location") + "\n" + rangesText(list);
     for (const auto& gap : base::arrayAt(list, "/gaps")) {
         out += "  except after " + textAt(gap, "/from") +
                (gap.contains("to") ? " and before " + textAt(gap, "/to") : "") +
@@ -114,6 +142,15 @@ int backupNowCommand(const Globals& globals, const BackupFlags& flags) {
 
 int backupListCommand(const Globals& globals, const BackupFlags& flags) {
     return forEachCluster(globals, flags, "list", backupListText);
+}
+
+int backupDiscardCommand(const Globals& globals, const BackupFlags& flags) {
+    if (!flags.yes) {
+        return complain("this deletes the backups of earlier databases named " + flags.name +
+                        " for good: see `kubectl scalableapp backup list " + flags.name +
+                        "`, and confirm with --yes");
+    }
+    return forEachCluster(globals, flags, "discard", discardedText);
 }
 
 }  // namespace cli::remote

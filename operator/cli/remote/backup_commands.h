@@ -1,4 +1,4 @@
-// `kubectl scalableapp backup now|list NAME`: asks the backup pod, which also answers while the
+// `kubectl scalableapp backup now|list|discard NAME`: asks the backup pod, which also answers while the
 // database is down.
 //
 //   std::cout << remote::backupListText(answer);
@@ -16,10 +16,12 @@ namespace cli::remote {
 struct BackupFlags {
     std::string name;
     bool full = false;
+    bool yes = false;
 };
 
 int backupNowCommand(const Globals& globals, const BackupFlags& flags);
 int backupListCommand(const Globals& globals, const BackupFlags& flags);
+int backupDiscardCommand(const Globals& globals, const BackupFlags& flags);
 
 // `list`: the answer of operator/patroni/backup/request.py, with its `location`.
 std::string backupListText(const base::Json& list);

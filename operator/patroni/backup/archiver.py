@@ -7,20 +7,11 @@ from typing import Any
 
 import paths
 import sql
-from backup import pgbackrest
+from backup import backlog, pgbackrest
 
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
-
-
-def oldest_waiting(data: str) -> float | None:
-    """When the WAL segment that has waited longest was completed."""
-    names = sorted(glob.glob(os.path.join(data, "pg_wal", "archive_status", "*.ready")))
-    try:
-        return os.path.getmtime(names[0]) if names else None
-    except FileNotFoundError:
-        return None
 
 
 class Archiver:
@@ -31,6 +22,7 @@ class Archiver:
         self._server = pgbackrest.Server(self._server_configuration)
         self._tag: dict[str, Any] = {}
         self._next_check = 0.0
+        self._most_bytes: int | None = None  # of waiting WAL
 
     def reload(self) -> None:
         self._server.reload()
@@ -46,12 +38,16 @@ class Archiver:
         if not repository:
             self._tag = {}
             return self._tag
+        self._most_bytes = settings["mostWaitingMiB"] << 20 if "mostWaitingMiB" in settings else None
+        if is_primary and self._most_bytes is not None and (waiting := backlog.measure(self._data)).room(self._most_bytes) <= 0:
+            backlog.discard(self._data, waiting)
+            self._next_check = 0.0
         try:
             # One process sends the segments in order, so a hole in the archive is always a gap.
             self._configuration.write({**pgbackrest.repository_options(repository), "archive-async": "y", "process-max": "1",
                                        "pg1-path": self._data, "pg1-socket-path": paths.SOCKETS})
         except pgbackrest.Problem as problem:
-            self._tag = {"error": str(problem), **self._stalled()} if is_primary else {}
+            self._tag = {"error": str(problem), **self._backlog()} if is_primary else {}
             return self._tag
         if not is_primary:
             self._tag = {}
@@ -60,9 +56,13 @@ class Archiver:
             self._tag = self._check(repository["id"])
         return self._tag
 
-    def _stalled(self) -> dict[str, Any]:
-        since = oldest_waiting(self._data)
-        return {"stalledSince": int(since)} if since is not None and time.time() - since >= STALLED_SECONDS else {}
+    def _backlog(self) -> dict[str, Any]:
+        waiting = backlog.measure(self._data)
+        tag: dict[str, Any] = {"keepsServing": self._most_bytes is not None, "discardedAt": backlog.discarded_at(self._data)}
+        tag = {name: value for name, value in tag.items() if value}
+        if waiting.since is not None and time.time() - waiting.since >= STALLED_SECONDS:
+            tag.update(stalledSince=int(waiting.since), minutesLeft=waiting.minutes_left(self._most_bytes))
+        return tag
 
     def _check(self, repository: str) -> dict[str, Any]:
         with sql.superuser() as cursor:
@@ -73,9 +73,9 @@ class Archiver:
             try:
                 self._push_history()
             except pgbackrest.Problem as problem:
-                return {"error": str(problem), **self._stalled()}
-        stalled = self._stalled()
-        return {"id": repository, **stalled, **({"error": self._last_error()} if stalled else {})}
+                return {"error": str(problem), **self._backlog()}
+        stalled = self._backlog()
+        return {"id": repository, **stalled, **({"error": self._last_error()} if "stalledSince" in stalled else {})}
 
     def _push_history(self) -> None:
         """PostgreSQL archives a history file only at a promotion, which may have been before archiving began. Without it a

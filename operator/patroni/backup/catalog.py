@@ -15,6 +15,7 @@ SEGMENTS_PER_LOG = 256
 NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
+LINEAGE = "lineage"  # an annotation of each backup
 
 Segment = tuple[int, int]  # timeline and number
 
@@ -42,7 +43,9 @@ class Backup:
     stored_bytes: int
     first: Segment
     stop_position: int
-    is_current: bool = True  # false: the database has been recreated since
+    is_current: bool = True  # false: the database has been recreated or upgraded since
+    database: int = 1  # pgBackRest counts one up at each of those
+    lineage: int = 1  # the same for the databases that major upgrades connect
     # The rest is what the archive adds to it.
     latest: int = 0  # 0: it lacks WAL that it needs to start
     last: Segment = (0, 0)
@@ -105,6 +108,14 @@ def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
     return Archive(segments, read)
 
 
+def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
+    """Earlier releases noted none, and let the backups from before a major upgrade expire."""
+    if noted := str(item.get("annotation", {}).get(LINEAGE, "")):
+        return int(noted)
+    continues = before and (before[-1].database == item["database"]["id"] or before[-1].version != version)
+    return before[-1].lineage if continues else int(item["database"]["id"])
+
+
 def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
     stanza = json.loads(configuration.run("info", "--output=json"), strict=False)[0]  # a message may quote binary data
     status = stanza["repo"][0]["status"]
@@ -112,7 +123,7 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
         raise configuration.problem(status["message"])
     versions = {database["id"]: database["version"] for database in stanza["db"]}
     archives: dict[str, Archive] = {}
-    backups = []
+    backups: list[Backup] = []
     for item in stanza["backup"]:
         version = versions[item["database"]["id"]]
         name = f"{version}-{item['database']['id']}"
@@ -122,7 +133,8 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
                               started=item["timestamp"]["start"], earliest=item["timestamp"]["stop"] + 1,
                               database_bytes=item["info"]["size"], stored_bytes=item["info"]["repository"]["delta"],
                               first=segment_of(item["archive"]["start"]), stop_position=position_of(item["lsn"]["stop"]),
-                              is_current=item["database"]["id"] == max(versions)))
+                              is_current=item["database"]["id"] == max(versions), database=item["database"]["id"],
+                              lineage=lineage_of(item, version, backups)))
         archives[name].follow(backups[-1])
     return backups
 
@@ -144,15 +156,32 @@ def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
     return gaps
 
 
+def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
+    """An application that is deleted with its data and created again finds these on the retained PVC. They may be all that is left."""
+    return [backup for backup in backups if backup.lineage != backups[-1].lineage]
+
+
+def databases_of(backups: list[Backup]) -> list[dict[str, Any]]:
+    replaced = {backup.database for backup in of_replaced_databases(backups)}
+    found: dict[int, dict[str, Any]] = {}
+    for backup in backups:
+        if backup.latest:
+            found.setdefault(backup.database, {"number": backup.database, "majorVersion": int(backup.version),
+                                               "earliest": text_of(backup.earliest),
+                                               **({"replaced": True} if backup.database in replaced else {})})
+            found[backup.database]["latest"] = text_of(backup.latest)
+    return list(found.values())
+
+
 def summary_of(backups: list[Backup]) -> dict[str, Any]:
-    usable = [backup for backup in backups if backup.latest]
+    usable, databases = [backup for backup in backups if backup.latest], databases_of(backups)
     if not usable:
         return {"count": 0}
     return {"count": len(usable), "earliest": text_of(usable[0].earliest), "latest": text_of(usable[-1].latest),
-            "last": describe(usable[-1]), "gaps": gaps_of(backups)[-8:]}
+            "last": describe(usable[-1]), "gaps": gaps_of(backups)[-8:], **({"databases": databases[-8:]} if len(databases) > 1 else {})}
 
 
 def describe(backup: Backup) -> dict[str, Any]:
     return {"name": backup.label, "type": backup.type, "startedAt": text_of(backup.started), "finishedAt": text_of(backup.earliest),
-            "databaseBytes": backup.database_bytes, "storedBytes": backup.stored_bytes,
-            **({"restoresUntil": text_of(backup.latest)} if backup.latest else {})}
+            "databaseBytes": backup.database_bytes, "storedBytes": backup.stored_bytes, "database": backup.database,
+            "majorVersion": int(backup.version), **({"restoresUntil": text_of(backup.latest)} if backup.latest else {})}

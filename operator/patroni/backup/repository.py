@@ -43,7 +43,9 @@ class Repository:
         self.full_requested = False
         self.failures = 0
         self.lacked_wal_at_once = ""  # the label of such a backup
+        self.tags: dict[str, Any] = {"archive": {}}  # the primary's
         self.listing = threading.Lock()
+        self.changing = threading.Lock()
         self.wake = threading.Event()
 
     def configure(self) -> None:
@@ -75,7 +77,7 @@ class Repository:
         except pgbackrest.Problem as problem:
             if problem.code != STANZA_MISMATCH:
                 raise
-            # The database was recreated or upgraded. The backups of the previous one stay until they expire.
+            # The database was recreated or upgraded. The backups of the previous one stay: see expire().
             self.configuration.run("stanza-upgrade")
         self.writable = True
 
@@ -86,7 +88,37 @@ class Repository:
             return self.backups
 
     def needs_full(self) -> bool:
-        return not self.backups or not self.backups[-1].latest or bool(self.backups[-1].missing) or not self.backups[-1].is_current
+        if not self.backups:
+            return True
+        last = self.backups[-1]
+        return not last.latest or bool(last.missing) or not last.is_current or last.started <= self.tags["archive"].get("discardedAt", 0)
+
+    def next_lineage(self) -> int:
+        """A major upgrade, or the way back from one, keeps the other version's data until it is confirmed."""
+        if not self.backups:
+            return 1
+        last = self.backups[-1]
+        continues = last.is_current or str(self.tags.get("keptMajor")) == last.version
+        return last.lineage if continues else max(max(backup.lineage, backup.database) for backup in self.backups) + 1
+
+    def remove(self, backups: list[catalog.Backup]) -> None:
+        """With their incremental backups, and the WAL that no other backup needs."""
+        fulls = sum(backup.type == "Full" for backup in self.backups or ())
+        for backup in backups:
+            if backup.type == "Full":
+                self.configuration.run("expire", "--set=" + backup.label, "--repo1-retention-full-type=count",
+                                       "--repo1-retention-full=9999999", f"--repo1-retention-archive={(fulls := fulls - 1)}",
+                                       timeout=LONGEST_BACKUP_SECONDS)
+
+    def expire(self) -> None:
+        """pgBackRest goes by age alone, and would also delete the backups of a database that this one has replaced."""
+        backups = self.list_backups()
+        if not catalog.of_replaced_databases(backups):
+            self.configuration.run("expire", timeout=LONGEST_BACKUP_SECONDS)
+            return
+        oldest_needed = time.time() - self.settings["retentionDays"] * 86400
+        old = [one for one in backups if one.lineage == backups[-1].lineage and one.type == "Full" and one.earliest <= oldest_needed]
+        self.remove(old[:-1])
 
     def take_backup(self) -> None:
         started = time.time()
@@ -96,7 +128,10 @@ class Repository:
         logger.info("starting a backup of type %s from %s", kind, self.primary)
         self.running = True
         try:
-            self.configuration.run("backup", "--type=" + kind, timeout=LONGEST_BACKUP_SECONDS)
+            with self.changing:
+                self.configuration.run("backup", "--type=" + kind, "--no-expire-auto",
+                                       f"--annotation={catalog.LINEAGE}={self.next_lineage()}", timeout=LONGEST_BACKUP_SECONDS)
+                self.expire()
             newest = self.list_backups()[-1]
             self.lacked_wal_at_once = newest.label if newest.missing else ""
             logger.info("finished the backup %s", newest.label)
@@ -115,12 +150,13 @@ class Repository:
         if not primary.get("tags", {}).get("backupServer"):
             self.waiting = "waiting for a primary that can be backed up"
             return
+        self.tags = {"archive": {}, **primary["tags"]}
         system = (self.primary, primary.get("timeline"), primary["tags"].get("major"))
         if self.system != system:
             self.prepare_stanza()
             self.list_backups()
             self.system = system
-        archive = primary["tags"].get("archive", {})
+        archive = self.tags["archive"]
         if archive.get("id") != self.repository["id"]:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive["error"] if archive.get("error") else "")
             return
@@ -163,6 +199,19 @@ class Repository:
             self.wake.set()
         return 200, {**catalog.summary_of(backups), "backups": [catalog.describe(backup) for backup in backups]}
 
+    def discard(self, _: dict[str, Any]) -> tuple[int, Any]:
+        if not self.changing.acquire(blocking=False):
+            return 200, {"error": "a backup is running: try again when it has finished"}
+        try:
+            replaced = catalog.of_replaced_databases(self.list_backups())
+            self.remove(replaced)
+            self.list_backups()
+            return 200, {"discarded": len(replaced)}
+        except pgbackrest.Problem as problem:
+            return 200, {"error": str(problem)}
+        finally:
+            self.changing.release()
+
     def request(self, body: dict[str, Any]) -> tuple[int, Any]:
         self.full_requested = self.full_requested or body.get("full") is True
         self.requested = time.time()
@@ -178,7 +227,8 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     repository.own.refresh(time.time())
     threading.Thread(target=repository.work, name="backups", daemon=True).start()
-    http_api.serve({"GET /status": repository.status, "POST /list": repository.list_now, "POST /backups": repository.request})
+    http_api.serve({"GET /status": repository.status, "POST /list": repository.list_now, "POST /backups": repository.request,
+                    "POST /discard": repository.discard})
     while not stop.wait(1):
         if repository.own.refresh(time.time()):
             repository.server.reload()

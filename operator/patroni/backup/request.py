@@ -1,4 +1,5 @@
-"""python3 -m backup.request HOST now|full|list: asks the backup pod, for the scheduled Job and for the kubectl plugin. Prints JSON."""
+"""python3 -m backup.request HOST now|full|list|discard: asks the backup pod, for the scheduled Job and the kubectl plugin.
+Prints JSON."""
 import json
 import sys
 import time
@@ -28,7 +29,7 @@ def back_up(host: str, full: bool) -> Any:
 def main() -> None:
     host, verb = sys.argv[1:]
     try:
-        result = http_api.call(host, "/list", {}, timeout=600) if verb == "list" else back_up(host, verb == "full")
+        result = http_api.call(host, "/" + verb, {}, timeout=600) if verb in ("list", "discard") else back_up(host, verb == "full")
         if "error" in result:
             raise OSError(result["error"])
     except OSError as error:

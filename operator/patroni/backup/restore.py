@@ -16,6 +16,7 @@ from backup import catalog, pgbackrest, recovery
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
 PREFIX = "restore-"  # of the source's mounts
+IDENTITY, AUTHORITY = "restore.pem", "restore-ca.crt"
 
 logger = logging.getLogger(__name__)
 
@@ -28,20 +29,32 @@ def record_in(data: str) -> dict[str, Any]:
         return {}
 
 
+def sign_certificate() -> None:
+    """In the init container, which alone has the key of the source's CA."""
+    if paths.secret(PREFIX + "ca", "ca.key") is not None:
+        paths.write_private(AUTHORITY, (paths.secret(PREFIX + "ca", "ca.crt") or "") + "\n")
+        paths.write_private(IDENTITY, certificates.issue(["localhost"], time.time(), PREFIX + "ca"))
+
+
+def remove_certificate() -> None:
+    """It can also delete the source's backups, and a superuser of this copy could read it."""
+    with contextlib.suppress(FileNotFoundError):
+        os.remove(os.path.join(paths.WORK, IDENTITY))
+
+
 def pod_options(source: dict[str, Any]) -> pgbackrest.Options:
     """The source's backup pod trusts only its own application's CA."""
-    if paths.secret(PREFIX + "ca", "ca.key") is None:
-        raise recovery.failure(f'the Secret "{source["caSecretName"]}" does not exist: `from.application` must name a ScalableApp '
-                               "in this namespace that has `backup` without `s3`")
-    paths.write_private("restore.pem", certificates.issue(["localhost"], time.time(), PREFIX + "ca"))
-    return pgbackrest.client_options("repo1", source["host"], os.path.join(paths.WORK, "restore.pem"),
-                                     os.path.join(paths.MOUNTS, PREFIX + "ca", "ca.crt"))
+    if not os.path.exists(identity := os.path.join(paths.WORK, IDENTITY)):
+        raise recovery.failure(f'the Secret "{source["caSecretName"]}" did not exist when this pod started: `from.application` must name '
+                               "a ScalableApp in this namespace that has `backup` without `s3`; if it does, delete this pod")
+    return pgbackrest.client_options("repo1", source["host"], identity, os.path.join(paths.WORK, AUTHORITY))
 
 
-def repository_below(configuration: pgbackrest.Configuration, path: str) -> str:
-    """People know the namespace and the name of a lost application, but rarely its UID."""
+def repository_below(configuration: pgbackrest.Configuration, path: str, own: str) -> str:
+    """People know the namespace and the name of a lost application, but rarely its UID. own: that of this application, whose first
+    cluster already has backups there when the others restore."""
     listing = json.loads(configuration.run("repo-ls", "--output=json"))
-    names = sorted(name for name, entry in listing.items() if entry["type"] == "path" and name != ".")
+    names = sorted(name for name, entry in listing.items() if entry["type"] == "path" and name not in (".", own))
     if "backup" in names and "archive" in names:
         return path
     if len(names) != 1:
@@ -55,8 +68,8 @@ def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
     options = {**(pgbackrest.bucket_options(source, PREFIX) if "s3" in source else pod_options(source)), "pg1-path": data}
     configuration.write(options)
     if "s3" in source:
-        path = repository_below(configuration, source["s3"]["path"]) + source.get("folder", "")  # that of a cluster of shards
-        configuration.write({**options, "repo1-path": "/" + path})
+        path = repository_below(configuration, source["s3"]["path"], source.get("ownUid", ""))
+        configuration.write({**options, "repo1-path": "/" + path + source.get("folder", "")})  # that of a cluster of shards
     return configuration
 
 
@@ -81,6 +94,7 @@ def try_restore(settings: dict[str, Any], data: str) -> bool:
     try:
         with data_directory.changing(data):
             restore(settings, data)
+        remove_certificate()
         return True
     except pgbackrest.Problem as problem:
         logger.error("%s%s", FAILED, problem)
@@ -97,4 +111,11 @@ def install(bootstrap: Any, settings: dict[str, Any], data: str) -> None:
         self._postgresql.configure_server_parameters()
         return True
 
-    bootstrap._initdb = instead_of_initdb
+    def without_certificate(self: Any, *arguments: Any) -> Any:
+        remove_certificate()
+        return clone(self, *arguments)
+
+    if os.path.exists(os.path.join(data, "PG_VERSION")):
+        remove_certificate()
+    clone = bootstrap.clone
+    bootstrap._initdb, bootstrap.clone = instead_of_initdb, without_certificate

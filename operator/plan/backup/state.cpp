@@ -23,6 +23,7 @@ using namespace std::chrono_literals;
 constexpr size_t kLongestMessage = 400;
 constexpr size_t kLongestValue = 64;
 constexpr size_t kMostGaps = 8;
+constexpr size_t kMostDatabases = 8;
 constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
 constexpr auto kClockSkew = 1min;
 // A gap stays reported after a new backup has closed it, so that its alert is not missed.
@@ -64,6 +65,14 @@ Json catalogIn(const Json& from) {
     for (size_t i = 0; i < std::min(gaps.size(), kMostGaps); ++i) {
         if (Json gap = bounded(gaps[i], {"from", "to", "missing"}, {}); gap.contains("from")) {
             out["gaps"].push_back(std::move(gap));
+        }
+    }
+    const auto& databases = base::arrayAt(from, "/databases");
+    for (size_t i = 0; i < std::min(databases.size(), kMostDatabases); ++i) {
+        auto& added = out["databases"].emplace_back(
+            bounded(databases[i], {"earliest", "latest"}, {"number", "majorVersion"}));
+        if (base::boolAt(databases[i], "/replaced").value_or(false)) {
+            added["replaced"] = true;
         }
     }
     return out;
@@ -156,16 +165,56 @@ std::optional<ExtraCondition> recentGap(base::WallTime now, TierState& out) {
                    (closed ? base::formatTime(*closed) : "the next backup has finished")};
 }
 
+std::string timeOfTag(int64_t seconds) {
+    return base::formatTime(
+        base::WallTime(std::chrono::seconds(std::clamp<int64_t>(seconds, 0, UINT32_MAX))));
+}
+
+// The member rounds down to a power of two, so that the status does not change with every write.
+std::string timeLeftIn(const Json& tag) {
+    constexpr int64_t kFirstInHours = 128;
+    constexpr int64_t kMostMinutes = 1 << 20;
+    const auto reported = base::intAt(tag, "/minutesLeft");
+    if (!reported) {
+        return "";
+    }
+    const int64_t minutes = std::clamp<int64_t>(*reported, 0, kMostMinutes);
+    const bool hours = minutes >= kFirstInHours;
+    const int64_t least = hours ? minutes / 60 : minutes;
+    const std::string span = least == 0
+                                 ? "less than a minute"
+                                 : std::to_string(least) + " to " + std::to_string(least * 2) +
+                                       (hours ? " hours" : " minutes");
+    return tag.contains("keepsServing")
+               ? ", and at this rate it is discarded in " + span
+               : ", and at this rate the volume is full and the database stops in " + span;
+}
+
 ExtraCondition archiveOf(const ScalableApp& app, const Observed& observed, TierState& out) {
     const Json tag = primaryTag(app, observed, "archive").value_or(Json());
     const auto error = messageAt(tag, "/error");
+    if (app.database->backup->keepsServing && tag.contains("id") && !tag.contains("keepsServing")) {
+        out.warnings.push_back(
+            {.reason = "WhenStalledNotInForce",
+             .message = "the primary does not apply `whenStalled: KeepServing`; if that lasts: "
+                        "kubectl scalableapp restart " +
+                        app.name + " -n " + app.namespace_ + " --tier database"});
+    }
+    // The backup pod cannot see that gap while the repository is away.
+    if (const auto dropped = base::intAt(tag, "/discardedAt");
+        dropped && timeOfTag(*dropped) > textAt(out.summary, "/last/startedAt")) {
+        return {.type = kArchiveCondition,
+                .reason = "WalMissing",
+                .message = "the primary discarded WAL at " + timeOfTag(*dropped) +
+                           " to keep serving: no later moment can be restored until the repository "
+                           "is back and a full backup has finished" +
+                           (error.empty() ? "" : ": " + error)};
+    }
     if (const auto since = base::intAt(tag, "/stalledSince")) {
-        const auto seconds = std::clamp<int64_t>(*since, 0, INT32_MAX * int64_t{2});
         return {.type = kArchiveCondition,
                 .reason = "ArchiveStalled",
-                .message = "WAL has waited on the primary's volume since " +
-                           base::formatTime(base::WallTime(std::chrono::seconds(seconds))) +
-                           (error.empty() ? "" : ": " + error)};
+                .message = "WAL has waited on the primary's volume since " + timeOfTag(*since) +
+                           timeLeftIn(tag) + (error.empty() ? "" : ": " + error)};
     }
     if (auto gap = recentGap(observed.now, out)) {
         return *gap;
@@ -225,6 +274,21 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Observed& observed,
     return late ? late : growthProblem(set, observeSet(set, observed), observed);
 }
 
+void warnOfReplacedDatabase(const ScalableApp& app, TierState& out) {
+    for (const auto& database : base::arrayAt(out.summary, "/databases")) {
+        if (database.contains("replaced")) {
+            out.warnings.push_back(
+                {.reason = "EarlierDatabase",
+                 .message = "the repository has backups of an earlier database of this name, which "
+                            "do not expire. To restore it: kubectl scalableapp restore " +
+                            app.name + " -n " + app.namespace_ + " --time " +
+                            textAt(database, "/latest") +
+                            ". To delete them: kubectl scalableapp backup discard " + app.name +
+                            " -n " + app.namespace_});
+        }
+    }
+}
+
 }  // namespace
 
 TierState backupState(const ScalableApp& app, const Observed& observed) {
@@ -244,6 +308,7 @@ TierState backupState(const ScalableApp& app, const Observed& observed) {
         out.pollEvery = 2s;
     }
     out.conditions.push_back(archiveOf(app, observed, out));
+    warnOfReplacedDatabase(app, out);
     if (const Json last = lastRehearsal(app, observed); !last.is_null()) {
         out.summary["rehearsal"] = last;
         out.conditions.push_back(rehearsalOf(last));

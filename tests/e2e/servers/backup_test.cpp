@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "e2e/servers/bucket.h"
 #include "e2e/servers/writer.h"
 
 namespace {
@@ -14,63 +15,8 @@ using testing::HasSubstr;
 constexpr const char* kSmall =
     "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, ";
 
-constexpr const char* kStore = R"(apiVersion: v1
-kind: Pod
-metadata: {name: s3, labels: {app: s3}}
-spec:
-  terminationGracePeriodSeconds: 1
-  volumes: [{name: root, emptyDir: {}}, {name: bucket, emptyDir: {}}, {name: attributes, emptyDir: {}}]
-  containers:
-  - name: s3
-    image: versitygw:1
-    imagePullPolicy: IfNotPresent
-    args: [--port, ":9000", --quiet, posix, --sidecar, /attributes, /buckets]
-    env: [{name: ROOT_ACCESS_KEY, value: test-id}, {name: ROOT_SECRET_KEY, value: test-key}]
-    volumeMounts: [{name: root, mountPath: /buckets}, {name: bucket, mountPath: /buckets/backups},
-                   {name: attributes, mountPath: /attributes}]
----
-apiVersion: v1
-kind: Service
-metadata: {name: s3}
-spec: {selector: {app: s3}, ports: [{port: 9000}]}
-)";
-
-constexpr const char* kSecrets = R"(apiVersion: v1
-kind: Secret
-metadata: {name: s3-keys}
-stringData: {AWS_ACCESS_KEY_ID: test-id, AWS_SECRET_ACCESS_KEY: test-key}
----
-apiVersion: v1
-kind: Secret
-metadata: {name: backup-passphrase}
-stringData: {passphrase: kept outside the cluster}
-)";
-
-class Backup : public DatabaseTest {
+class Backup : public WithBucket<DatabaseTest> {
   protected:
-    void TearDown() override {
-        cluster({"delete", "namespace", storeNamespace(), "--wait=false", "--ignore-not-found"});
-        std::filesystem::remove(file());
-        DatabaseTest::TearDown();
-    }
-
-    std::string storeNamespace() const { return ns() + "-s3"; }
-    std::string file() const { return std::filesystem::temp_directory_path() / ns(); }
-
-    void startStore() const {
-        auto server = run({E2E_S3_SERVER}, "", 600s);
-        ASSERT_TRUE(server.ok()) << server.err;
-        auto made =
-            run({E2E_MAKE_IMAGE, "--name", "versitygw:1", "--entrypoint", "/usr/bin/versitygw",
-                 "--out", file(), server.out.substr(0, server.out.find('\n'))});
-        ASSERT_TRUE(made.ok()) << made.err;
-        ASSERT_TRUE(power({"load-image", file()}, 120s).ok());
-        ASSERT_TRUE(cluster({"create", "namespace", storeNamespace()}).ok());
-        ASSERT_TRUE(eventually(30s, "the S3 server is created", [&] {
-            return cluster({"-n", storeNamespace(), "apply", "-f", "-"}, kStore).ok();
-        }));
-    }
-
     testing::AssertionResult has(const std::string& app, const char* type,
                                  const std::string& reason) const {
         return eventually(180s, app + "'s " + type + " has the reason " + reason,
@@ -114,12 +60,9 @@ TEST_F(Backup, ADroppedTableAndADeletedNamespaceComeBackFromTheBucket) {
     }
     ASSERT_NO_FATAL_FAILURE(startStore());
     const auto manifest =
-        withDatabase(kSmall + ("replicas: 1, backup: {encryptionSecretName: backup-passphrase, s3: "
-                               "{endpoint: \"http://s3." +
-                               storeNamespace() +
-                               ".svc:9000\", bucket: backups, secretName: s3-keys}, rehearsal: "
-                               "{query: \"select count(*) > 0 from written\"}}"));
-    apply(kSecrets);
+        withDatabase(kSmall + ("replicas: 1, backup: {" + inBucket()) +
+                     ", rehearsal: {query: \"select count(*) > 0 from written\"}}");
+    apply(kBucketSecrets);
     apply(manifest);
     ASSERT_TRUE(becomesReady("shop", 240s));
     startWriter();
@@ -146,7 +89,7 @@ TEST_F(Backup, ADroppedTableAndADeletedNamespaceComeBackFromTheBucket) {
     const auto restore =
         plugin({"restore", "shop", "-f", file(), "--time", beforeDrop, "--name", "shop"});
     ASSERT_TRUE(restore.ok()) << restore.err;
-    apply(kSecrets);
+    apply(kBucketSecrets);
     apply(restore.out);
     ASSERT_TRUE(becomesReady("shop", 240s));
     EXPECT_NE(field("secret", "shop-database", "/data/password"), password);

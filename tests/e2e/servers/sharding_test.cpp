@@ -7,6 +7,7 @@
 #include <set>
 #include <sstream>
 
+#include "e2e/servers/bucket.h"
 #include "e2e/support/faults.h"
 
 namespace {
@@ -47,7 +48,7 @@ constexpr const char* kSchema =
     "create table buyers (id bigserial primary key); "
     "create table purchases (id bigserial primary key, buyer bigint not null references buyers)";
 
-class Sharding : public FaultTest {
+class Sharding : public WithBucket<FaultTest> {
   protected:
     static std::string shopWith(const std::string& database) {
         return appYaml("shop", "replicas: 1", "{scalableapp.dev/chaos: allowed}") +
@@ -286,6 +287,39 @@ TEST_F(Sharding, ARestoreHasThePlacementOfItsMoment) {
     ASSERT_TRUE(placedAs("MovesPaused", "shop-restored"));
     EXPECT_EQ(field("scalableapp", "shop-restored", "/status/sharding/shards/3/cluster"), "1");
     expectEachOnceInItsShard(keys, "shop-restored");
+}
+
+TEST_F(Sharding, ARestoreFromTheBucketFollowsARotationAndALostNamespace) {
+    if (!havePower()) {
+        GTEST_SKIP() << "the S3 server's image is loaded by the local cluster";
+    }
+    ASSERT_NO_FATAL_FAILURE(startStore());
+    apply(kBucketSecrets);
+    const auto manifest = shopWith("replicas: 0, backup: {" + inBucket() + "}" + shards(2));
+    ASSERT_NO_FATAL_FAILURE(split(manifest));
+    const auto keys = lines("acknowledged");
+    ASSERT_TRUE(kubectl({"delete", "pod", "customers"}).ok());
+
+    const auto rotated = plugin({"rotate", "shop"}, 300s);
+    ASSERT_TRUE(rotated.ok()) << rotated.err;
+    apply(manifest + R"yaml(  migration:
+    command: [psql, "$(DATABASE_URL)", -c, "alter table purchases add note text"]
+    overrides: {podTemplatePatch: {spec: {containers: [{name: task, image: "postgres:17"}]}}}
+)yaml");
+    ASSERT_TRUE(isSeen());
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    EXPECT_EQ(sql("--shard=3", "select count(note) from purchases"), "0\n");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+
+    ASSERT_TRUE(cluster({"delete", "namespace", ns()}, "", 240s).ok());
+    ASSERT_TRUE(cluster({"create", "namespace", ns()}).ok());
+    std::ofstream(file()) << manifest;
+    const auto restore = plugin({"restore", "shop", "-f", file(), "--name", "shop"});
+    ASSERT_TRUE(restore.ok()) << restore.err;
+    apply(kBucketSecrets);
+    apply(restore.out);
+    ASSERT_TRUE(placedAs("Placed"));
+    expectEachOnceInItsShard(keys, "shop");
 }
 
 }  // namespace

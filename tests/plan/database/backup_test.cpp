@@ -4,6 +4,7 @@
 
 #include "plan/backup/repository.h"
 #include "plan/database/members.h"
+#include "plan/database/settings.h"
 
 namespace database_test {
 namespace {
@@ -125,6 +126,35 @@ TEST_F(Backups, ARestoreOntoExistingDataIsNotReady) {
     EXPECT_EQ(conditionOf(next(), "Stalled"), "RestoreNotApplied");
     start(database, R"({"restored": {"for": "ns/shop", "backup": "F"}})");
     EXPECT_EQ(conditionOf(next(), "Stalled"), "");
+}
+
+TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
+    start(kBucket, R"({"archive": {"stalledSince": 1800000000, "minutesLeft": 16}})");
+    EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),
+                HasSubstr("the database stops in 16 to 32 minutes"));
+    start(R"({"replicas": 0, "storage": {"sizeGiB": 2}, "backup": {"whenStalled": "KeepServing"}})",
+          R"({"archive": {"id": "any", "discardedAt": 1000}})");
+    EXPECT_THAT(plan::wantedSettings(shop, seen, {}, Json::object())["scalableapp"].dump(),
+                HasSubstr(R"(mostWaitingMiB\":1024)"));
+    EXPECT_EQ(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
+    EXPECT_EQ(base::textAt(next().status, "/warnings/0/reason"), "WhenStalledNotInForce");
+    report(backupFrom(1min));
+    EXPECT_NE(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
+}
+
+TEST_F(Backups, OfAnEarlierDatabaseAreReportedWithTheirLastMoment) {
+    start(kBucket);
+    Json answer = backupFrom(1min);
+    answer["databases"] = Json::array({{{"latest", "T"}, {"replaced", true}}, {{"latest", "U"}}});
+    report(answer);
+    EXPECT_THAT(base::textAt(next().status, "/warnings/0/message"), HasSubstr("--time T."));
+}
+
+TEST_F(Backups, TheServerOfARestoredCopyNeverSeesTheKeyOfItsSource) {
+    start(R"({"replicas": 0, "restore": {"from": {"application": "live"}}})");
+    const auto& pod = (*find(seen, "StatefulSet", "shop-pg"))["spec"]["template"]["spec"];
+    EXPECT_THAT(pod["initContainers"].dump(), HasSubstr("secret-restore-ca"));
+    EXPECT_THAT(pod["containers"].dump(), testing::Not(HasSubstr("secret-restore-ca")));
 }
 
 }  // namespace

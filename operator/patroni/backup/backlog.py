@@ -1,0 +1,66 @@
+"""The WAL that waits to be archived: for how long there is room for it, and `whenStalled: KeepServing`."""
+import contextlib
+import dataclasses
+import glob
+import logging
+import os
+import shutil
+import time
+
+import data_directory
+import sql
+
+SEGMENT_BYTES = 16 << 20
+LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # a healthy archive is never that far behind
+DISCARDED = ".wal-discarded"  # suffix of the data directory's path: its modification time says when
+
+logger = logging.getLogger(__name__)
+
+
+@dataclasses.dataclass(frozen=True)
+class Backlog:
+    markers: list[str]  # PostgreSQL's file for each waiting segment
+    since: float | None  # when the oldest was completed
+    free_bytes: int
+
+    @property
+    def bytes(self) -> int:
+        return len(self.markers) * SEGMENT_BYTES
+
+    def room(self, most_bytes: int | None) -> int:
+        """How much more may wait. With a limit, it is half of the space at most: the data and the next checkpoint need the rest."""
+        if most_bytes is None:
+            return self.free_bytes
+        return max(min(most_bytes, (self.bytes + self.free_bytes) // 2), LEAST_LIMIT_BYTES) - self.bytes
+
+    def minutes_left(self, most_bytes: int | None) -> int:
+        """At the rate so far, rounded down to a power of two, because a tag is an annotation."""
+        waited = max(time.time() - (self.since or 0), 1)
+        return 1 << int(max(self.room(most_bytes), 0) / max(self.bytes, 1) * waited / 60).bit_length() >> 1
+
+
+def measure(data: str) -> Backlog:
+    markers = sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "archive_status", "?" * 24 + ".ready")))
+    try:
+        return Backlog(markers, os.path.getmtime(markers[0]) if markers else None, shutil.disk_usage(os.path.dirname(data)).free)
+    except FileNotFoundError:  # it has just been archived
+        return Backlog([], None, 0)
+
+
+def discard(data: str, backlog: Backlog) -> None:
+    """Marks the segments as archived. pgBackRest's own limit acts only when PostgreSQL calls it, once a minute after failures, and
+    not at all without its Secrets."""
+    logger.error("discarding %d MiB of WAL that could not be archived, as `whenStalled` asks", backlog.bytes >> 20)
+    data_directory.create_marker(data + DISCARDED)
+    for marker in backlog.markers:
+        with contextlib.suppress(FileNotFoundError):
+            os.rename(marker, marker.removesuffix("ready") + "done")
+    with sql.superuser() as cursor:
+        cursor.execute("CHECKPOINT")  # removes them
+
+
+def discarded_at(data: str) -> int | None:
+    try:
+        return int(os.path.getmtime(data + DISCARDED))
+    except FileNotFoundError:
+        return None
