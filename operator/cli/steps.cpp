@@ -4,6 +4,7 @@
 
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/stateful/retention.h"
 
 namespace cli {
 namespace {
@@ -69,6 +70,25 @@ bool isRemoved(const plan::Plan& plan, const std::string& uid) {
                        [&](const plan::Removal& removal) { return removal.uid == uid; });
 }
 
+void addDeletedClaims(const std::vector<std::string>& claims, Change& change) {
+    for (const auto& claim : claims) {
+        const bool first = &claim == &claims.front();
+        change.effect += first ? (change.effect.empty() ? "deletes PVC " : "; deletes PVC ") : ", ";
+        change.effect += claim;
+    }
+}
+
+// A set shrinks one member at a time, so its intent does not have the final size.
+void addClaimsOfLeavingMembers(const Steps& steps, const plan::Observed& seen, const Json& live,
+                               Change& change) {
+    for (const auto& set : base::arrayAt(steps.end.status, "/sets")) {
+        if (change.kind == "StatefulSet" && base::textAt(set, "/name") == change.name) {
+            addDeletedClaims(
+                plan::claimsDeletedAt(base::intAt(set, "/size").value_or(0), live, seen), change);
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<const Json*> Steps::objects() const {
@@ -110,13 +130,18 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
         auto change = changeIn(steps.end, identity, there);
         change.later = change.action != Action::Keep && change.action != Action::Refuse &&
                        changeIn(steps.now, identity, there).action == Action::Keep;
+        if (there != nullptr) {
+            addClaimsOfLeavingMembers(steps, seen, there->object, change);
+        }
         out.push_back(std::move(change));
     }
     for (const auto& child : seen.children) {
         auto uid = base::stringAt(child, "/metadata/uid").value_or("");
         if (isRemoved(steps.end, uid)) {
             auto removal = changeOf(child, &child, Action::Remove);
-            removal.later = !isRemoved(steps.now, uid);
+            removal.later =
+                !isRemoved(steps.now, uid) && plan::retentionPatches(app, child, seen).empty();
+            addDeletedClaims(plan::claimsDeletedWith(app, child, seen), removal);
             out.push_back(std::move(removal));
         }
     }

@@ -1,6 +1,7 @@
 #include "plan/plan.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "plan/common/children.h"
@@ -11,6 +12,7 @@
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/stateful/kept_template.h"
+#include "plan/stateful/retention.h"
 #include "plan/status.h"
 #include "plan/tier.h"
 #include "plan/unreachable.h"
@@ -144,6 +146,7 @@ class Planner {
         if (observes()) {
             letBe();
         }
+        retainClaims();
         auto verdict = judge(app_, reports, undone_, observed_.now, observed_.chaos);
         plan_.status = std::move(verdict.status);
         if (observed_.environment.operatorReplicas == 1) {
@@ -243,13 +246,26 @@ class Planner {
                            [&](const Intent& intent) { return sameObject(intent.object, child); });
     }
 
+    // Also while the operator only observes: the application may be deleted before it is resumed.
+    void retainClaims() {
+        for (const auto& child : observed_.children) {
+            if (base::viewAt(child, "/kind") == "StatefulSet" && ownedByApp(child, app_) &&
+                !named(child)) {
+                std::ranges::move(retentionPatches(app_, child, observed_),
+                                  std::back_inserter(plan_.patches));
+            }
+        }
+    }
+
     void findRemovals() {
         for (const auto& child : observed_.children) {
             bool keep = std::find(keep_.begin(), keep_.end(), tierOf(child)) != keep_.end();
             if (keep || staying_.contains(&child) || !ownedByApp(child, app_) || named(child)) {
                 continue;
             }
-            plan_.removals.push_back(removalOf(child));
+            if (observed_.assumeServing || retentionPatches(app_, child, observed_).empty()) {
+                plan_.removals.push_back(removalOf(child));
+            }
         }
     }
 

@@ -1,0 +1,93 @@
+#include "plan/stateful/retention.h"
+
+#include <optional>
+#include <utility>
+
+#include "plan/common/children.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kWhenDeleted = "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted";
+constexpr const char* kWhenScaled = "/spec/persistentVolumeClaimRetentionPolicy/whenScaled";
+
+// Where a PVC names the StatefulSet as its owner.
+std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
+    if (base::viewAt(claim, "/kind") != "PersistentVolumeClaim") {
+        return std::nullopt;
+    }
+    const auto& owners = base::arrayAt(claim, "/metadata/ownerReferences");
+    for (size_t i = 0; i < owners.size(); ++i) {
+        if (base::viewAt(owners[i], "/uid") == base::viewAt(set, "/metadata/uid")) {
+            return "/metadata/ownerReferences/" + std::to_string(i);
+        }
+    }
+    return std::nullopt;
+}
+
+Json uidTest(const std::string& path, const Json& object) {
+    return {{"op", "test"}, {"path", path}, {"value", base::textAt(object, "/metadata/uid")}};
+}
+
+Patch retainingPatch(const Json& object, Json operations) {
+    return {.apiVersion = base::textAt(object, "/apiVersion"),
+            .kind = base::textAt(object, "/kind"),
+            .namespace_ = base::textAt(object, "/metadata/namespace"),
+            .name = base::textAt(object, "/metadata/name"),
+            .subresource = "",
+            .operations = std::move(operations)};
+}
+
+}  // namespace
+
+std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
+                                    const Observed& observed) {
+    std::vector<Patch> out;
+    if (app.deletionPolicy == api::DeletionPolicy::Delete ||
+        base::viewAt(set, "/kind") != "StatefulSet") {
+        return out;
+    }
+    if (base::viewAt(set, kWhenDeleted) == "Delete") {
+        const Json retain{{"op", "replace"}, {"path", kWhenDeleted}, {"value", "Retain"}};
+        out.push_back(retainingPatch(set, Json::array({uidTest("/metadata/uid", set), retain})));
+    }
+    // The StatefulSet controller releases only the PVCs that have a pod.
+    for (const auto& child : observed.children) {
+        if (const auto entry = ownerEntryIn(child, set)) {
+            const Json release{{"op", "remove"}, {"path", *entry}};
+            out.push_back(
+                retainingPatch(child, Json::array({uidTest("/metadata/uid", child),
+                                                   uidTest(*entry + "/uid", set), release})));
+        }
+    }
+    return out;
+}
+
+std::vector<std::string> claimsDeletedWith(const api::ScalableApp& app, const Json& set,
+                                           const Observed& observed) {
+    std::vector<std::string> out;
+    for (const auto& child : observed.children) {
+        if (app.deletionPolicy == api::DeletionPolicy::Delete && ownerEntryIn(child, set)) {
+            out.push_back(base::textAt(child, "/metadata/name"));
+        }
+    }
+    return out;
+}
+
+std::vector<std::string> claimsDeletedAt(int64_t replicas, const Json& set,
+                                         const Observed& observed) {
+    std::vector<std::string> out;
+    const int64_t present = base::intAt(set, "/spec/replicas").value_or(0);
+    for (int64_t i = replicas; i < present && base::viewAt(set, kWhenScaled) == "Delete"; ++i) {
+        auto name = base::textAt(set, "/spec/volumeClaimTemplates/0/metadata/name") + "-" +
+                    base::textAt(set, "/metadata/name") + "-" + std::to_string(i);
+        if (findChild(observed, "PersistentVolumeClaim", name) != nullptr) {
+            out.push_back(std::move(name));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
