@@ -112,7 +112,7 @@ std::vector<base::Json> treesOf(std::vector<kube::ObjectPtr> family) {
     std::vector<base::Json> out;
     out.reserve(family.size());
     for (auto& object : family) {
-        out.push_back(object->json(outlineOf(object->meta().kind)));
+        out.push_back(object->json());
         object.reset();  // the next tree can have the room of this text
     }
     return out;

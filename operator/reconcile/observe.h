@@ -65,7 +65,7 @@ class Observer {
     std::deque<Source> sources_;  // what is in it stays where it is
 };
 
-// Without what no plan reads of kinds that it only looks at (outlineOf).
+// Whole, as the tests of the plans have them.
 std::vector<base::Json> treesOf(std::vector<kube::ObjectPtr> family);
 
 // The app an object belongs to by its label; the name is empty when it has none.

@@ -46,55 +46,6 @@ const std::vector<kube::ResourceType>& optionalTypes() {
     return kTypes;
 }
 
-const base::JsonOutline* outlineOf(const std::string& kind) {
-    static const base::JsonOutline kReplicaSets{"/spec/selector",
-                                                "/spec/template/metadata",
-                                                "/spec/template/spec/affinity",
-                                                "/spec/template/spec/containers/args",
-                                                "/spec/template/spec/containers/command",
-                                                "/spec/template/spec/containers/env",
-                                                "/spec/template/spec/containers/envFrom",
-                                                "/spec/template/spec/containers/lifecycle",
-                                                "/spec/template/spec/containers/livenessProbe",
-                                                "/spec/template/spec/containers/ports",
-                                                "/spec/template/spec/containers/readinessProbe",
-                                                "/spec/template/spec/containers/securityContext",
-                                                "/spec/template/spec/containers/startupProbe",
-                                                "/spec/template/spec/containers/volumeMounts",
-                                                "/spec/template/spec/initContainers",
-                                                "/spec/template/spec/securityContext",
-                                                "/spec/template/spec/tolerations",
-                                                "/spec/template/spec/topologySpreadConstraints",
-                                                "/spec/template/spec/volumes"};
-    static const base::JsonOutline kPods{"/metadata/generateName",
-                                         "/spec/affinity",
-                                         "/spec/containers/envFrom",
-                                         "/spec/containers/lifecycle",
-                                         "/spec/containers/livenessProbe",
-                                         "/spec/containers/terminationMessagePath",
-                                         "/spec/containers/terminationMessagePolicy",
-                                         "/spec/containers/securityContext",
-                                         "/spec/containers/volumeMounts",
-                                         "/spec/dnsPolicy",
-                                         "/spec/enableServiceLinks",
-                                         "/spec/imagePullSecrets",
-                                         "/spec/initContainers",
-                                         "/spec/preemptionPolicy",
-                                         "/spec/securityContext",
-                                         "/spec/tolerations",
-                                         "/spec/topologySpreadConstraints",
-                                         "/spec/volumes",
-                                         "/status/conditions/lastProbeTime",
-                                         "/status/containerStatuses/user",
-                                         "/status/containerStatuses/volumeMounts",
-                                         "/status/hostIPs",
-                                         "/status/podIPs"};
-    if (kind == "ReplicaSet") {
-        return &kReplicaSets;
-    }
-    return kind == "Pod" ? &kPods : nullptr;
-}
-
 const kube::ResourceType* childType(const std::string& apiVersion, const std::string& kind) {
     for (const auto* types : {&childTypes(), &optionalTypes()}) {
         for (const auto& type : *types) {

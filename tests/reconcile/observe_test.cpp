@@ -109,15 +109,14 @@ TEST_F(Family, HasTheDataThatWasKept) {
     EXPECT_EQ(names(meta("shop", "uid-shop")), std::vector<std::string>{"kept"});
 }
 
-TEST_F(Family, IsSeenWithoutWhatNoPlanReads) {
+// The major upgrade waits for every pod that has the data volume.
+TEST_F(Family, IsSeenWhole) {
     const Json resources{{"requests", {{"cpu", "1"}}}};
     const Json pod{
         {"nodeName", "n"},
         {"volumes", {{{"name", "v"}}}},
         {"containers",
          {{{"name", "web"}, {"volumeMounts", {{{"name", "v"}}}}, {"resources", resources}}}}};
-    const Json seen{{"nodeName", "n"},
-                    {"containers", {{{"name", "web"}, {"resources", resources}}}}};
     add("Deployment", "web", "shop", "shop", {{"template", {{"spec", pod}}}});
     add("ReplicaSet", "web-1", "web", "shop", {{"replicas", 1}, {"template", {{"spec", pod}}}});
     add("Pod", "web-1-a", "web-1", "shop", pod);
@@ -125,8 +124,8 @@ TEST_F(Family, IsSeenWithoutWhatNoPlanReads) {
     ASSERT_EQ(children.size(), 3U);
     EXPECT_EQ(children[0]["spec"], (Json{{"template", {{"spec", pod}}}}))
         << "compared with its intent";
-    EXPECT_EQ(children[1]["spec"], (Json{{"replicas", 1}, {"template", {{"spec", seen}}}}));
-    EXPECT_EQ(children[2]["spec"], seen);
+    EXPECT_EQ(children[1]["spec"], (Json{{"replicas", 1}, {"template", {{"spec", pod}}}}));
+    EXPECT_EQ(children[2]["spec"], pod);
 }
 
 TEST(Observer, ServesEachNamespaceFromItsOwnStore) {

@@ -105,6 +105,23 @@ TEST_F(Upgrade, AFailureLeavesTheOldVersionAndIsNotRepeated) {
     EXPECT_EQ(conditionOf(last_, "Ready"), "UpgradeFailed");
 }
 
+TEST_F(Upgrade, NoMemberStartsWhileAPodOfItsJobHasTheVolume) {
+    settle();
+    endJob("Complete");
+    members_.resize(1);
+    settle();
+    members_.clear();
+    settle();
+    Json pod = jobs_.back()["spec"]["template"];
+    pod.update({{"kind", "Pod"}, {"status", {{"phase", "Running"}}}});
+    jobs_.insert(jobs_.begin(), pod);
+    endJob("Failed");
+    EXPECT_THAT(state(), testing::EndsWith(" 0"));
+    jobs_.front()["status"]["phase"] = "Failed";
+    settle();
+    EXPECT_THAT(state(), testing::EndsWith(" 3"));
+}
+
 TEST_F(Upgrade, ALowerVersionIsRefusedBeforeAnythingIsTouched) {
     spec_ = specOf(14, 14);
     settle();
