@@ -695,6 +695,11 @@ spec:
         object.spec.?migration.?overrides, object.spec.?database.?pooler.?overrides, object.spec.?database.?backup.?overrides]
         + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
+    - name: opensDatabase  # as it was, and as it is to be
+      expression: >-
+        [variables.before, object.spec].map(spec, size(spec.?geo.?regions.orValue([])) > 1
+        && (spec.geo.?service.?type.orValue('ClusterIP') != 'ClusterIP' && !spec.?database.?tls.?required.orValue(false)
+        || spec.geo.?service.?sourceRanges.orValue([]).exists(range, range.endsWith('/0'))))
     # Not a rule of the CRD: there, Kubernetes 1.31 to 1.33 overestimate its cost and refuse the CRD.
     - name: requestsAboveLimits
       expression: >-
@@ -708,6 +713,8 @@ spec:
         .map(name, name + ' ' + string(each.requests[name]) + ' > ' + string(each.limits[name])).join(', '))
         .filter(text, text != '').join(', ')).filter(text, text != '').join(', ')
   validations:
+    - expression: "variables.opensDatabase[0] || !variables.opensDatabase[1]"
+      message: "`geo.service` opens the database outside the cluster: set `database.tls.required`, and list only the other region in `sourceRanges`"
     - expression: "variables.requestsAboveLimits == ''"
       messageExpression: >-
         "`requests` must not be greater than `limits`: lower the request or raise the limit (" + variables.requestsAboveLimits + ")"
@@ -752,7 +759,7 @@ spec:
       - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [endpoints]}
   matchConditions:
     - name: account-of-a-database
-      expression: "request.userInfo.username.startsWith('system:serviceaccount:') && request.userInfo.username.endsWith('-pg')"
+      expression: "request.userInfo.username.startsWith('system:serviceaccount:') && request.userInfo.username.matches('-pg(-s[0-9]+)?$')"
   variables:
     - name: scope
       expression: "request.userInfo.username.split(':')[3] + '-rw'"

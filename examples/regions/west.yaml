@@ -13,6 +13,7 @@ spec:
   database:
     replicas: 1
     backup: {}
+    tls: {required: true}   # `geo.service` opens it outside the cluster
     pooler: {}
   migration:
     command: [shop, migrate]

@@ -47,6 +47,10 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
         [&](Fields& item) {
             auto& one = out.databases.emplace_back();
             readName(item, one.name, "Name of the database and of its owner.");
+            // Only the API server checks it, because it lets an unchanged value pass.
+            item.serverRule(
+                "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro",
+                {"!self.matches('^(all|pgbouncer|.*_ro)$')", "name"});
             item.texts("extensions", one.extensions, 32, 63,
                        "Extensions to create in this database.");
             item.integer("cluster", one.cluster, 0, kMostClusters - 1,

@@ -101,6 +101,11 @@ def saved_sets(root: str) -> list[str]:
     return sorted(os.path.dirname(path) for path in glob.glob(os.path.join(root, "*", SUMMARY)))
 
 
+def has_room(volume: str, size: int) -> bool:
+    """For that much WAL past a fork, which may begin and end in segments that are mostly empty."""
+    return shutil.disk_usage(volume).free - RESERVED_BYTES >= size + 2 * (16 << 20)
+
+
 def make_room(root: str, wanted: int, limit: int) -> int:
     """Removes older sets as far as the limit demands, and returns how many bytes may be saved."""
     volume = shutil.disk_usage(root)

@@ -36,10 +36,9 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
             return true;
         }
     }
-    // Every Secret that the first release could make. The operator may not read them, but a dry run
-    // tells whether a name is taken.
-    for (const char* suffix :
-         {"-database", "-pg", "-cache", "-sessions", "-queue", "-rabbitmq", "-edge-key"}) {
+    // A Secret of each tier of the first release, but not `-database` or `-queue`, which users also
+    // create. The operator may not read them, but a dry run tells whether a name is taken.
+    for (const char* suffix : {"-pg", "-cache", "-sessions", "-rabbitmq", "-edge-key"}) {
         auto tried =
             client.tryCreate(coreType("secrets", "Secret"),
                              objectNamed("Secret", {app.namespace_, app.name + suffix}), stop);

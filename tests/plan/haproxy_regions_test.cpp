@@ -39,10 +39,17 @@ class BalancingOfRegions : public Balancing {
 
     std::atomic<bool> writes_ = true;
     std::atomic<bool> reads_ = true;
+    std::atomic<bool> fenced_ = false;
     std::unique_ptr<Pod> east_ = std::make_unique<Pod>("east");
     support::HttpStub member_{
         [this](const support::StubRequest& request, support::StubReply& reply) {
-            reply.send((request.target == "/writes" ? writes_ : reads_) ? 200 : 503, "");
+            const auto& path = request.target;
+            reply.send((path == "/writes"  ? writes_
+                        : path == "/reads" ? reads_
+                                           : fenced_)
+                           ? 200
+                           : 503,
+                       "");
         }};
 };
 
@@ -58,6 +65,17 @@ TEST_F(BalancingOfRegions, FollowsTheDatabaseWithoutANewConfiguration) {
     EXPECT_TRUE(routesBecome(balancer, "east east east p1 "));
     east_.reset();
     EXPECT_TRUE(routesBecome(balancer, "p1 p1 p1 p1 "));
+}
+
+TEST_F(BalancingOfRegions, AVisitorCannotAskAFencedRegionForItsOwnData) {
+    writes_ = reads_ = false;
+    fenced_ = true;
+    const Balancer balancer(forwarding(model()), {{"web", pods(1)}});
+    const support::Ask claimed{.headers = "X-Scalableapp-Forwarded: east\r\n"};
+    EXPECT_TRUE(soon([&] {
+        return ask(balancer.port(), claimed).status == 503 &&
+               ask(balancer.port(), {}).body == "east";
+    }));
 }
 
 TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {

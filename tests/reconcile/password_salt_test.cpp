@@ -49,12 +49,20 @@ TEST(PasswordSalt, DiffersInANamespaceOfTheSameNameAndStaysInItsOwn) {
 }
 
 TEST(PasswordSalt, IsNotAddedWhereASecretOfTheFirstReleaseRemains) {
-    for (const char* name : {"shop-database", "shop-pg", "shop-cache", "shop-sessions",
-                             "shop-queue", "shop-rabbitmq", "shop-edge-key"}) {
+    for (const char* name :
+         {"shop-pg", "shop-cache", "shop-sessions", "shop-rabbitmq", "shop-edge-key"}) {
         test::World world;
         world.server->put(kSecretType, objectOfShop("v1", "Secret", name));
         EXPECT_EQ(passwordIn(world), unsalted()) << name;
         EXPECT_FALSE(world.server->find(kConfigMapType, {"ns", "shop-password-salt"}));
+    }
+}
+
+TEST(PasswordSalt, IsAddedBesideSecretsThatAUserMayHaveCreated) {
+    for (const char* name : {"shop-database", "shop-queue"}) {
+        test::World world;
+        world.server->put(kSecretType, objectOfShop("v1", "Secret", name));
+        EXPECT_NE(passwordIn(world), unsalted()) << name;
     }
 }
 

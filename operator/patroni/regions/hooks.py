@@ -9,6 +9,7 @@ from typing import Any
 import psycopg2
 
 import agent
+import data_directory
 import diverged_wal
 import paths
 import standby
@@ -59,10 +60,11 @@ def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
                 return
             history = diverged_wal.local_history(os.path.join(data, "pg_wal"), timeline)
             lost = state.bytes_past_fork(history, position, view.peer.history)
-            if lost > decision.HARMLESS_REWIND_BYTES and view.wish.discard_term != view.claim.term:
-                return
             if state.reuses_timeline(history, view.peer.history):
                 return
+            if lost and view.wish.discard_term != view.claim.term and (
+                    lost > decision.HARMLESS_REWIND_BYTES or not diverged_wal.has_room(os.path.dirname(data), lost)):
+                return  # it may have commits that exist nowhere else, and their WAL could not be saved
         check(rewind, source)
 
     rewind_class._check_timeline_and_lsn = check_if_allowed
@@ -83,7 +85,8 @@ def copy_from_peer(ha: Any, member: Member) -> Any:
         member.copying = True
         try:
             ha.state_handler.stop("immediate", stop_timeout=ha.patroni.config["retry_timeout"])
-            return ha.clone(ha.get_remote_member(), "from the other region")
+            with data_directory.replaced(ha.state_handler.data_dir):
+                return ha.clone(ha.get_remote_member(), "from the other region")
         finally:
             member.copying = False
 
@@ -158,6 +161,10 @@ def serve_routes(api_class: Any, member: Member) -> None:
         takes = state.mode_in(patroni.config.dynamic_configuration) in modes and not member.refusal
         request._write_status_code_only(200 if takes and patroni.postgresql.role != "uninitialized" else 503)
 
+    def fenced(request: Any) -> None:
+        request._write_status_code_only(200 if member.tag.get("state") == "Fenced" else 503)
+
+    api_class.do_GET_fenced = fenced
     api_class.do_GET_writes = lambda request: answer(request, (Mode.WRITES,))
     api_class.do_GET_reads = lambda request: answer(request, (Mode.WRITES, Mode.FOLLOWS))
 

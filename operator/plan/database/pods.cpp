@@ -1,5 +1,7 @@
 #include "plan/database/pods.h"
 
+#include <algorithm>
+
 #include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/exporter.h"
@@ -164,8 +166,25 @@ Json ownSettings(const ScalableApp& app) {
     Json out{{"tlsNames", std::move(names)}};
     if (app.database->restore) {
         out["restore"] = restoreSettings(app);
+        // Not an input of the template. Its folder in the bucket is not one to restore from.
+        out["restore"]["source"]["ownUid"] = app.uid;
     }
     return out;
+}
+
+// The source's CA key can delete the source's backups, so PostgreSQL never sees it. The init
+// container signs a certificate, which the member removes before it accepts a client.
+void hideKeyOfSource(Json& pod) {
+    auto& mounts = pod["spec"]["containers"][0]["volumeMounts"];
+    const auto key = std::find_if(mounts.begin(), mounts.end(), [](const Json& one) {
+        return base::viewAt(one, "/name") == "secret-restore-ca";
+    });
+    if (key != mounts.end()) {
+        auto& ofInstaller = pod["spec"]["initContainers"][0]["volumeMounts"];
+        ofInstaller.push_back(*key);
+        ofInstaller.push_back(mount("tmp", "/tmp"));
+        mounts.erase(key);
+    }
 }
 
 // Volumes stay in the zones that they were made in, and so must the pods.
@@ -373,6 +392,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
     mountSecrets(secretMounts(app), pod);
+    hideKeyOfSource(pod);
     return withUsersOverrides(app, pod);
 }
 

@@ -92,12 +92,34 @@ void archive(bool modeIsOn, bool hasRepository, Json& parameters) {
     }
 }
 
-// `duties`: those that depend on what is observed.
-Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool onlyTls) {
+// The other region reaches these users from outside the cluster. Members ask their own server for
+// its position without TLS.
+Json withEncryptedReplication(const Json& rules) {
+    Json out = Json::array();
+    for (const auto& rule : rules) {
+        const auto text = rule.get<std::string>();
+        if (text.starts_with("host replication ") || text.starts_with("host postgres rewind ")) {
+            out.push_back("hostssl" + text.substr(text.find(' ')));
+        } else if (text.starts_with("host all replicator ")) {
+            out.push_back("host replication replicator 127.0.0.1/32 scram-sha-256");
+            out.push_back("host all rewind all reject");
+            out.push_back(text);
+        } else {
+            out.push_back(text);
+        }
+    }
+    return out;
+}
+
+// `duties`: those that depend on what is observed. `hasTls`: every member serves it.
+Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool hasTls) {
     const auto& database = *app.database;
     Json out = patroniSettings(database);
-    if (onlyTls) {
+    if (database.tls && database.tls->required && hasTls) {
         out["postgresql"]["pg_hba"].back() = kTlsRule;
+    }
+    if (api::peerOf(app.geo) != nullptr && hasTls) {
+        out["postgresql"]["pg_hba"] = withEncryptedReplication(out["postgresql"]["pg_hba"]);
     }
     auto& parameters = out["postgresql"]["parameters"];
     const bool hasNewDefaults = present.contains(kCreated);
@@ -112,11 +134,14 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool o
             duties.contains("archive"), parameters);
     preload(database, present, parameters);
     // The source may send nothing for a while as it decodes a large transaction.
-    if (usesImportSource(app)) {
+    if (usesImportSource(app) || database.sharding) {
         parameters["wal_receiver_timeout"] = "60s";
     }
     if (database.backup) {
         duties["backupServer"] = true;
+    }
+    if (database.backup && database.backup->keepsServing) {
+        duties["mostWaitingMiB"] = database.storage.sizeGiB * 1024 / 2;
     }
     if (!database.objects.empty()) {
         duties["objects"] = objectSettings(app);
@@ -150,8 +175,11 @@ Json repositoryInForce(const ScalableApp& app, const Observed& observed, const J
     return before == nullptr ? Json() : *before;
 }
 
-bool asksForOnlyTls(const api::Database& database) {
-    return database.tls && database.tls->required;
+bool hasTlsRule(const Json& settings) {
+    const auto& rules = base::arrayAt(settings, "/postgresql/pg_hba");
+    return std::any_of(rules.begin(), rules.end(), [](const Json& rule) {
+        return base::viewAt(rule, "").starts_with("hostssl ");
+    });
 }
 
 }  // namespace
@@ -167,7 +195,7 @@ Json firstSettings(const ScalableApp& app) {
     if (api::hasRegions(app.geo) && clusterOf(app) == 0) {
         duties["regions"] = firstRegionSettings(app);
     }
-    Json out = settingsOf(app, origin, std::move(duties), asksForOnlyTls(*app.database));
+    Json out = settingsOf(app, origin, std::move(duties), true);
     out[kCreated] = created;
     return out;
 }
@@ -197,8 +225,7 @@ Json wantedSettings(const ScalableApp& app, const Observed& observed,
     if (const int64_t major = confirmedMajor(app, cluster, observed); major > 0) {
         duties["confirmedMajor"] = major;
     }
-    return settingsOf(app, present, std::move(duties),
-                      asksForOnlyTls(*app.database) && (allHaveTls || requiresTls(present)));
+    return settingsOf(app, present, std::move(duties), allHaveTls || hasTlsRule(present));
 }
 
 bool requiresTls(const Json& settings) {

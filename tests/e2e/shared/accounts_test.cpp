@@ -198,16 +198,23 @@ TEST_F(Accounts, HaveTheHostsOfTheirNamespace) {
 }
 
 TEST_F(Accounts, OfADatabaseCreateOnlyPatronisEndpoints) {
-    // The pods stay Pending: only the account and its Role are needed.
+    // The pods stay Pending: only the accounts and their Roles are needed.
     apply(appYaml("shop", "replicas: 0") +
-          "  database: {replicas: 0, overrides: {nodeSelector: {disk: none}}}\n");
+          "  database: {replicas: 0, overrides: {nodeSelector: {disk: none}}, sharding: "
+          "{logicalShards: 2, clusters: 2}}\n");
     auto endpoints = [](const std::string& name) {
         return "apiVersion: v1\nkind: Endpoints\nmetadata: {name: " + name + "}\n";
     };
-    EXPECT_TRUE(eventually(30s, "it may write Patroni's state", [&] {
-        return refusal("shop-pg", endpoints("shop-pg-rw-failover")).empty();
+    ASSERT_TRUE(eventually(30s, "both clusters have an account", [&] {
+        return list("rolebindings", "scalableapp.dev/app").size() == 2;
     }));
-    EXPECT_TRUE(has(refusal("shop-pg", endpoints("payments")), "may create only the Endpoints"));
+    for (const auto& account : list("serviceaccounts", "scalableapp.dev/app")) {
+        const auto name = base::textAt(account, "/metadata/name");
+        EXPECT_TRUE(eventually(30s, name + " may write Patroni's state", [&] {
+            return refusal(name, endpoints(name + "-rw-failover")).empty();
+        }));
+        EXPECT_TRUE(has(refusal(name, endpoints("payments")), "may create only the Endpoints"));
+    }
     // Somebody else's account whose name ends the same way.
     kubectl({"create", "role", "other", "--verb=create", "--resource=endpoints"});
     kubectl({"create", "rolebinding", "other", "--role=other",

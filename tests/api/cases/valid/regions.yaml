@@ -5,7 +5,7 @@ metadata: {name: shop}
 spec:
   web: {image: "shop:1"}
   loadBalancer: {algorithm: RoundRobin}
-  database: {}
+  database: {tls: {required: true}}
   geo:
     region: east
     regions:
