@@ -1,8 +1,9 @@
-// The applications in examples/django and examples/node, from their manifests as they are. Both
+// The applications in examples/django, node and rails, from their manifests as they are. All
 // store a document on POST /documents, and count its words in a background job.
 #include <algorithm>
 #include <fstream>
 #include <future>
+#include <iostream>
 #include <map>
 #include <set>
 #include <sstream>
@@ -102,7 +103,8 @@ class ExampleApplication : public ClusterTest {
     base::Json request(const std::string& path, const std::string& body = "") {
         std::vector<std::string> curl{"/usr/bin/env", "nsenter", "--net=" + netns_, "curl"};
         curl.insert(curl.end(), {"-sS", "--fail", "--noproxy", "*", "--max-time", "30", "-H",
-                                 "Host: words.example.com", "http://" + address_ + path});
+                                 "Host: words.example.com", "-H", "X-Forwarded-Proto: https",
+                                 "http://" + address_ + path});
         if (!body.empty()) {
             curl.insert(curl.end(), {"--data-binary", body});
         }
@@ -258,6 +260,43 @@ TEST_F(NodeExample, FailsNoRequestInASwitchoverThroughThePooler) {
     usePooler();
     ASSERT_NO_FATAL_FAILURE(start());
     ASSERT_NO_FATAL_FAILURE(switchOver());
+}
+
+class RailsExample : public ExampleApplication {
+  protected:
+    RailsExample() : ExampleApplication("rails") {}
+};
+
+TEST_F(RailsExample, ServesThroughThePoolerWhileItsSchemaChanges) {
+    ASSERT_TRUE(kubectl({"create", "secret", "generic", "words-keys",
+                         "--from-literal=SECRET_KEY_BASE=test"})
+                    .ok());
+    usePooler();
+    ASSERT_NO_FATAL_FAILURE(start());
+    ASSERT_NO_FATAL_FAILURE(switchOver());
+
+    ASSERT_TRUE(request("/documents").contains("documents"));
+    ASSERT_TRUE(
+        plugin({"psql", kApp, "--as-app", "--", "-c", "alter table documents add pinned bool"})
+            .ok());
+    const auto committed = std::chrono::steady_clock::now();
+    auto lastBad = committed;
+    while (std::chrono::steady_clock::now() < committed + 10s) {
+        const auto asked = std::chrono::steady_clock::now();
+        const bool good = request("/documents").contains("documents");
+        const auto answered = std::chrono::steady_clock::now();
+        lastBad = good && answered - asked < 1s ? lastBad : answered;
+    }
+    std::cout << "SCENE the last failed or slow request ended after " << (lastBad - committed) / 1ms
+              << " ms\n";
+    EXPECT_LT(lastBad - committed, 5s);
+
+    ASSERT_NO_FATAL_FAILURE(rollOut("documents", [] {}));
+    const auto redone =
+        plugin({"run", kApp, "--direct", "--", "bin/rails", "db:migrate:redo"}, 120s);
+    EXPECT_TRUE(redone.ok()) << redone.out << redone.err;
+    const auto report = plugin({"status", kApp}).out;
+    EXPECT_EQ(report.find("Warnings"), std::string::npos) << report;
 }
 
 }  // namespace

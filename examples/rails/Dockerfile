@@ -1,0 +1,8 @@
+FROM ruby:3.3
+RUN useradd --uid 1000 --create-home rails
+WORKDIR /app
+COPY Gemfile .
+RUN bundle install
+COPY . .
+USER rails
+CMD ["bundle", "exec", "puma", "--port", "3000"]

@@ -1,0 +1,2 @@
+class Document < ActiveRecord::Base
+end

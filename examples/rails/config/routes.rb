@@ -1,0 +1,5 @@
+Rails.application.routes.draw do
+  # Does not query the database: a failover must not take every web pod out of service.
+  get "up", to: "rails/health#show"
+  resources :documents, only: %i[index create]
+end
