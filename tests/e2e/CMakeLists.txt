@@ -51,7 +51,7 @@ set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 3 RESOURCE_LOCK servers)
 file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
 sa_test(e2e_servers LABEL e2e SOURCES ${servers} servers/writer.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
 set_source_files_properties(
-  servers/backup_test.cpp PROPERTIES COMPILE_DEFINITIONS
+  servers/backup_test.cpp servers/sharding_test.cpp PROPERTIES COMPILE_DEFINITIONS
   "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/s3-server\"")
 target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
@@ -100,7 +100,7 @@ target_compile_definitions(e2e_queue PRIVATE E2E_MAKE_IMAGE="${PROJECT_SOURCE_DI
                                              E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
 add_dependencies(e2e_queue queue-client)
 
-# Its first run builds the first release from the git history.
+# Its first run builds the releases from the git history.
 sa_test(e2e_upgrade LABEL e2e SOURCES upgrade/upgrade_test.cpp servers/writer.cpp LINK e2e_support PROPERTIES TIMEOUT 3000 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_upgrade PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp"
                                                E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release")

@@ -1,4 +1,4 @@
-// The promise to users of the first release: an upgrade restarts nothing, and their data opens.
+// The promise to users of each release: an upgrade restarts nothing, and their data opens.
 #include <gmock/gmock.h>
 #include <unistd.h>
 
@@ -13,8 +13,6 @@ namespace {
 
 using namespace e2e;
 using testing::HasSubstr;
-
-const std::string kRelease = "914f9d6";
 
 // It logs in with the Secrets that the first release made.
 constexpr const char* kClients = R"(apiVersion: v1
@@ -44,8 +42,10 @@ spec:
     env: [{name: login, valueFrom: {secretKeyRef: {name: shop-rabbitmq, key: login}}}]
 )";
 
-class FirstRelease : public DatabaseTest {
+class EarlierRelease : public DatabaseTest {
   protected:
+    explicit EarlierRelease(std::string commit) : commit_(std::move(commit)) {}
+
     void SetUp() override {
         if (!havePower()) {
             GTEST_SKIP() << "loads images into the nodes: on the local cluster only";
@@ -64,7 +64,7 @@ class FirstRelease : public DatabaseTest {
     }
 
     void installRelease() {
-        auto built = run({E2E_BUILD_RELEASE, kRelease}, "", 1500s);
+        auto built = run({E2E_BUILD_RELEASE, commit_}, "", 1500s);
         ASSERT_TRUE(built.ok()) << built.err;
         const std::string folder = built.out.substr(0, built.out.find('\n'));
         for (const char* archive : {"/operator.tar", "/patroni.tar"}) {
@@ -72,11 +72,11 @@ class FirstRelease : public DatabaseTest {
             ASSERT_TRUE(loaded.ok()) << loaded.err;
         }
         releaseInstalled_ = true;
-        auto installed = helm(
-            {"-n", kSystemNamespace, "upgrade", "scalableapp",
-             folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
-             "image.tag=" + kRelease + ",database.patroniImage=scalableapp-patroni:" + kRelease,
-             "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
+        auto installed =
+            helm({"-n", kSystemNamespace, "upgrade", "scalableapp",
+                  folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
+                  "image.tag=" + commit_ + ",database.patroniImage=scalableapp-patroni:" + commit_,
+                  "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
         ASSERT_TRUE(installed.ok()) << installed.err;
     }
 
@@ -159,8 +159,14 @@ class FirstRelease : public DatabaseTest {
     }
 
   private:
+    const std::string commit_;
     const std::string values_ = "/tmp/checkout-values-" + std::to_string(getpid()) + ".yaml";
     bool releaseInstalled_ = false;
+};
+
+class FirstRelease : public EarlierRelease {
+  protected:
+    FirstRelease() : EarlierRelease("914f9d6") {}
 };
 
 TEST_F(FirstRelease, IsUpgradedWithoutARestartAndItsDataSurvivesOne) {
@@ -219,6 +225,89 @@ TEST_F(FirstRelease, ItsDatabaseGetsBackupsAPoolerAndTlsWithoutLosingAWrite) {
                            [&] { return acknowledged().numbers.size() > until; }));
     const auto written = acknowledged().numbers;
     EXPECT_EQ(missing(stored(), written), 0U);
+}
+
+class SecondRelease : public EarlierRelease {
+  protected:
+    SecondRelease() : EarlierRelease("c723826") {}
+
+    static std::string sharded(const std::string& placement) {
+        return appYaml("shop", "replicas: 1") +
+               "  database: {replicas: 0, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}, "
+               "pooler: {replicas: 1}, databases: [{name: old_ro}], "
+               "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, "
+               "sharding: {logicalShards: 2, clusters: 2, tables: [{name: kept, key: owner}]" +
+               placement + "}}\n";
+    }
+
+    testing::AssertionResult isPlaced(const std::string& app, const std::string& reason) const {
+        return eventually(300s, app + "'s ShardsPlaced has the reason " + reason,
+                          [&] {
+                              return isSeen(app) && conditionIs(app, "Ready", "True") &&
+                                     base::textAt(condition(app, "ShardsPlaced"), "/reason") ==
+                                         reason;
+                          })
+               << base::dumpJson(condition(app, "ShardsPlaced"));
+    }
+
+    // With the password that the pooler's Secret has had from the start.
+    std::string throughPooler(const std::string& database, const std::string& query) const {
+        const auto uri = kubectl({"get", "secret", "shop-pooler", "-o",
+                                  "go-template={{.data.uri|base64decode}}"})
+                             .out;
+        const auto done = kubectl({"exec", "shop-pg-0", "-c", "postgres", "--", "psql",
+                                   uri.substr(0, uri.rfind('/') + 1) + database, "-Atqc", query});
+        return done.out + done.err;
+    }
+
+    void expectRows() const {
+        EXPECT_EQ(throughPooler("shard_0", "select count(*), sum(owner) from kept"),
+                  "500|250500\n");
+        EXPECT_EQ(throughPooler("shard_1", "select count(*), sum(owner) from kept"),
+                  "500|250000\n");
+    }
+};
+
+TEST_F(SecondRelease, ItsShardsPoolerAndBackupsWorkAfterAnUpgrade) {
+    ASSERT_NO_FATAL_FAILURE(installRelease());
+    apply(sharded(""));
+    ASSERT_TRUE(isPlaced("shop", "AwaitingSplit"));
+    ASSERT_EQ(throughPooler("app",
+                            "create table kept (id bigserial primary key, owner int not null); "
+                            "create table settings (name text primary key); "
+                            "insert into kept (owner) select generate_series(1, 1000)"),
+              "");
+    ASSERT_TRUE(plugin({"shards", "split", "shop"}).ok());
+    ASSERT_TRUE(isPlaced("shop", "Placed"));
+    ASSERT_EQ(throughPooler("shard_1", "insert into settings values ('astray')"), "");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+    const auto* servers = "scalableapp.dev/tier in (database,pooler,web)";
+    const auto pods = podsOf(servers);
+    const auto members = podsOf("scalableapp.dev/patroni");
+
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+    ASSERT_TRUE(eventually(120s, "the new operator reports the pending restarts",
+                           [&] { return conditionIs("shop", "RestartPending", "True"); }));
+    EXPECT_TRUE(throughout(10s, "every pod stays", [&] {
+        return podsOf(servers) == pods && podsOf("scalableapp.dev/patroni") == members;
+    }));
+    expectRows();
+
+    ASSERT_NO_FATAL_FAILURE(restart("database"));
+    ASSERT_NO_FATAL_FAILURE(restart("pooler"));
+    // Cluster 1 still has the release's bundle. The name `old_ro` is now reserved, and may stay.
+    apply(sharded(", placement: [{shard: 0, cluster: 1}, {shard: 1, cluster: 0}]"));
+    ASSERT_TRUE(isPlaced("shop", "Placed"));
+    expectRows();
+    EXPECT_TRUE(eventually(90s, "what a new application is refused is a warning", [&] {
+        const auto status = plugin({"status", "shop"}).out;
+        return status.find("the database old_ro") != std::string::npos &&
+               status.find("public.settings") != std::string::npos;
+    })) << plugin({"status", "shop"}).out;
+
+    ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
+    EXPECT_TRUE(eventually(180s, "the release's backup is restored",
+                           [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
 }
 
 }  // namespace
