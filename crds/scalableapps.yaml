@@ -2490,6 +2490,8 @@ spec:
                             message: "`name` must consist of lower-case letters, digits or '_', begin with a letter and not end with '_'"
                           - rule: "!self.matches('^(app|app_b|app_pooler|postgres|replicator|rewind|template[01]|public|none|ro|direct|shard|shard_.*|pg_.*)$')"
                             message: "`name` is reserved: choose none of app, app_b, app_pooler, postgres, replicator, rewind, template0, template1, public, none, ro, direct, shard, shard_* and pg_*"
+                          - rule: "!self.matches('^(all|pgbouncer|.*_ro)$')"
+                            message: "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro"
                         extensions:
                           description: Extensions to create in this database.
                           type: array
@@ -2760,6 +2762,13 @@ spec:
                         minimum: 1
                         maximum: 3650
                         default: 14
+                      whenStalled:
+                        description: "What the primary does while it cannot archive. `KeepWAL` keeps all WAL, until its volume is full and it stops. `KeepServing` discards the waiting WAL before that, which leaves a gap until the next full backup."
+                        type: string
+                        enum:
+                        - KeepWAL
+                        - KeepServing
+                        default: KeepWAL
                       s3:
                         description: Stores the backups in a bucket instead of on a PVC.
                         type: object
@@ -5585,6 +5594,28 @@ spec:
                 description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`."
                 type: string
                 maxLength: 64
+              warnings:
+                description: "What works, but is unsafe or not in force. None of it affects `Ready`."
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  required:
+                  - reason
+                  properties:
+                    tier:
+                      description: The tier that it concerns.
+                      type: string
+                      maxLength: 63
+                    reason:
+                      description: Machine-readable reason, in one word.
+                      type: string
+                      maxLength: 63
+                    message:
+                      description: The problem and its remedy.
+                      type: string
+                      maxLength: 1024
               endpoints:
                 description: Addresses at which the application is reachable.
                 type: array
@@ -6063,6 +6094,38 @@ spec:
                           description: The first missing WAL file.
                           type: string
                           maxLength: 64
+                  databases:
+                    description: The databases that the repository has backups of, oldest first, if there are several.
+                    type: array
+                    maxItems: 8
+                    x-kubernetes-list-type: atomic
+                    items:
+                      description: One database. A major upgrade also begins a new one.
+                      type: object
+                      required:
+                      - number
+                      properties:
+                        number:
+                          description: Its number in the repository.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        majorVersion:
+                          description: Its version of PostgreSQL.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        earliest:
+                          description: Its first moment that can be restored.
+                          type: string
+                          maxLength: 64
+                        latest:
+                          description: Its last moment that can be restored.
+                          type: string
+                          maxLength: 64
+                        replaced:
+                          description: True if an unrelated database took its place. Its backups do not expire.
+                          type: boolean
                   rehearsal:
                     description: The last restore rehearsal.
                     type: object
@@ -6108,6 +6171,22 @@ spec:
                   holdsData:
                     description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed."
                     type: boolean
+                  migrationWaits:
+                    description: "True while the release's migration waits for the split to end."
+                    type: boolean
+                  typeChanges:
+                    description: Moves that changed the OIDs of types, after which web pods and workers are rolled.
+                    type: object
+                    properties:
+                      count:
+                        description: Rises with each such move.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      lastSeenAt:
+                        description: When it last rose.
+                        type: string
+                        maxLength: 64
                   heldFor:
                     description: The migration during which no shard moves.
                     type: string
@@ -6483,6 +6562,32 @@ spec:
                                   missing:
                                     type: string
                                     maxLength: 64
+                            databases:
+                              type: array
+                              maxItems: 8
+                              x-kubernetes-list-type: atomic
+                              items:
+                                description: One database. A major upgrade also begins a new one.
+                                type: object
+                                required:
+                                - number
+                                properties:
+                                  number:
+                                    type: integer
+                                    format: int64
+                                    minimum: 0
+                                  majorVersion:
+                                    type: integer
+                                    format: int64
+                                    minimum: 0
+                                  earliest:
+                                    type: string
+                                    maxLength: 64
+                                  latest:
+                                    type: string
+                                    maxLength: 64
+                                  replaced:
+                                    type: boolean
                             rehearsal:
                               type: object
                               properties:
@@ -6686,6 +6791,29 @@ spec:
                 description: The pods of all workers.
                 type: object
                 properties:
+                  unattended:
+                    description: Workers that run while messages wait in their queue without a consumer.
+                    type: array
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          description: The worker.
+                          type: string
+                          maxLength: 63
+                        since:
+                          description: When that was first seen.
+                          type: string
+                          maxLength: 64
+                        messages:
+                          description: The backlog at that time.
+                          type: integer
+                          format: int64
+                          minimum: 0
                   replicas:
                     description: Current number of pods.
                     type: integer

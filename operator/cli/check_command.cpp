@@ -158,7 +158,11 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
                                                   component)));
     }
     if (allWell(ask.checks)) {
-        ask.add(appsCheck(appsSeen(ask, namespace_)));
+        const auto apps = appsSeen(ask, namespace_);
+        ask.add(appsCheck(apps));
+        for (auto& warning : warningChecks(apps)) {
+            ask.add(std::move(warning));
+        }
     }
 }
 

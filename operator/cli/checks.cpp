@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <set>
 
 #include "base/json.h"
@@ -178,6 +179,28 @@ Check appsCheck(const std::vector<Json>& apps) {
     std::string what =
         std::to_string(ready) + " of " + counted(apps.size(), "application") + " Ready";
     return first.empty() ? good(what) : Check{Verdict::Warning, what, first};
+}
+
+std::vector<Check> warningChecks(const std::vector<Json>& apps) {
+    std::map<std::string, Check> first;
+    std::map<std::string, std::set<const Json*>> affected;
+    for (const auto& app : apps) {
+        for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+            const auto reason = textAt(warning, "/reason");
+            first.try_emplace(reason, Check{Verdict::Warning,
+                                            reason + ": " + textAt(app, "/metadata/namespace") +
+                                                "/" + textAt(app, "/metadata/name"),
+                                            textAt(warning, "/message")});
+            affected[reason].insert(&app);
+        }
+    }
+    std::vector<Check> out;
+    for (auto& [reason, check] : first) {
+        const size_t others = affected[reason].size() - 1;
+        check.what += others == 0 ? "" : " and " + counted(others, "other application");
+        out.push_back(std::move(check));
+    }
+    return out;
 }
 
 bool allWell(const std::vector<Check>& checks) {

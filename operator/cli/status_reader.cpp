@@ -9,6 +9,7 @@
 
 #include "api/labels.h"
 #include "chaos/kinds.h"
+#include "cli/stale_secrets.h"
 #include "kube/resolver.h"
 #include "reconcile/resources.h"
 
@@ -17,6 +18,7 @@ namespace {
 
 // For a name server that does not answer.
 constexpr std::chrono::seconds kNamePatience{3};
+constexpr std::chrono::seconds kSecretsEvery{30};
 
 std::vector<base::Json> trees(const kube::ObjectList& list) {
     std::vector<base::Json> out;
@@ -74,6 +76,22 @@ std::string lastLines(kube::Client& client, const std::string& namespace_, const
     return text && !text->starts_with("unable to retrieve container logs") ? *text : "";
 }
 
+// Without those that the user may not read.
+std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
+                                        const std::vector<base::Json>& pods) {
+    std::vector<std::string> out;
+    for (const auto& name : secretsInEnvironment(pods)) {
+        // As text, because the client drops `managedFields` from the objects that it returns.
+        const auto text =
+            client.getRaw("/api/v1/namespaces/" + namespace_ + "/secrets/" + name, {});
+        const auto secret = base::parseJson(text ? *text : "");
+        if (secret && hasChangedSinceStart(*secret, pods)) {
+            out.push_back(name);
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 StatusReader::StatusReader(kube::Client& client, kube::ObjectKey key)
@@ -117,6 +135,12 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     if (auto program = failingProgram(object, evidence.pods)) {
         evidence.log = lastLines(client_, key_.namespace_, *program);
     }
+    // Seldom in a watch, because audit logs record each read of a Secret.
+    if (const auto now = std::chrono::steady_clock::now(); now >= nextSecretCheck_) {
+        nextSecretCheck_ = now + kSecretsEvery;
+        changedSecrets_ = changedSecrets(client_, key_.namespace_, evidence.pods);
+    }
+    evidence.changedSecrets = changedSecrets_;
     auto view = viewOf(object, evidence);
     return AppStatus{
         .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};

@@ -6,6 +6,7 @@
 // Thread safety: none. Blocking: requests to the API server, and one DNS lookup.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <set>
@@ -35,6 +36,8 @@ class StatusReader {
     std::set<std::string> seenNodes_;
     std::map<std::string, std::string> zoneOfNode_;
     std::optional<NameLookup> lookup_;
+    std::vector<std::string> changedSecrets_;
+    std::chrono::steady_clock::time_point nextSecretCheck_;
 };
 
 }  // namespace cli

@@ -386,6 +386,15 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
         view.operations.push_back(operation);
     }
+    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+        view.warnings.push_back(base::textAt(warning, "/tier") + ": " +
+                                base::textAt(warning, "/message"));
+    }
+    for (const auto& secret : evidence.changedSecrets) {
+        view.warnings.push_back("the Secret " + secret +
+                                " has changed since pods read it: kubectl scalableapp restart " +
+                                view.name + " -n " + view.namespace_);
+    }
     for (const auto& entry : base::arrayAt(app, "/status/singlePointsOfFailure")) {
         view.singlePointsOfFailure.push_back(singlePoint(entry));
     }
@@ -430,6 +439,12 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     if (auto lines = operationLines(view, now); !lines.empty()) {
         out += "\n" + paint.title("Operations") + "\n" + lines;
     }
+    if (!view.warnings.empty()) {
+        out += "\n" + paint.title("Warnings") + "\n";
+        for (const auto& warning : view.warnings) {
+            out += "  " + warning + "\n";
+        }
+    }
     if (!view.singlePointsOfFailure.empty()) {
         out += "\n" + paint.title("Single points of failure") + "\n";
         for (const auto& point : view.singlePointsOfFailure) {
@@ -455,6 +470,9 @@ base::Json json(const AppView& view) {
                       {"singlePointsOfFailure", view.singlePointsOfFailure}};
     if (!view.operations.empty()) {
         out["operations"] = view.operations;
+    }
+    if (!view.warnings.empty()) {
+        out["warnings"] = view.warnings;
     }
     if (!view.rollback.empty()) {
         out["rollback"] = view.rollback;

@@ -50,6 +50,7 @@ struct AppView {
     std::vector<PodRow> pods;
     api::Conditions conditions;
     std::vector<base::Json> operations;              // as in the status
+    std::vector<std::string> warnings;               // "web: pods request no CPU ..."
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
 };
 
@@ -66,7 +67,8 @@ struct Evidence {
     std::vector<base::Json> pods = {};
     std::map<std::string, std::string> zoneOfNode = {};
     std::optional<NameLookup> lookup = {};
-    std::string log = {};  // the last lines of failingProgram()
+    std::string log = {};                          // the last lines of failingProgram()
+    std::vector<std::string> changedSecrets = {};  // since a pod read them
 };
 
 // A container that ends again and again, as the root cause has it.

@@ -186,17 +186,20 @@ void declareImport(CLI::App& app, CommandLine& line) {
     auto* group = app.add_subcommand("import", "ends the import of a database");
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
-                       int (*run)(const Globals&, const ImportFlags&)) {
+                       int (*run)(const Globals&, const ImportFlags&), const char* aboutLoss) {
         auto [command, flags] = declareVerb<ImportFlags>(*group, line, name, about, run);
         addName(*command, flags->name);
         command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for it")
             ->check(CLI::Range(1, 3600))
             ->type_name("SECONDS")
             ->capture_default_str();
+        command->add_flag("--accept-loss", flags->acceptLoss, aboutLoss);
         addOutput(*command, line.globals);
     };
-    declare("cutover", "closes the source, and moves the application to the copy", cutoverCommand);
-    declare("cancel", "deletes the copy, and cleans up the source", cancelImportCommand);
+    declare("cutover", "closes the source, and moves the application to the copy", cutoverCommand,
+            "if the source is lost, use the copy without the writes that it lacks");
+    declare("cancel", "deletes the copy, and cleans up the source", cancelImportCommand,
+            "even if the source is lost, and the copy may be the only one");
 }
 
 void declareExport(CLI::App& app, CommandLine& line) {

@@ -110,6 +110,18 @@ spec:
                       reason: {description: "Machine-readable reason, in one word.", type: string, minLength: 1, maxLength: 1024, pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"}
                       message: {description: "Human-readable explanation.", type: string, maxLength: 32768}
                 stage: {description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`.", type: string, maxLength: 64}
+                warnings:
+                  description: "What works, but is unsafe or not in force. None of it affects `Ready`."
+                  type: array
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    required: [reason]
+                    properties:
+                      tier: {description: "The tier that it concerns.", type: string, maxLength: 63}
+                      reason: {description: "Machine-readable reason, in one word.", type: string, maxLength: 63}
+                      message: {description: "The problem and its remedy.", type: string, maxLength: 1024}
                 endpoints:
                   description: "Addresses at which the application is reachable."
                   type: array
@@ -290,6 +302,21 @@ spec:
                           from: {description: "Last moment before it that can be restored.", type: string, maxLength: 64}
                           to: {description: "First moment after it; absent until a new backup exists.", type: string, maxLength: 64}
                           missing: {description: "The first missing WAL file.", type: string, maxLength: 64}
+                    databases:
+                      description: "The databases that the repository has backups of, oldest first, if there are several."
+                      type: array
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One database. A major upgrade also begins a new one."
+                        type: object
+                        required: [number]
+                        properties:
+                          number: {<<: *count, description: "Its number in the repository."}
+                          majorVersion: {<<: *count, description: "Its version of PostgreSQL."}
+                          earliest: {description: "Its first moment that can be restored.", type: string, maxLength: 64}
+                          latest: {description: "Its last moment that can be restored.", type: string, maxLength: 64}
+                          replaced: {description: "True if an unrelated database took its place. Its backups do not expire.", type: boolean}
                     rehearsal:
                       description: "The last restore rehearsal."
                       type: object
@@ -308,6 +335,13 @@ spec:
                     named: {description: "True once the poolers have had the name of every shard.", type: boolean}
                     bound: {description: "Whether new pods of the application get DATABASE_SHARD_URL.", type: boolean}
                     holdsData: {description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed.", type: boolean}
+                    migrationWaits: {description: "True while the release's migration waits for the split to end.", type: boolean}
+                    typeChanges:
+                      description: "Moves that changed the OIDs of types, after which web pods and workers are rolled."
+                      type: object
+                      properties:
+                        count: {<<: *count, description: "Rises with each such move."}
+                        lastSeenAt: {description: "When it last rose.", type: string, maxLength: 64}
                     heldFor: {description: "The migration during which no shard moves.", type: string, maxLength: 63}
                     shards:
                       description: "The shards by number, and then the databases that can move."
@@ -443,6 +477,18 @@ spec:
                   description: The pods of all workers.
                   type: object
                   properties:
+                    unattended:
+                      description: "Workers that run while messages wait in their queue without a consumer."
+                      type: array
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "The worker.", type: string, maxLength: 63}
+                          since: {description: "When that was first seen.", type: string, maxLength: 64}
+                          messages: {<<: *count, description: "The backlog at that time."}
                     replicas:
                       description: Current number of pods.
                       type: integer

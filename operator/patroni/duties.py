@@ -4,6 +4,8 @@ Results are tags."""
 import json
 import logging
 import math
+import os
+import re
 import shutil
 import threading
 import time
@@ -52,6 +54,16 @@ def used_mib(volume: str) -> int:
     return int(USAGE_STEP ** math.floor(math.log(used, USAGE_STEP)))
 
 
+def overridden(data: str, parameters: dict[str, Any]) -> list[str]:
+    """Those of Patroni's parameters that ALTER SYSTEM has set on this member."""
+    try:
+        with open(os.path.join(data, "postgresql.auto.conf"), encoding="latin-1") as file:
+            names = re.findall(r"^([\w.]+) *=", file.read().lower(), re.MULTILINE)
+    except FileNotFoundError:
+        return []
+    return sorted(set(names) & {name.lower() for name in parameters})
+
+
 class Duties:
     def __init__(self, data: str, own: certificates.Certificates | None, serves_tls: bool, namespace: str) -> None:
         self._data = data
@@ -95,6 +107,10 @@ class Duties:
 
     def measure_disk(self, ha: Any, settings: dict[str, Any]) -> None:
         self._tags["usedMiB"] = settings.get("reportDiskUsage") and ha.is_leader() and used_mib(self._data)
+
+    def check_parameters(self, ha: Any, _: dict[str, Any]) -> None:
+        parameters = ha.patroni.config.dynamic_configuration.get("postgresql", {}).get("parameters", {})
+        self._tags["overridden"] = overridden(self._data, parameters)
 
     def ensure_objects(self, ha: Any, settings: dict[str, Any]) -> None:
         wanted = settings.get("objects")
@@ -163,7 +179,8 @@ class Duties:
 
         def initialize_and_start(ha: Any, patroni: Any) -> None:
             initialize(ha, patroni)
-            for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover),
+            for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
+                            self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 

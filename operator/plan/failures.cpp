@@ -279,13 +279,15 @@ std::vector<Failure> unanswered() {
          "see what the program waits for", kLogs},
         {Probe, "", "statuscode: ", kReason, "it answers with another status", kCorrectProbe,
          kLogs},
-        {Probe, "Starting", "connection refused", kReason,
-         "it is still starting, nothing listens there yet",
-         "wait for `web.health.startupSeconds`, and only if it stays so correct `web.port`, or let "
-         "the program listen on all addresses (0.0.0.0)",
+        {Probe, "", "HTTP response to HTTPS client", kReason,
+         "it redirects to HTTPS, and the server gave an HTTP response to the HTTPS client",
+         "exclude the path of `web.health` from the redirect, or add the header "
+         "X-Forwarded-Proto: https to `web.health.headers`",
          kLogs},
         {Probe, "", "connection refused", kReason, "nothing listens there",
-         "correct `web.port`, or let the program listen on all addresses (0.0.0.0)", kLogs},
+         "correct `web.port`, or let the program listen on all addresses (0.0.0.0), or for a slow "
+         "start raise `web.health.startupSeconds`",
+         kLogs},
         {Probe, "", "deadline exceeded", kReason, "no answer comes in time", kCorrectProbe, kLogs},
         {Probe, "", "timeout", kReason, "no answer comes in time", kCorrectProbe, kLogs},
         {Probe, "", "", kReason, "", kCorrectProbe, kLogs},

@@ -1,6 +1,7 @@
 #include "plan/pod_cause.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <regex>
 #include <string_view>
@@ -89,6 +90,52 @@ std::string probeFailureOf(const Json& pod, const Json& status) {
     return newest == nullptr ? "" : textAt(*newest, "/message");
 }
 
+// How long a program may take until its startup probe has it ended.
+std::chrono::seconds patienceOf(const Json& container) {
+    const auto* probe = base::at(container, "/startupProbe");
+    if (probe == nullptr) {
+        return std::chrono::hours(1);
+    }
+    auto field = [&](const char* name, int64_t usual) {
+        return base::intAt(*probe, name).value_or(usual);
+    };
+    return std::chrono::seconds(field("/initialDelaySeconds", 0) +
+                                field("/periodSeconds", 10) * (field("/failureThreshold", 3) - 1));
+}
+
+// The pod's Ready condition has not changed since that time, so it has not been ready since.
+bool unreadySince(const Json& pod, const std::string& time) {
+    const auto* ready = conditionOf(pod, "Ready");
+    const auto changed = ready == nullptr ? "" : textAt(*ready, "/lastTransitionTime");
+    return !changed.empty() && changed <= time;
+}
+
+// A first start whose probes fail only as those of any program that is not up yet.
+bool isBooting(const Json& pod, const Json& status, const std::string& failure) {
+    if (base::at(status, "/state/running") == nullptr ||
+        base::at(status, "/lastState/terminated") != nullptr) {
+        return false;
+    }
+    if (base::boolAt(status, "/started") != false) {
+        return failure.starts_with("Startup probe") &&
+               unreadySince(pod, textAt(status, "/state/running/startedAt"));
+    }
+    return failure.empty() ||
+           std::ranges::any_of(
+               std::array{"connection refused", "deadline exceeded", "timeout", "statuscode: 503"},
+               [&](const char* words) { return contains(failure, words); });
+}
+
+// What the kubelet's HTTP client said, without the URL, which differs between pods.
+std::string clientErrorIn(const std::string& failure) {
+    const size_t url = failure.find("Get \"");
+    const size_t end = url == std::string::npos ? url : failure.find("\": ", url);
+    static const std::regex kAddresses(R"( (\d+(\.\d+){3}|\[[0-9a-f:]+\]):\d+(->\S+[^:\s])?)");
+    return end == std::string::npos
+               ? ""
+               : shortened(std::regex_replace(failure.substr(end + 3, kMaxDetail), kAddresses, ""));
+}
+
 PodCause unanswered(const Json& pod, const Json& status) {
     const auto* container = specOf(pod, textAt(status, "/name", kWebContainer));
     const auto& all = base::arrayAt(pod, "/spec/containers");
@@ -103,10 +150,21 @@ PodCause unanswered(const Json& pod, const Json& status) {
     }
     std::string path = container == nullptr ? "" : textAt(*container, probe + "/path");
     std::string message = probeFailureOf(pod, status);
-    bool firstStart = base::boolAt(status, "/started") == false &&
-                      base::at(status, "/state/running") != nullptr &&
-                      base::at(status, "/lastState/terminated") == nullptr;
-    Cause cause = causeOf(*failureOf(Source::Probe, firstStart ? "Starting" : "", message), "");
+    if (isBooting(pod, status, message)) {
+        return {
+            Source::Nowhere,
+            {.reason = "Starting",
+             .subject = "",
+             .detail = path.empty() ? "waiting for its probe"
+                                    : "waiting for GET " + path + probedPort(*container, probe) +
+                                          (contains(message, "connection refused")
+                                               ? ", where nothing listens yet"
+                                               : ""),
+             .since = "",
+             .starting = true}};
+    }
+    Cause cause = causeOf(*failureOf(Source::Probe, "", message), "");
+    cause.detail = cause.detail.empty() ? clientErrorIn(message) : cause.detail;
     if (auto code = httpStatusIn(message); !cause.detail.ends_with(code)) {
         cause.detail += ": " + code;
     }
@@ -119,31 +177,24 @@ PodCause unanswered(const Json& pod, const Json& status) {
     return {Source::Probe, std::move(cause)};
 }
 
-// How long a program may take until its startup probe has it ended.
-std::chrono::seconds patienceOf(const Json& container) {
-    const auto* probe = base::at(container, "/startupProbe");
-    if (probe == nullptr) {
-        return std::chrono::hours(1);
-    }
-    auto field = [&](const char* name, int64_t usual) {
-        return base::intAt(*probe, name).value_or(usual);
-    };
-    return std::chrono::seconds(field("/initialDelaySeconds", 0) +
-                                field("/periodSeconds", 10) * (field("/failureThreshold", 3) - 1));
-}
-
 // A program that ends when it is asked to, or is killed for not doing so, after its probe had the
-// time to fail: nobody but the kubelet asked it.
+// time to fail: nobody but the kubelet asked it. Some runtimes, such as Ruby while it boots, answer
+// SIGTERM with another exit code, so there the time has to fit closely.
 bool endedByProbe(const Json& pod, const Json& status, const Json& end) {
+    constexpr std::chrono::seconds kTimeToStop{30};
     auto code = base::intAt(end, "/exitCode").value_or(0);
     const auto* container = specOf(pod, textAt(status, "/name"));
     base::WallTime began;
     base::WallTime ended;
-    return container != nullptr && textAt(end, "/reason") != "OOMKilled" &&
-           (code == 0 || code == 137 || code == 143) &&
-           base::parseTime(textAt(end, "/startedAt"), began) &&
-           base::parseTime(textAt(end, "/finishedAt"), ended) &&
-           ended - began >= patienceOf(*container);
+    if (container == nullptr || textAt(end, "/reason") == "OOMKilled" ||
+        !base::parseTime(textAt(end, "/startedAt"), began) ||
+        !base::parseTime(textAt(end, "/finishedAt"), ended) ||
+        ended - began < patienceOf(*container)) {
+        return false;
+    }
+    return code == 0 || code == 137 || code == 143 ||
+           (ended - began <= patienceOf(*container) + kTimeToStop &&
+            unreadySince(pod, textAt(end, "/startedAt")));
 }
 
 PodCause ended(const Json& pod, const Json& status, const Json& end) {

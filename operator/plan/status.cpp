@@ -317,6 +317,14 @@ void putTier(Json& status, const TierReport& report) {
         status["singlePointsOfFailure"].push_back(
             {{"tier", point.tier}, {"what", point.what}, {"why", point.why}});
     }
+    constexpr size_t kMostWarnings = 32;  // that the CRD takes
+    for (const auto& warning : state.warnings) {
+        if (status["warnings"].size() < kMostWarnings) {
+            status["warnings"].push_back({{"tier", report.tier->name},
+                                          {"reason", warning.reason},
+                                          {"message", warning.message}});
+        }
+    }
     for (const auto& endpoint : state.endpoints) {
         status["endpoints"].push_back({{"name", endpoint.name}, {"address", endpoint.address}});
     }

@@ -49,6 +49,12 @@ struct SinglePoint {
     std::string why;
 };
 
+// Something that works, but not as its user would assume. It does not affect Ready.
+struct Warning {
+    std::string reason;   // CamelCase
+    std::string message;  // with the remedy
+};
+
 struct Endpoint {
     std::string name;
     std::string address;
@@ -78,6 +84,7 @@ struct TierState {
     std::vector<base::Json> sets;        // items of status.sets (stateful/member_set.h)
     std::vector<base::Json> operations;  // items of status.operations (stateful/operation.h)
     std::vector<SinglePoint> singlePoints;
+    std::vector<Warning> warnings;
     std::vector<Endpoint> endpoints;
     std::vector<ExtraCondition> conditions;
     std::vector<EventIntent> events;

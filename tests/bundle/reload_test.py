@@ -59,6 +59,13 @@ class Reload(Lab):
     def test_while_a_query_fails(self) -> None:
         self.change_while("failing")
 
+    def test_a_parameter_that_alter_system_overrides_is_named(self) -> None:
+        pod = Pod(self, "pg", HOSTS["pg"])
+        pod.create_database()
+        pod.sql("ALTER SYSTEM SET work_mem = '9MB'", "ALTER SYSTEM SET TimeZone = 'UTC'", "ALTER SYSTEM SET jit = off")
+        self.assertEqual(pod.evaluate("import duties\nresult = duties.overridden(*values)", pod.data,
+                                      {"work_mem": "5MB", "timezone": "UTC", "wal_level": "replica"}), ["timezone", "work_mem"])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -112,4 +112,12 @@ TEST(Checks, OnlyBadOnesFailTheCommandAndEveryLineHasItsRemedy) {
     EXPECT_EQ(base::stringAt(cli::json(checks), "/1/verdict"), "warning");
 }
 
+TEST(Checks, EachKindOfWarningIsNamedOnce) {
+    const auto app = *base::parseJson(R"({"metadata": {"name": "shop", "namespace": "ns"},
+        "status": {"warnings": [{"reason": "NoResourceRequests", "message": "set them"}]}})");
+    EXPECT_THAT(
+        cli::text(cli::warningChecks({app, app})),
+        testing::HasSubstr("NoResourceRequests: ns/shop and 1 other application\n    set them"));
+}
+
 }  // namespace

@@ -155,6 +155,12 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "PrimaryRegionChanged"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
+    // Of `status.warnings`, whose messages have the remedy.
+    for (const char* warning :
+         {"DatabaseExposed", "EarlierDatabase", "ForwardedInClearText", "ImportNeedsAttention",
+          "NoResourceRequests", "ParameterOverridden", "ReservedName", "WhenStalledNotInForce"}) {
+        EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
+    }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {
         EXPECT_TRUE(reasons.contains(found)) << found << " was not found in the sources";
     }

@@ -194,21 +194,30 @@ std::vector<Case> cases() {
                 running),
          "it rejects the request: 400 (", "`web.health.headers`"},
         {"OwnError",
-         warned("Unhealthy", "Startup probe failed: HTTP probe failed with statuscode: 503",
+         warned("Unhealthy", "Startup probe failed: HTTP probe failed with statuscode: 500",
                 running),
-         "an error of its own: 503 (", "what the program waits for"},
+         "an error of its own: 500 (", "what the program waits for"},
         {"OtherStatus",
          warned("Unhealthy", "Startup probe failed: HTTP probe failed with statuscode: 421",
                 running),
          "another status: 421 (", "`web.health`"},
-        {"StillStarting",
-         warned("Unhealthy", "dial tcp 10.0.0.1:8080: connect: connection refused", running),
-         "it is still starting", "wait for `web.health.startupSeconds`"},
+        {"RedirectToHttps",
+         warned("Unhealthy",
+                "Startup probe failed: Get \"https://10.0.0.1:8080/healthz\": http: server gave "
+                "HTTP response to HTTPS client",
+                running),
+         "it redirects to HTTPS", "X-Forwarded-Proto: https"},
+        {"OtherError",
+         warned("Unhealthy",
+                "Startup probe failed: Get \"http://10.0.0.1:8080/healthz\": read tcp "
+                "10.0.0.9:4711->10.0.0.1:8080: read: connection reset by peer",
+                running),
+         "399: read tcp: read: connection reset by peer (", "`web.health`"},
         {"WrongPort",
          warned("Unhealthy",
                 "Startup probe failed: Get \"http://10.0.0.1:8080/healthz\": dial tcp "
                 "10.0.0.1:8080: connect: connection refused",
-                running),
+                {{"started", true}, {"state", {{"running", Json::object()}}}}),
          "nothing listens there", "correct `web.port`"},
     };
 }
@@ -262,6 +271,26 @@ TEST(Failures, AProgramThatItsProbeEndedDidNotEndByItself) {
     auto itself = terminated("Error", 1);
     itself["finishedAt"] = "2026-01-01T00:01:01Z";
     EXPECT_THAT(told(pod(crashed(itself))), HasSubstr("exit code 1"));
+}
+
+TEST(Failures, ASlowStartIsNoCrashWhateverTheExitCode) {
+    auto end = terminated("Error", 1);
+    end["finishedAt"] = "2026-01-01T00:01:01Z";
+    auto slow = warned("Unhealthy", "Startup probe failed: connection refused", crashed(end));
+    slow["status"]["conditions"] = Json::array(
+        {{{"type", "Ready"}, {"status", "False"}, {"lastTransitionTime", "2026-01-01T00:00:00Z"}}});
+    EXPECT_THAT(told(slow), HasSubstr("raise `web.health.startupSeconds`"));
+    slow["status"]["conditions"][0]["lastTransitionTime"] = "2026-01-01T00:01:01Z";
+    EXPECT_THAT(told(slow), HasSubstr("exit code 1")) << "it was ready until it crashed";
+}
+
+TEST(Failures, AProgramThatBootsGetsNoAdvice) {
+    const Json booting{{"started", false}, {"state", {{"running", Json::object()}}}};
+    for (const char* probe : {"connect: connection refused", "statuscode: 503", ""}) {
+        const auto message = told(warned("Unhealthy", probe, booting));
+        EXPECT_THAT(message, HasSubstr("web: Starting: waiting for GET /healthz at port 8080"));
+        EXPECT_EQ(plan::toldIn(message).fix, "") << probe;
+    }
 }
 
 TEST(Failures, AProbeThatFailsDuringARestartDoesNotHideTheHttpStatus) {

@@ -110,7 +110,7 @@ TEST(RootCause, AContainerThatHasNotStartedFailsItsStartupProbe) {
         setStates(seen, {{"state", {{"running", Json::object()}}}, {"started", started}});
         return condition(plan::planApp(spec, seen), "Ready")->message;
     };
-    EXPECT_THAT(saidOf(false), HasSubstr("GET /first at port 8081 does not answer"));
+    EXPECT_THAT(saidOf(false), HasSubstr("waiting for GET /first at port 8081"));
     EXPECT_THAT(saidOf(true), HasSubstr("GET /healthz at port 8080 does not answer"));
 }
 

@@ -18,6 +18,7 @@
 #include "plan/database/settings.h"
 #include "plan/database/switchover.h"
 #include "plan/database/upgrade.h"
+#include "plan/database/warnings.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/volumes.h"
 
@@ -371,6 +372,7 @@ TierState databaseState(const ScalableApp& app, const Observed& observed) {
     reportOrigin(app, view, database.cluster, database.settings, out);
     reportTls(app, database, out);
     reportImport(app, database.cluster, out);
+    reportWarnings(app, database.cluster, out);
     const auto upgrade = upgradeOf(app, view, database.cluster, observed);
     reportUpgrade(app, upgrade, out);
     out.settled = out.doing.empty();

@@ -21,7 +21,7 @@ constexpr const char* kClientPath =
     "/api/channels?page=1&page_size=500&sort=messages_unacknowledged&sort_reverse=true"
     "&columns=messages_unacknowledged,connection_details.peer_host";
 
-// A queue takes about 350 bytes, and programs may declare any number of them.
+// A queue takes about 420 bytes, and programs may declare any number of them.
 constexpr size_t kMostBacklogBytes = size_t{2} << 20;
 
 std::string backlogPollOf(const Json& broker) {
@@ -30,15 +30,29 @@ std::string backlogPollOf(const Json& broker) {
 
 // In the line `rabbitmq_detailed_queue_messages{vhost="/",queue="orders"} 12`; the order of the
 // labels is the broker's.
-std::optional<int64_t> countIn(std::string_view line, const std::string& queue) {
-    constexpr std::string_view kMetric = "rabbitmq_detailed_queue_messages{";
+std::optional<int64_t> countIn(std::string_view line, std::string_view metric,
+                               const std::string& queue) {
     size_t end = line.find("} ");
-    if (!line.starts_with(kMetric) || end == std::string_view::npos ||
+    if (!line.starts_with(metric) || end == std::string_view::npos ||
         line.substr(0, end).find("queue=\"" + queue + "\"") == std::string_view::npos) {
         return std::nullopt;
     }
     // Large numbers come as 1.0e6.
     return static_cast<int64_t>(std::strtod(std::string(line.substr(end + 2)).c_str(), nullptr));
+}
+
+std::optional<int64_t> metricIn(const PodAnswer& answer, const std::string& name,
+                                const std::string& queue) {
+    const auto metric = "rabbitmq_detailed_queue_" + name + "{";
+    std::string_view text = answer.body;
+    // A line without a line feed was cut off, perhaps within the number.
+    for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        if (auto count = countIn(text.substr(0, end), metric, queue)) {
+            return count;
+        }
+        text.remove_prefix(end + 1);
+    }
+    return std::nullopt;
 }
 
 const PodAnswer* answerTo(const Observed& observed, const std::string& poll) {
@@ -142,15 +156,19 @@ std::vector<PodRequest> managementPolls(std::vector<PodRequest> polls, bool sett
 }
 
 std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue) {
-    std::string_view text = answer.body;
-    // A line without a line feed was cut off, perhaps within the number.
-    for (size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
-        if (auto count = countIn(text.substr(0, end), queue)) {
-            return count;
-        }
-        text.remove_prefix(end + 1);
-    }
-    return std::nullopt;
+    return metricIn(answer, "messages", queue);
+}
+
+bool isUnattendedIn(const PodAnswer& answer, const std::string& queue) {
+    return metricIn(answer, "consumers", queue) == 0 &&
+           metricIn(answer, "messages_unacked", queue) == 0 && backlogIn(answer, queue) > 0;
+}
+
+bool isUnattended(const Observed& observed, const std::string& queue) {
+    return std::ranges::any_of(runningBrokers(observed), [&](const Json* broker) {
+        const auto* answer = answerTo(observed, backlogPollOf(*broker));
+        return answer != nullptr && isUnattendedIn(*answer, queue);
+    });
 }
 
 std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::milliseconds every,

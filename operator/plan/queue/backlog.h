@@ -23,7 +23,7 @@ namespace plan {
 inline constexpr const char* kQueueTier = "queue";
 inline constexpr int64_t kBrokerMetricsPort = 15692;
 inline constexpr const char* kBacklogPath =
-    "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics";
+    "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics&family=queue_consumer_count";
 inline constexpr int64_t kBrokerManagementPort = 15672;
 
 inline constexpr const char* kOperatorUser = "operator";
@@ -65,6 +65,10 @@ std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::mill
 
 // The backlog in one broker's answer. Empty: that broker does not lead the queue.
 std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue);
+
+// Messages wait in the queue, which has no consumer, and no client is working on one.
+bool isUnattendedIn(const PodAnswer& answer, const std::string& queue);
+bool isUnattended(const Observed& observed, const std::string& queue);
 
 // Some broker has more queues than its answer may hold.
 bool backlogIsCutOff(const Observed& observed);

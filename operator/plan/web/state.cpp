@@ -6,6 +6,7 @@
 #include "api/condition.h"
 #include "api/labels.h"
 #include "plan/common/children.h"
+#include "plan/common/requests.h"
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
@@ -343,6 +344,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);
     out.singlePoints = singlePoints(app, web);
+    warnOfMissingRequests(observed, kWebTier, "web.resources", out);
     out.endpoints = {{kWebTier, "http://" + app.name + "." + app.namespace_ + ".svc"}};
     return out;
 }

@@ -6,6 +6,7 @@
 #include "api/labels.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/requests.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/diff.h"
@@ -13,6 +14,7 @@
 #include "plan/pod_cause.h"
 #include "plan/queue/backlog.h"
 #include "plan/workers/backlog.h"
+#include "plan/workers/unattended.h"
 #include "plan/workers/workers.h"
 
 namespace plan {
@@ -204,8 +206,17 @@ bool isWorse(const std::optional<Cause>& a, const std::optional<Cause>& b) {
 TierState workersState(const ScalableApp& app, const Observed& observed) {
     Part all;
     all.serving = true;
+    TierState out;
+    out.summary = Json::object();
     for (const auto& worker : app.workers) {
         auto part = partOf(app, worker, observed);
+        const bool shouldConsume = part.ready > 0 && !worker.queue.empty();
+        if (auto deaf =
+                shouldConsume ? unattendedQueue(app, worker, observed, out) : std::nullopt) {
+            part.cause = isWorse(deaf, part.cause) ? deaf : part.cause;
+            part.serving = false;
+            part.doing = part.doing.empty() ? kNoConsumer : part.doing;
+        }
         sooner(all.requeueAfter, part.requeueAfter);
         all.wanted += part.wanted;
         all.replicas += part.replicas;
@@ -214,19 +225,19 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
         all.doing = all.doing.empty() ? part.doing : all.doing;
         all.cause = isWorse(part.cause, all.cause) ? part.cause : all.cause;
     }
-    TierState out;
     out.serving = all.serving;
     out.settled = all.doing.empty();
     out.progress = progressOf(all.ready, all.wanted, follows(app) && brokersAreSilent(observed));
     out.doing = all.doing;
     out.cause = all.cause;
-    out.summary = {{"replicas", all.replicas},
-                   {"ready", all.ready},
-                   {"summary", std::to_string(all.ready) + "/" + std::to_string(all.wanted)}};
+    out.summary.update({{"replicas", all.replicas},
+                        {"ready", all.ready},
+                        {"summary", std::to_string(all.ready) + "/" + std::to_string(all.wanted)}});
     if (all.doing == "RollingOut" && all.wanted > 0 && all.ready >= all.wanted) {
         out.progress += "; new pods must stay ready for `workers[].health.minReadySeconds`";
     }
-    out.requeueAfter = all.requeueAfter;
+    sooner(out.requeueAfter, all.requeueAfter);
+    warnOfMissingRequests(observed, kWorkersTier, "workers[].resources", out);
     return out;
 }
 

@@ -19,6 +19,7 @@
 #include "plan/workers/backlog.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
+#include "plan/workers/unattended.h"
 
 namespace plan {
 namespace {
@@ -258,6 +259,9 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
         if (worker.followsBacklog()) {
             add(workerBacklogPolls(app, worker, observed));
         }
+        if (!worker.queue.empty()) {
+            add(consumerPolls(app, worker, observed));
+        }
         if (!worker.queue.empty() &&
             mayScaleDown(worker, presentCount(app, worker, observed), observed.now)) {
             add(clientPolls(observed));
@@ -287,6 +291,9 @@ Tier workersTier() {
         .remedies = {{"BacklogUnknown",
                       "correct `workers[].redis.lists`, or let the operator's pods reach Redis on "
                       "port 6379"},
+                     {kNoConsumer,
+                      "make the worker reconnect or exit when it loses its connection; for now: "
+                      "kubectl scalableapp restart $APP -n $NS --tier workers"},
                      {kOldPodRemains,
                       "see whether its node is down: kubectl -n $NS get pods -l $PODS -o wide"}}};
 }

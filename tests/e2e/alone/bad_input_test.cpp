@@ -72,7 +72,8 @@ TEST_F(BadInput, IsNamedWhileTheRestServes) {
     expectNamed(R"({"web":{"overrides":{"podTemplatePatch":"{\"spec\":{\"nodeAffinity\":{}}}"}}})",
                 {"web: Deployment \"shop-web\"", "nodeAffinity", "`overrides.podTemplatePatch`"},
                 R"({"web":{"overrides":null}})");
-    expectNamed(R"({"web":{"port":9999}})", {"web: NotReady", "at port 9999", "correct `web.port`"},
+    expectNamed(R"({"web":{"port":9999}})",
+                {"web: Starting", "at port 9999", "nothing listens yet"},
                 R"({"web":{"port":8080}})");
     expectNamed(R"({"zones":[{"name":"z1"},{"name":"nowhere"}]})",
                 {"web/nowhere", "topology.kubernetes.io/zone=nowhere", "take the zone out"},

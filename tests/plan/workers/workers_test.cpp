@@ -472,4 +472,35 @@ TEST(Workers, ANewCountIsNoRollout) {
     EXPECT_FALSE(plan::workersState(app, seen).settled);
 }
 
+TEST(Workers, ThatRunAndConsumeNothingAreReported) {
+    auto app = working(R"(,"replicas":1)");
+    auto seen = seenWorking(app, 1);
+    auto reasonAfter = [&](std::chrono::seconds time, int messages, int consumers) {
+        auto line = [](const std::string& metric, int value) {
+            return "rabbitmq_detailed_queue_" + metric + R"({vhost="/",queue="orders"} )" +
+                   std::to_string(value) + "\n";
+        };
+        answer(seen, "queue/backlog/shop-rabbitmq-0",
+               line("messages", messages) + line("messages_unacked", 0) +
+                   line("consumers", consumers));
+        seen.now += time;
+        const auto plan = plan::planApp(app, seen);
+        remember(app, plan);
+        app.lastStatus = plan.status;
+        return api::findCondition(app.conditions, "WorkersReady")->reason;
+    };
+    EXPECT_EQ(reasonAfter(0s, 20, 0), "Serving");
+    EXPECT_EQ(reasonAfter(100s, 15, 0), "Serving") << "it fetches single messages";
+    EXPECT_EQ(reasonAfter(100s, 15, 0), "NoConsumer");
+    EXPECT_EQ(reasonAfter(1s, 15, 1), "Serving");
+}
+
+TEST(Workers, WithoutAnyRequestGetAWarning) {
+    auto seen = seenWorking(working(), 1);
+    EXPECT_THAT(plan::workersState(working(), seen).warnings, IsEmpty());
+    (*find(seen, "Pod", "worker-0"))["status"]["qosClass"] = "BestEffort";
+    EXPECT_THAT(plan::workersState(working(), seen).warnings.at(0).message,
+                HasSubstr("`workers[].resources.requests`"));
+}
+
 }  // namespace

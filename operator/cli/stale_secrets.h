@@ -1,0 +1,24 @@
+// Secrets that changed after a pod read them as variables. The operator sees that only with the
+// chart's `watchSecrets`, but `status` can look with its user's permissions.
+//
+//   for (const auto& name : cli::secretsInEnvironment(pods)) { ... read it ... }
+//   if (cli::hasChangedSinceStart(secret, pods)) { ... }
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/json_fwd.h"
+
+namespace cli {
+
+// Of web pods and workers. A mounted Secret is updated by the kubelet.
+std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods);
+
+// False for the operator's own Secrets, which `rotate` changes once more after the rollout.
+bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods);
+
+}  // namespace cli

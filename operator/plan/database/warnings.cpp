@@ -1,0 +1,79 @@
+#include "plan/database/warnings.h"
+
+#include <algorithm>
+#include <string>
+
+#include "plan/database/names.h"
+
+namespace plan {
+namespace {
+
+// ALTER SYSTEM writes a file of one member, which PostgreSQL reads after Patroni's.
+void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& cluster,
+                       TierState& out) {
+    constexpr size_t kLongestParameter = 63;
+    for (const auto& member : cluster.members) {
+        const auto name = lineAt(member.duties, "/overridden/0", kLongestParameter);
+        if (name.empty() ||
+            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") != std::string::npos) {
+            continue;
+        }
+        out.warnings.push_back(
+            {.reason = "ParameterOverridden",
+             .message = "ALTER SYSTEM has set " + name + " on " + member.name +
+                        ", so the operator's value is not in force: kubectl -n " + app.namespace_ +
+                        " exec " + member.name + " -c postgres -- psql -c 'ALTER SYSTEM RESET " +
+                        name + "' -c 'SELECT pg_reload_conf()'"});
+    }
+}
+
+// The API server refuses these names in new entries.
+void warnOfReservedNames(const api::Database& database, TierState& out) {
+    for (const auto& one : database.objects.databases) {
+        if (one.name == "pgbouncer" || one.name.ends_with("_ro")) {
+            out.warnings.push_back(
+                {.reason = "ReservedName",
+                 .message = "the database " + one.name +
+                            " has a name that the pooler reserves, so it may be unreachable with "
+                            "`cluster`: move its data to an entry of `database.databases` with "
+                            "another name"});
+        }
+    }
+}
+
+void warnOfOpenRegion(const api::ScalableApp& app, TierState& out) {
+    const auto* peer = api::peerOf(app.geo);
+    if (!app.geo || !app.database || peer == nullptr) {
+        return;
+    }
+    const auto& service = app.geo->service;
+    if (service.type != "ClusterIP" && !(app.database->tls && app.database->tls->required)) {
+        out.warnings.push_back({.reason = "DatabaseExposed",
+                                .message = "`geo.service` opens the database to clients without "
+                                           "TLS: set `database.tls.required`"});
+    }
+    if (std::ranges::any_of(service.sourceRanges,
+                            [](const std::string& range) { return range.ends_with("/0"); })) {
+        out.warnings.push_back({.reason = "DatabaseExposed",
+                                .message = "`geo.service.sourceRanges` admits every address: list "
+                                           "only those of the other region"});
+    }
+    if (peer->web.starts_with("http:")) {
+        out.warnings.push_back({.reason = "ForwardedInClearText",
+                                .message = "requests are forwarded to " + peer->name +
+                                           " with their cookies and without TLS: use an https URL "
+                                           "in `geo.regions[].web`"});
+    }
+}
+
+}  // namespace
+
+void reportWarnings(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
+    warnOfAlterSystem(app, cluster, out);
+    if (app.database && clusterOf(app) == 0) {
+        warnOfReservedNames(*app.database, out);
+        warnOfOpenRegion(app, out);
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,55 @@
+#include "plan/workers/unattended.h"
+
+#include <chrono>
+#include <string>
+
+#include "plan/common/requeue.h"
+#include "plan/queue/backlog.h"
+
+namespace plan {
+namespace {
+
+constexpr std::chrono::seconds kConsumerPollEvery{15};
+// A worker without a probe is ready while it boots, and one that reconnects has no consumer either.
+constexpr std::chrono::seconds kLongestWithoutConsumer{90};
+
+}  // namespace
+
+std::vector<PodRequest> consumerPolls(const api::ScalableApp& app, const api::Worker& worker,
+                                      const Observed& observed) {
+    return backlogPolls(observed, kConsumerPollEvery,
+                        [queue = nameInBroker(app, worker.queue)](const PodAnswer& answer) {
+                            return std::string(isUnattendedIn(answer, queue) ? "unattended" : "");
+                        });
+}
+
+std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Worker& worker,
+                                     const Observed& observed, TierState& out) {
+    const auto queue = nameInBroker(app, worker.queue);
+    if (!isUnattended(observed, queue)) {
+        return std::nullopt;
+    }
+    base::WallTime since = std::chrono::floor<std::chrono::seconds>(observed.now);
+    int64_t messages = backlogOf(observed, queue).value_or(0);
+    for (const auto& before : base::arrayAt(app.lastStatus, "/workers/unattended")) {
+        // A worker that fetches single messages is no consumer, but its backlog shrinks.
+        const int64_t then = base::intAt(before, "/messages").value_or(0);
+        if (base::textAt(before, "/name") == worker.name && messages >= then &&
+            base::parseTime(base::textAt(before, "/since"), since)) {
+            messages = then;
+        }
+    }
+    out.summary["unattended"].push_back(
+        {{"name", worker.name}, {"since", base::formatTime(since)}, {"messages", messages}});
+    if (observed.now < since + kLongestWithoutConsumer) {
+        sooner(out.requeueAfter, untilAfter(since + kLongestWithoutConsumer, observed.now));
+        return std::nullopt;
+    }
+    return Cause{.reason = kNoConsumer,
+                 .part = worker.name,
+                 .subject = worker.queue,
+                 .detail = "messages wait in this queue, but no running worker consumes it",
+                 .since = base::formatTime(since)};
+}
+
+}  // namespace plan

@@ -1,0 +1,50 @@
+// What is unsafe or not in force in a database that works, and what a second region may reach.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "plan/database/members.h"
+#include "plan/database/settings.h"
+
+namespace database_test {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+
+constexpr const char* kOpenRegions = R"({"loadBalancer": {"algorithm": "RoundRobin"}, "geo": {
+    "region": "a", "primary": {"region": "a"},
+    "service": {"type": "LoadBalancer", "sourceRanges": ["0.0.0.0/0"]},
+    "regions": [{"name": "a", "database": "a:5432", "web": "http://a.example"},
+                {"name": "b", "database": "b:5432", "web": "http://b.example"}]}})";
+
+std::string warningsOf(const api::ScalableApp& shop, const std::string& tags = "") {
+    const auto plan = plan::planApp(shop, running(shop, {{"leader", {.tags = tags}}}));
+    return base::arrayAt(plan.status, "/warnings").dump();
+}
+
+TEST(DatabaseWarnings, NameAParameterOfAlterSystemWithTheCommandThatResetsIt) {
+    const auto shop = app(R"({"replicas": 0})");
+    EXPECT_EQ(warningsOf(shop), "[]");
+    EXPECT_THAT(warningsOf(shop, R"({"overridden": ["work_mem"]})"),
+                HasSubstr("exec shop-pg-0 -c postgres -- psql -c 'ALTER SYSTEM RESET work_mem'"));
+    EXPECT_EQ(warningsOf(shop, R"({"overridden": ["a'; rm -rf ~; '"]})"), "[]");
+}
+
+TEST(DatabaseWarnings, NameWhatOnlyNewApplicationsAreRefused) {
+    EXPECT_THAT(warningsOf(app(R"({"replicas": 0, "databases": [{"name": "app_ro"}]})")),
+                HasSubstr("ReservedName"));
+    EXPECT_THAT(warningsOf(app(R"({"replicas": 0})", kOpenRegions)),
+                AllOf(HasSubstr("database.tls.required"), HasSubstr("admits every address"),
+                      HasSubstr("ForwardedInClearText")));
+}
+
+TEST(DatabaseSettings, ASecondRegionReplicatesOnlyWithTls) {
+    const auto rules = plan::firstSettings(app("{}", kOpenRegions))["postgresql"]["pg_hba"].dump();
+    EXPECT_THAT(rules, AllOf(HasSubstr("hostssl replication replicator all"),
+                             HasSubstr("hostssl postgres rewind all"),
+                             HasSubstr("host all rewind all reject")));
+    EXPECT_THAT(rules, testing::Not(HasSubstr("host replication replicator all")));
+}
+
+}  // namespace
+}  // namespace database_test
