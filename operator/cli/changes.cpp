@@ -258,8 +258,11 @@ Change refusalOf(const std::string& app, const std::string& why) {
 }
 
 std::string text(const std::string& app, const std::vector<Change>& changes) {
+    auto keptLast = changes;
+    std::ranges::stable_partition(keptLast,
+                                  [](const Change& one) { return one.action != Action::Keep; });
     std::string out = app + "\n";
-    for (const auto& change : changes) {
+    for (const auto& change : keptLast) {
         auto words = wordsOf(change.action);
         out += std::string("  ") + words.sign + " " + words.word + " " + change.kind + " " +
                change.name + (change.effect.empty() ? "" : ": " + change.effect) +

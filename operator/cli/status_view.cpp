@@ -136,7 +136,8 @@ std::string remedyOfName(const AppView& view, const base::Json& app) {
                view.name + " -n " + view.namespace_;
     }
     return "create a DNS record for " + publicName(app) + " that leads to " +
-           base::stringAt(app, "/status/exposure/address").value_or("the way in");
+           base::stringAt(app, "/status/exposure/address")
+               .value_or("the external address of the Service, Ingress or Gateway");
 }
 
 // What is wrong with a hop, by the condition that tells of it.
@@ -409,8 +410,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     } else if (view.conditions.empty()) {
         state = paint.bad("no status yet: is the operator running?");
     }
-    std::string out = paint.title(view.name) + " in " + view.namespace_ + ": " + state +
-                      (view.stage.empty() ? "" : ", stage " + view.stage) + "\n";
+    std::string out =
+        paint.title(view.name) + " in " + view.namespace_ + ": " + state +
+        (view.stage.empty() ? "" : ", stage " + view.stage + " (how far it has grown)") + "\n";
     if (!view.rootCause.empty()) {
         out += paint.bad("✖ root cause: " + view.rootCause) + "\n";
     }

@@ -2,6 +2,7 @@
 import glob
 import json
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -121,6 +122,8 @@ class Pod:
     def schema_of(self, database: str) -> list[str]:
         dump = sh("pg_dump", "--schema-only", "--no-owner", "--no-privileges", "--no-publications", "--exclude-schema=scalableapp",
                   "-h", self.folder, "-U", "postgres", database, **self.options())
+        # PostgreSQL 18 numbers a generated name anew at a restore, if another table has one like it.
+        dump = re.sub(r"CONSTRAINT \w+_not_null\d* ", "", dump)
         return sorted(line.rstrip(",") for line in dump.split("\n") if line and not line.startswith(("--", "\\")))
 
     def create_database(self, *settings: str) -> None:

@@ -159,6 +159,10 @@ TEST(Change, IsToldInALineAndItsFields) {
               "  ~ change Deployment shop-web: restarts 3 pods, a few at a time\n"
               "      spec.template.spec.containers[web].image: \"shop:1\" -> \"shop:2\"\n"
               "  + make Service shop, as soon as what takes over serves\n");
+    EXPECT_EQ(cli::text("shop in ns", {cli::changeOf(live, &live, Action::Keep), changes[1]}),
+              "shop in ns\n"
+              "  + make Service shop, as soon as what takes over serves\n"
+              "  = keep Deployment shop-web\n");
     auto json = cli::json("shop", changes);
     EXPECT_EQ(base::stringAt(json, "/changes/1/action"), "make");
     EXPECT_EQ(base::boolAt(json, "/changes/1/later"), true);

@@ -41,6 +41,13 @@ TEST(LoadSources, TakeAnErrorMessageForNoReading) {
     EXPECT_THAT(readingOf("loadBalancer", "<html>"), testing::IsEmpty());
 }
 
+TEST(Load, IsIncompleteUntilEachServerHasAnsweredOrFailed) {
+    cli::load::Load load{.pods = {{.name = "pg-0", .tier = "database", .hasCounters = true}}};
+    EXPECT_TRUE(cli::load::awaitsReadings(load));
+    load.notMeasured["database"] = "forbidden";
+    EXPECT_FALSE(cli::load::awaitsReadings(load));
+}
+
 TEST(LoadHistory, HasRatesAndMeansOverItsWindow) {
     const History::Time start;
     History history(5s);

@@ -106,6 +106,22 @@ operations: [{kind: Switchover, set: a, step: Pausing}, {kind: Backup, set: a, s
     EXPECT_EQ(all["recent"][0]["title"], "Chaos run r1: NotResilient");
 }
 
+TEST_F(PageState, ShowsEachKindOfEventOnceAndTheBackups) {
+    app_["status"].update(parsed(R"(
+backup: {earliest: monday, latest: friday}
+warnings: [{tier: web, reason: NoResourceRequests, message: no requests}]
+conditions: [{type: ArchiveHealthy, status: "False", reason: ArchiveStalled, message: it waits}])"));
+    const auto all = state({.events = parsed(R"(
+- {lastTimestamp: "1", reason: Migrating}
+- {lastTimestamp: "2", reason: RollingOut, message: first}
+- {lastTimestamp: "3", reason: RollingOut, message: second})")});
+    ASSERT_EQ(all["recent"].size(), 2U);
+    EXPECT_EQ(all["recent"][0]["text"], "second");
+    EXPECT_THAT(all["backups"],
+                ElementsAre("Restorable from monday to friday", "ArchiveStalled: it waits"));
+    EXPECT_THAT(all["warnings"], ElementsAre("web: no requests"));
+}
+
 std::string curl(std::vector<std::string> arguments) {
     arguments.insert(arguments.begin(), {"/usr/bin/env", "curl", "-si", "--noproxy", "*"});
     return e2e::run(arguments).out;

@@ -167,8 +167,9 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load) 
 
 std::string text(const Advice& advice) {
     const auto& view = advice.view;
-    std::string out = view.name + " in " + view.namespace_ +
-                      (view.stage.empty() ? "" : ": stage " + view.stage) + "\n";
+    std::string out =
+        view.name + " in " + view.namespace_ +
+        (view.stage.empty() ? "" : ": stage " + view.stage + " (how far it has grown)") + "\n";
     if (!view.ready) {
         out +=
             "It is not ready, which can distort these figures: see `kubectl scalableapp status " +

@@ -33,6 +33,13 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
         return complainOfApp(key, status.error());
     }
     auto load = loads.read(*status);
+    constexpr int kMostExtraReads = 30;
+    for (int i = 0; i < kMostExtraReads && load::awaitsReadings(load); ++i) {
+        if (!remote::sleepUnlessInterrupted(std::chrono::seconds(2))) {
+            return remote::exitCodeOfInterrupt();
+        }
+        load = loads.read(*status);
+    }
     load::noteMissingRates(load);
     const auto advice = adviceFor(*status, load);
     if (!advice) {

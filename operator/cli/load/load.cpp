@@ -57,6 +57,13 @@ Pods Load::select(const std::string& tier, const std::string& set) const {
     return out;
 }
 
+bool awaitsReadings(const Load& load) {
+    return std::ranges::any_of(load.pods, [&](const PodLoad& pod) {
+        return pod.hasCounters && pod.counters.perSecond.empty() &&
+               !load.notMeasured.contains(pod.tier);
+    });
+}
+
 void noteMissingRates(Load& load) {
     for (const auto& pod : load.pods) {
         if (pod.hasCounters && pod.counters.perSecond.empty()) {

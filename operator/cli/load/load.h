@@ -48,6 +48,9 @@ struct Load {
     Pods select(const std::string& tier, const std::string& set = "") const;
 };
 
+// Some server has not answered twice yet, and has given no reason.
+bool awaitsReadings(const Load& load);
+
 // For the end of a measurement: servers that never answered twice, and gave no reason.
 void noteMissingRates(Load& load);
 

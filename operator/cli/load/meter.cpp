@@ -16,6 +16,8 @@ constexpr size_t kMostReadingBytes = size_t{1} << 20U;
 constexpr size_t kMostProblemBytes = 300;
 constexpr std::chrono::seconds kLongestBackoff{60};
 constexpr std::chrono::seconds kLongestSilence{20};
+// On an overloaded node, which is when people ask, `kubectl exec` takes long to start.
+constexpr std::chrono::seconds kTimeToStart{40};
 
 // False if the meter has to stop.
 bool pauseFor(std::chrono::milliseconds time, const std::stop_token& stop) {
@@ -81,7 +83,7 @@ void Meter::readCommand(const std::stop_token& stop) {
     arguments.insert(arguments.end(), source_.command.begin(), source_.command.end());
     const auto child = kubectl_.start(std::move(arguments), remote::Streams::Captured);
     std::string text;
-    auto lastReading = std::chrono::steady_clock::now();
+    auto lastReading = std::chrono::steady_clock::now() + kTimeToStart;
     for (bool ended = false; !ended && pauseFor(std::chrono::milliseconds(50), stop);) {
         ended = child->exitCode().has_value();
         text += child->output();

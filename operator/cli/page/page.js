@@ -9,10 +9,16 @@ let state = null;
 let selected = null;
 let changedAt = Date.now();
 
+// Messages put fields and commands between backticks.
+function withCode(child) {
+  if (typeof child !== "string") return child;
+  return child.split(/`([^`]+)`/).map((part, index) => index % 2 ? element("samp", "", part) : part);
+}
+
 function element(tag, className, ...children) {
   const made = document.createElement(tag);
   if (className) made.className = className;
-  made.append(...children.flat().filter((child) => child));
+  made.append(...children.flat().flatMap(withCode).filter((child) => child));
   return made;
 }
 
@@ -139,6 +145,8 @@ function drawSide() {
     list("Recent events", state.recent.map((one) => element("details", "", element("summary", "",
       element("time", "", `${new Date(one.time).toLocaleTimeString()} `), element("b", one.bad ? "bad" : "", one.title),
       element("span", "muted", one.text))))),
+    list("Warnings", state.warnings),
+    list("Backups", state.backups),
     list("Single points of failure", state.singlePointsOfFailure),
     list("Not measured", Object.entries(state.notMeasured).map(([what, why]) => `${what}: ${why}`)));
 }
@@ -146,7 +154,7 @@ function drawSide() {
 function draw() {
   document.title = `${state.name}: ${state.verdict} · ScalableApp`;
   show("name", state.name);
-  show("about", [`Namespace ${state.namespace}`, state.stage && `stage ${state.stage}`].filter((part) => part).join(" · "));
+  show("about", [`Namespace ${state.namespace}`, state.stage && `grown to stage ${state.stage}`].filter((part) => part).join(" · "));
   drawVerdict();
   drawPath();
   drawSide();

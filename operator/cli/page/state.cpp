@@ -82,11 +82,31 @@ Json recent(const Activity& activity) {
     }
     std::ranges::stable_sort(out, std::greater(),
                              [](const Json& entry) { return textAt(entry, "/time"); });
+    // A rollout repeats a reason with each step, which would push out everything else.
+    std::set<std::string> titles;
+    std::erase_if(
+        out, [&](const Json& entry) { return !titles.insert(textAt(entry, "/title")).second; });
     out.resize(std::min(out.size(), kMostEntries));
     // Warnings from before the application last became Ready are over.
     const auto isReady = [](const Json& entry) { return entry["title"] == "Ready"; };
     for (auto entry = std::ranges::find_if(out, isReady); entry != out.end(); ++entry) {
         (*entry)["bad"] = false;
+    }
+    return out;
+}
+
+Json backupsOf(const AppStatus& status) {
+    auto out = Json::array();
+    if (const auto latest = textAt(status.app, "/status/backup/latest"); !latest.empty()) {
+        out.push_back("Restorable from " + textAt(status.app, "/status/backup/earliest") + " to " +
+                      latest);
+    }
+    for (const char* type :
+         {"BackupReady", "ArchiveHealthy", "RehearsalPassed", "ShardsBackedUp"}) {
+        const auto* condition = api::findCondition(status.view.conditions, type);
+        if (condition != nullptr && condition->status != api::kTrue) {
+            out.push_back(condition->reason + ": " + condition->message);
+        }
     }
     return out;
 }
@@ -124,6 +144,8 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
             {"rows", std::move(rows)},
             {"inProgress", inProgress(status.app, activity)},
             {"recent", recent(activity)},
+            {"backups", backupsOf(status)},
+            {"warnings", view.warnings},
             {"notMeasured", load.notMeasured},
             {"singlePointsOfFailure", view.singlePointsOfFailure}};
 }

@@ -304,7 +304,9 @@ TEST_F(Sharding, ARestoreFromTheBucketFollowsARotationAndALostNamespace) {
     ASSERT_TRUE(rotated.ok()) << rotated.err;
     apply(manifest + R"yaml(  migration:
     command: [psql, "$(DATABASE_URL)", -c, "alter table purchases add note text"]
-    overrides: {podTemplatePatch: {spec: {containers: [{name: task, image: "postgres:17"}]}}}
+    overrides:
+      podTemplatePatch:
+        spec: {containers: [{name: task, image: "postgres:17", securityContext: {runAsUser: 999}}]}
 )yaml");
     ASSERT_TRUE(isSeen());
     ASSERT_TRUE(becomesReady("shop", 180s));

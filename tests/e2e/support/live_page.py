@@ -55,9 +55,10 @@ def use_keyboard(page: webdriver.Chrome) -> None:
 def show_markup_as_text(page: webdriver.Chrome, namespace: str) -> None:
     app = json.loads(subprocess.check_output(["kubectl", "get", "scalableapp", "shop", "-n", namespace, "-o", "json"]))["metadata"]
     event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": "markup", "namespace": namespace}, "reason": "Markup",
-             "message": MARKUP, "lastTimestamp": "2100-01-01T00:00:00Z", "involvedObject": {"uid": app["uid"], "namespace": namespace}}
+             "message": MARKUP + " `a field`",
+             "lastTimestamp": "2100-01-01T00:00:00Z", "involvedObject": {"uid": app["uid"], "namespace": namespace}}
     subprocess.run(["kubectl", "create", "-f", "-"], input=json.dumps(event), text=True, check=True)
-    expect(page, "#notes", re.escape(MARKUP))
+    expect(page, "#notes", re.escape(MARKUP + " a field"))
 
 
 def follow_switchover(page: webdriver.Chrome, plugin: str, namespace: str) -> None:
