@@ -58,8 +58,23 @@ std::string imageOfMajor(const std::string& image, int64_t major) {
                : "";
 }
 
+// People know when they deleted a database, which is after the last moment in its archive.
+std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
+    const auto* database = earlierDatabaseAt(app, time);
+    base::WallTime target;
+    base::WallTime latest;
+    return database != nullptr && database->contains("replaced") && base::parseTime(time, target) &&
+                   base::parseTime(textAt(*database, "/latest"), latest) && target > latest
+               ? textAt(*database, "/latest")
+               : time;
+}
+
 std::string notesFor(const api::ScalableApp& app, const std::string& time) {
     std::string out;
+    if (const auto target = targetTimeFor(app, time); target != time) {
+        out += "# The backups of the earlier database end at " + target +
+               ", so this restores that moment.\n";
+    }
     if (const auto major = earlierMajorAt(app, time)) {
         out += "# That moment is of PostgreSQL " + std::to_string(*major) +
                ": check that `database.image` has this version.\n";
@@ -182,7 +197,7 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (!app.database || !app.database->backup) {
         return base::fail(app.name + " has no `database.backup`, so there is nothing to restore");
     }
-    const auto time = asRfc3339(flags.time);
+    const auto time = targetTimeFor(app, asRfc3339(flags.time));
     if (auto problem = timeProblem(app, time); !problem.empty()) {
         return base::fail(problem);
     }

@@ -112,7 +112,12 @@ class InASplit(SmallShardLab):
             self.must("app", commands)
             self.assertIn(words, self.objections())
             self.must("app", remedy)
-        self.assertEqual((self.objections(), self.leftovers()), ("", []))
+        self.must("app", "CREATE TABLE notes (customer varchar(9) PRIMARY KEY)", "CREATE SEQUENCE loose")
+        self.ask(tables={"sharded": [*TABLES, {"name": "notes", "key": "customer"}], "copied": []})
+        self.await_idle(-1, -1)
+        found = self.request("check")
+        self.assertRegex(" ".join(found["warnings"]), "public.loose will give the same values.*'42' of notes are in different shards")
+        self.assertEqual((found["objections"], self.leftovers()), ([], []))
 
     def test_a_long_write_of_another_shard_pauses_nobody_for_long(self) -> None:
         self.name_shards()

@@ -72,6 +72,8 @@ TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
     EXPECT_EQ(imageAt("2027-01-04T00:00:00Z"), "postgres:17-alpine");
     EXPECT_THAT(imageAt("2027-01-05T12:00:00Z"), HasSubstr("between the backups of two databases"));
     EXPECT_EQ(imageAt("2027-01-07T00:00:00Z"), "postgres:18.1-alpine");
+    object["status"]["backup"]["databases"][0]["replaced"] = true;
+    EXPECT_EQ(imageAt("2027-01-05T12:00:00Z"), "postgres:17-alpine") << "it had been deleted";
 }
 
 TEST(BackupList, HasARangeForEachDatabase) {

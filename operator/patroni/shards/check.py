@@ -8,6 +8,7 @@ from mover import Problem, catalog, some
 from shards import sequences, tables
 from shards.tables import Table
 
+TEXTS = ("text", "character varying")
 WRITES = r"insert\s+into|merge\s+into|update|delete\s+from"
 FOREIGN_KEYS = """
     SELECT conname, conrelid, conrelid::regclass::text, confrelid, confrelid::regclass::text,
@@ -138,7 +139,7 @@ def warnings(cursor: Any, wanted: dict[str, Any], count: int) -> Iterator[str]:
         yield (f"{some(loose)} will give the same values in several shards: call it in `app`, or run ALTER SEQUENCE ... OWNED BY the "
                "bigint column of a sharded table")
     by_number = [table.name for table in sharded if table.key_type in tables.INTEGERS]
-    if by_number and (by_text := [table.name for table in sharded if table.key_type and table.name not in by_number]):
+    if by_number and (by_text := [table.name for table in sharded if table.key_type in TEXTS]):
         yield (f"the key 42 of {some(by_number)} and the key '42' of {some(by_text)} are in different shards: give the columns one "
                "type if they mean the same")
     for trigger, name in uses_of_unsharded(cursor, sharded, tables.copied(cursor, wanted), "from|join"):
