@@ -9,7 +9,7 @@ function(bundle_test name file)
 endfunction()
 
 foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.Stalled Backup.InABucket Pooler Pooler.Freshness Pooler.Jdbc
-             Objects Certificates Logins Reload Import Import.Guards Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
+             Objects Certificates Logins Reload Rewind Import Import.Guards Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
   string(REGEX MATCH "^[A-Za-z]+" file ${test})
   string(TOLOWER ${file} file)
   string(REGEX REPLACE ".*\\." "" class ${test})
