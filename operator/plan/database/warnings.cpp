@@ -8,6 +8,14 @@
 namespace plan {
 namespace {
 
+std::string overriddenText(const api::ScalableApp& app, const std::string& pod,
+                           const std::string& parameter) {
+    return "ALTER SYSTEM has set " + parameter + " on " + pod +
+           ", so the operator's value is not in force: kubectl -n " + app.namespace_ + " exec " +
+           pod + " -c postgres -- psql -c 'ALTER SYSTEM RESET " + parameter +
+           "' -c 'SELECT pg_reload_conf()'";
+}
+
 // ALTER SYSTEM writes a file of one member, which PostgreSQL reads after Patroni's.
 void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& cluster,
                        TierState& out) {
@@ -19,11 +27,7 @@ void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& clust
             continue;
         }
         out.warnings.push_back(
-            {.reason = "ParameterOverridden",
-             .message = "ALTER SYSTEM has set " + name + " on " + member.name +
-                        ", so the operator's value is not in force: kubectl -n " + app.namespace_ +
-                        " exec " + member.name + " -c postgres -- psql -c 'ALTER SYSTEM RESET " +
-                        name + "' -c 'SELECT pg_reload_conf()'"});
+            {.reason = "ParameterOverridden", .message = overriddenText(app, member.name, name)});
     }
 }
 
