@@ -6,6 +6,7 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/patches.h"
 
 namespace plan {
 namespace {
@@ -69,24 +70,11 @@ bool hasChanged(const Versions& before, const Versions& now) {
 
 // Both at once, so that no change is followed twice.
 Patch rolloutOf(const Json& deployment, const std::string& versions) {
-    Json sameOne{{"op", "test"},
-                 {"path", "/metadata/uid"},
-                 {"value", base::textAt(deployment, "/metadata/uid")}};
-    Json note{{"op", "add"},
-              {"path", "/metadata/annotations/scalableapp.dev~1config"},
-              {"value", versions}};
-    const char* places = "/spec/template/metadata/annotations";
-    Json pods{{"op", "add"}, {"path", places}, {"value", {{kConfigAnnotation, versions}}}};
-    if (base::at(deployment, places) != nullptr) {
-        pods["path"] = std::string(places) + "/scalableapp.dev~1config";
-        pods["value"] = versions;
-    }
-    return {.apiVersion = "apps/v1",
-            .kind = "Deployment",
-            .namespace_ = base::textAt(deployment, "/metadata/namespace"),
-            .name = base::textAt(deployment, "/metadata/name"),
-            .subresource = "",
-            .operations = Json::array({std::move(sameOne), std::move(note), std::move(pods)})};
+    const Json note{{"op", "add"},
+                    {"path", "/metadata/annotations/scalableapp.dev~1config"},
+                    {"value", versions}};
+    return patchOf(deployment,
+                   {note, podAnnotationOperation(deployment, kConfigAnnotation, versions)});
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "plan/common/children.h"
+#include "plan/common/patches.h"
 
 namespace plan {
 namespace {
@@ -27,19 +28,6 @@ std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
     return std::nullopt;
 }
 
-Json uidTest(const std::string& path, const Json& object) {
-    return {{"op", "test"}, {"path", path}, {"value", base::textAt(object, "/metadata/uid")}};
-}
-
-Patch retainingPatch(const Json& object, Json operations) {
-    return {.apiVersion = base::textAt(object, "/apiVersion"),
-            .kind = base::textAt(object, "/kind"),
-            .namespace_ = base::textAt(object, "/metadata/namespace"),
-            .name = base::textAt(object, "/metadata/name"),
-            .subresource = "",
-            .operations = std::move(operations)};
-}
-
 }  // namespace
 
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
@@ -51,15 +39,13 @@ std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set
     }
     if (base::viewAt(set, kWhenDeleted) == "Delete") {
         const Json retain{{"op", "replace"}, {"path", kWhenDeleted}, {"value", "Retain"}};
-        out.push_back(retainingPatch(set, Json::array({uidTest("/metadata/uid", set), retain})));
+        out.push_back(patchOf(set, {retain}));
     }
     // The StatefulSet controller releases only the PVCs that have a pod.
     for (const auto& child : observed.children) {
         if (const auto entry = ownerEntryIn(child, set)) {
             const Json release{{"op", "remove"}, {"path", *entry}};
-            out.push_back(
-                retainingPatch(child, Json::array({uidTest("/metadata/uid", child),
-                                                   uidTest(*entry + "/uid", set), release})));
+            out.push_back(patchOf(child, {uidTest(*entry + "/uid", set), release}));
         }
     }
     return out;

@@ -1,10 +1,10 @@
 #include "plan/database/sharding/type_changes.h"
 
 #include <string>
-#include <utility>
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/patches.h"
 
 namespace plan {
 namespace {
@@ -12,24 +12,6 @@ namespace {
 using base::Json;
 
 constexpr const char* kTypesAnnotation = "scalableapp.dev/shard-types";
-
-Patch typesPatch(const Json& deployment, const std::string& value) {
-    const std::string annotations = "/spec/template/metadata/annotations";
-    const Json sameOne{{"op", "test"},
-                       {"path", "/metadata/uid"},
-                       {"value", base::textAt(deployment, "/metadata/uid")}};
-    Json add{{"op", "add"}, {"path", annotations}, {"value", {{kTypesAnnotation, value}}}};
-    if (base::at(deployment, annotations) != nullptr) {
-        add["path"] = annotations + "/scalableapp.dev~1shard-types";
-        add["value"] = value;
-    }
-    return {.apiVersion = "apps/v1",
-            .kind = "Deployment",
-            .namespace_ = base::textAt(deployment, "/metadata/namespace"),
-            .name = base::textAt(deployment, "/metadata/name"),
-            .subresource = "",
-            .operations = Json::array({sameOne, std::move(add)})};
-}
 
 }  // namespace
 
@@ -55,7 +37,8 @@ std::vector<Patch> rolloutsForTypeChanges(const api::ScalableApp& app, const Obs
             if (base::viewAt(*child, "/kind") == "Deployment" && !seenAt.empty() &&
                 base::viewAt(*child, "/metadata/creationTimestamp") <= seenAt &&
                 annotationOf(child->at("spec").at("template"), kTypesAnnotation) != count) {
-                out.push_back(typesPatch(*child, count));
+                out.push_back(
+                    patchOf(*child, {podAnnotationOperation(*child, kTypesAnnotation, count)}));
             }
         }
     }
