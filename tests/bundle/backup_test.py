@@ -191,12 +191,15 @@ class Retention(Backups):
         self.primary.sql("CREATE OR REPLACE FUNCTION pg_catalog.clock_timestamp() RETURNS timestamptz LANGUAGE sql AS "
                          f"$$SELECT pg_catalog.real_clock() - interval '{days} days'$$", database="postgres")
 
-    def test_old_backups_expire_but_the_retention_period_stays_covered(self) -> None:
+    def take_first_backup(self, days_ago: int) -> None:
         self.start_primary()
         self.primary.sql("ALTER FUNCTION pg_catalog.clock_timestamp RENAME TO real_clock", database="postgres")
-        self.backdate(30)
+        self.backdate(days_ago)
         self.start_backup_pod()
         self.await_first_backup()
+
+    def test_old_backups_expire_but_the_retention_period_stays_covered(self) -> None:
+        self.take_first_backup(days_ago=30)
         folder = self.backup.path("repository/backup/app")
         (oldest,) = glob.glob(folder + "/*F")
         self.backdate(20)
@@ -212,11 +215,7 @@ class Retention(Backups):
         self.assertEqual(self.restore(before_newest), "1,2")
 
     def test_those_of_an_earlier_database_stay_until_they_are_discarded(self) -> None:
-        self.start_primary()
-        self.primary.sql("ALTER FUNCTION pg_catalog.clock_timestamp RENAME TO real_clock", database="postgres")
-        self.backdate(40)
-        self.start_backup_pod()
-        self.await_first_backup()
+        self.take_first_backup(days_ago=40)
         self.insert(2)
         in_first_database = self.moment()
         self.insert(3)
