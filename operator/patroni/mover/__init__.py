@@ -6,7 +6,7 @@ class Problem(Exception):
 
 
 class Unfit(Problem):
-    """It lasts until somebody changes the schema or the spec."""
+    """A retry cannot succeed until the schema or the spec changes."""
 
 
 def some(names: list[str]) -> str:

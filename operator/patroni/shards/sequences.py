@@ -77,7 +77,7 @@ def after_split(sequence: Sequence, shard: int, count: int) -> str:
 
 
 def corrections(in_app: Sequence | None, in_shards: dict[int, Sequence], count: int) -> dict[int, str]:
-    """The statements that the copies of one sequence need, by shard: it is new, or somebody has set it."""
+    """By shard, the statements that make the values of a new or reset sequence distinct again."""
     steps = count + 1
     interleaved = {shard: one for shard, one in in_shards.items() if one.is_interleaved(count)}
     bases = collections.Counter((one.last - shard - 1) % steps for shard, one in interleaved.items() if one.step == steps)
