@@ -52,11 +52,18 @@ class Backup:
     missing: str = ""  # the file at which its WAL ends before the archive does
 
 
+def in_effect(ends: dict[int, int]) -> dict[int, int]:
+    """After a restore to a moment before a failover, PostgreSQL's history still lists that failover, although the new timeline
+    forked earlier. No ancestor reaches past a later entry."""
+    return {ancestor: min(end for later, end in ends.items() if later >= ancestor) for ancestor in ends}
+
+
 class Archive:
     """The WAL of one cluster. segments: when each was archived. histories: by timeline, where each ancestor ended."""
 
     def __init__(self, segments: dict[Segment, int], histories: dict[int, dict[int, int]]) -> None:
-        self.segments, self.histories = segments, histories
+        self.segments = segments
+        self.histories = {timeline: in_effect(ends) for timeline, ends in histories.items()}
         self.ends = {timeline: number for timeline, number in sorted(segments)}
         self._holes: dict[int, list[int]] = {}
 

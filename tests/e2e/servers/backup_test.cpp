@@ -20,7 +20,8 @@ class Backup : public WithBucket<DatabaseTest> {
     testing::AssertionResult has(const std::string& app, const char* type,
                                  const std::string& reason) const {
         return eventually(180s, app + "'s " + type + " has the reason " + reason,
-                          [&] { return base::textAt(condition(app, type), "/reason") == reason; });
+                          [&] { return base::textAt(condition(app, type), "/reason") == reason; })
+               << "; it is " << base::dumpJson(condition(app, type));
     }
 
     void awaitWrites() const {
@@ -39,7 +40,7 @@ class Backup : public WithBucket<DatabaseTest> {
     }
 
     void awaitArchive(const std::string& time) const {
-        ask(primary(), "select pg_switch_wal()");
+        ask(primary(), "select pg_switch_wal() from txid_current()");
         ASSERT_TRUE(eventually(120s, "the archive covers " + time, [&] {
             auto list = base::parseJson(plugin({"backup", "list", "shop", "-o", "json"}).out);
             return list && base::textAt(*list, "/latest") >= time;
@@ -81,6 +82,10 @@ TEST_F(Backup, ADroppedTableAndADeletedNamespaceComeBackFromTheBucket) {
     ASSERT_EQ(ask(primary(), "drop table written"), "DROP TABLE\n");
     const auto afterDrop = plugin({"backup", "now", "shop"});
     EXPECT_THAT(afterDrop.out, HasSubstr("Incremental backup")) << afterDrop.err;
+    // The restored database's history then lists a timeline that begins after its own first backup.
+    ask(primary(), "select pg_switch_wal() from txid_current()");
+    ASSERT_TRUE(plugin({"switchover", "shop"}).ok());
+    ASSERT_NO_FATAL_FAILURE(awaitArchive(moment()));
 
     const auto password = field("secret", "shop-database", "/data/password");
     ASSERT_TRUE(cluster({"delete", "namespace", ns()}, "", 240s).ok());
