@@ -1,8 +1,8 @@
 # The images: their program files, the libraries these load, the names of the libraries' packages (for scanners) and the time
 # zones of schedules, nothing else.
-#   docker build -t scalableapp-operator:0.1.0 .       the operator, the chaos controller and the probe
+#   docker build -t scalableapp-operator:0.3.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
-#   docker build -t scalableapp-patroni:0.1.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
+#   docker build -t scalableapp-patroni:0.3.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
 # A newer Debian, or one from a registry of yours: --build-arg DEBIAN=debian:12
 ARG DEBIAN=debian:bookworm-20261123@sha256:1d04200c2ece1d4d75a2a6f8e11ebce7d86a2ae28b34bb2c9cbb3ee9f4953e75
 FROM ${DEBIAN} AS build

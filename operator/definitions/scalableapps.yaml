@@ -142,6 +142,9 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     selector: {description: "Label selector of the pods, for autoscalers and `kubectl get pods -l`.", type: string, maxLength: 1024}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
+                    image: {description: "The last image that was rolled out completely.", type: string}
+                    previousImage: {description: "The one before it.", type: string}
+                    targetImage: {description: "The image that is being rolled out.", type: string}
                     zones:
                       description: "Web pods by zone, if `zones` is set."
                       type: array
@@ -243,6 +246,7 @@ spec:
                           role: {description: "Role of the member.", type: string, enum: [Primary, SynchronousStandby, Standby, StandbyLeader]}
                           state: {description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby.", type: string, maxLength: 64}
                           zone: {description: "Zone of the member, if pods have a zone label.", type: string, maxLength: 63}
+                          bundleVersion: {description: "Version of the image scalableapp-patroni that it runs. Absent before 0.3.0.", type: string, maxLength: 64}
                           login: {description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted.", type: string, maxLength: 64}
                           timeline: {<<: *count, description: "PostgreSQL timeline of the member."}
                           lagMiB: {<<: *count, description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."}

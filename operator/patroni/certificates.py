@@ -17,18 +17,20 @@ CA = os.path.join(paths.MOUNTS, "ca", "ca.crt")
 # Each file has a key and its certificate, so that both change in one step.
 OWN = os.path.join(paths.WORK, "own.pem")
 FOR_CLIENTS = os.path.join(paths.WORK, "server.pem")
+FROM_SIDECAR = os.path.join(paths.WORK, "signed.pem")
 
 logger = logging.getLogger(__name__)
 
 
-def issue(names: list[str], now: float, mount: str = "ca") -> str:
+def issue(names: list[str], now: float, mount: str = "ca", is_client: bool = True) -> str:
+    """A client's certificate opens pgBackRest's servers, and so the database's files and the backups on a PVC."""
     authority = os.path.join(paths.MOUNTS, mount, "ca")
     result = subprocess.run(
         [os.path.join(paths.BIN, "openssl"), "req", "-config", os.devnull, "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
          "-noenc", "-keyout", "/dev/stdout", "-subj", "/CN=" + COMMON_NAME, "-CA", authority + ".crt", "-CAkey", authority + ".key",
          "-not_before", time.strftime("%Y%m%d%H%M%SZ", time.gmtime(now - CLOCK_SKEW_SECONDS)), "-days", str(VALID_DAYS),
          "-addext", "subjectAltName=" + ",".join("DNS:" + name for name in names),
-         "-addext", "keyUsage=critical,digitalSignature", "-addext", "extendedKeyUsage=serverAuth,clientAuth"],
+         "-addext", "keyUsage=critical,digitalSignature", "-addext", "extendedKeyUsage=serverAuth" + ",clientAuth" * is_client],
         env={"OPENSSL_CONF": os.devnull}, capture_output=True, text=True, check=False)
     if result.returncode != 0:
         raise OSError(f"cannot sign a certificate with {authority}.crt and its key")
@@ -45,25 +47,42 @@ def loads(pem: str) -> bool:
     return True
 
 
-class Certificates:
-    def __init__(self, names: list[str]) -> None:
-        self.names = names
-        self.users_is_invalid = False
-        self._own = ""
+class Signer:
+    def __init__(self, names: list[str], is_client: bool = True) -> None:
+        self._names, self._is_client = names, is_client
+        self._pem = ""
         self._issued_at = 0.0
         self._issued_by: str | None = None
+
+    def current(self, now: float) -> str:
+        authority = paths.secret("ca", "ca.crt")
+        if not self._pem or authority != self._issued_by or now - self._issued_at >= RENEW_AFTER_SECONDS:
+            self._pem, self._issued_at, self._issued_by = issue(self._names, now, is_client=self._is_client), now, authority
+        return self._pem
+
+
+def from_sidecar() -> str:
+    """In a container without the CA's key. It waits for the first certificate, because both containers start together."""
+    while not os.path.exists(FROM_SIDECAR):
+        time.sleep(0.1)
+    with open(FROM_SIDECAR, encoding="ascii") as file:
+        return file.read()
+
+
+class Certificates:
+    def __init__(self, names: list[str], has_sidecar: bool = False) -> None:
+        self.users_is_invalid = False
+        self._signer = None if has_sidecar else Signer(names)
         self._users_checked: str | None = None
         self._users_valid: str | None = None
 
     def refresh(self, now: float) -> bool:
         """True if a file has changed, which the servers have to reload."""
-        authority = paths.secret("ca", "ca.crt")
-        if not self._own or authority != self._issued_by or now - self._issued_at >= RENEW_AFTER_SECONDS:
-            self._own, self._issued_at, self._issued_by = issue(self.names, now), now, authority
+        own = self._signer.current(now) if self._signer else from_sidecar()
         if os.path.isdir(os.path.join(paths.MOUNTS, "tls")):
             self._check_users(f"{paths.secret('tls', 'tls.key')}\n{paths.secret('tls', 'tls.crt')}\n")
-        changed = paths.write_private(os.path.basename(OWN), self._own)
-        return paths.write_private(os.path.basename(FOR_CLIENTS), self._users_valid or self._own) or changed
+        changed = paths.write_private(os.path.basename(OWN), own)
+        return paths.write_private(os.path.basename(FOR_CLIENTS), self._users_valid or own) or changed
 
     def _check_users(self, pem: str) -> None:
         if pem == self._users_checked:

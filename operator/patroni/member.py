@@ -15,6 +15,7 @@ import handover
 import missed_reload
 import paths
 import programs
+import release
 import time_zone
 
 # The operator blames the image for the exit code that shells give for a missing command.
@@ -130,7 +131,7 @@ def prepare(file):
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
     avoid_huge_pages(Bootstrap)
-    tags = {}
+    tags = {"bundle": release.VERSION}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
     ours = settings.get("scalableapp", {})
     if "restore" in ours:

@@ -85,11 +85,16 @@ class Backups(Lab):
 
     def rehearse(self, query: str) -> Any:
         pod = self.pod(f"rehearsal-{time.monotonic_ns()}")
+        pod.mount("restore-ca", self.authority)
+        pod.evaluate("from backup import restore\nrestore.sign_certificate()")
+        for name in ("ca", "restore-ca"):
+            shutil.rmtree(pod.path("mounts/" + name))
         code = pod.run(*pod.module("backup.rehearsal", {"repository": self.repository, "dataDirectory": pod.data, "query": query}))
         self.assertIn(code.returncode, (0, 1))
         self.assertTrue(os.path.exists(pod.path("last-words")), code.stderr)
         report = json.loads(pod.read("last-words"))
         self.assertEqual(code.returncode, int("error" in report))
+        self.assertFalse("result" in report and os.path.exists(pod.path("work/restore.pem")))
         return report.get("error") or report["result"]
 
     def archived(self, name: str) -> str:

@@ -1,4 +1,5 @@
 """A pod's certificates, and the settings that depend on the image."""
+import os
 import unittest
 
 from lab import Lab, Pod, sh
@@ -29,6 +30,18 @@ class Certificates(Lab):
         steps = pod.evaluate(REFRESHES, (0, {}), (29, {}), (31, {}))
         self.assertEqual([changed for changed, _, _ in steps], [True, False, True])
         sh("openssl", "verify", "-x509_strict", "-CAfile", pod.path("mounts/ca/ca.crt"), "-verify_hostname", "pg", input=steps[0][2])
+
+    def test_a_pooler_gets_one_from_its_sidecar_that_no_client_can_use(self) -> None:
+        pooler, sidecar = Pod(self, "pooler"), Pod(self, "signer")
+        os.remove(pooler.path("mounts/ca/ca.key"))
+        sidecar.environment["SCALABLEAPP_WORK"] = pooler.path("work")
+        sidecar.start(self.python, "-I", "-m", "pooler.signer", "pooler")
+        pem = pooler.evaluate("import certificates\ncertificates.Certificates([], has_sidecar=True).refresh(0)\n"
+                              "result = open(certificates.FOR_CLIENTS).read()")
+        verify = ("openssl", "verify", "-CAfile", pooler.path("mounts/ca/ca.crt"), "-verify_hostname", "pooler", "-purpose")
+        sh(*verify, "sslserver", input=pem)
+        with self.assertRaisesRegex(AssertionError, "purpose"):
+            sh(*verify, "sslclient", input=pem)
 
     def test_a_broken_one_of_the_user_keeps_the_previous_one(self) -> None:
         pod = Pod(self, "pg")

@@ -11,6 +11,7 @@ import paths
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")
 STANZA = "app"
+PORT = 8432
 SPOOL = os.path.join(paths.WORK, "spool")
 SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token")
 CRYPTO_ERROR, FORMAT_ERROR = 95, 29

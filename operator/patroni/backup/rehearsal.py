@@ -8,10 +8,9 @@ from typing import Any
 
 import psycopg2
 
-import certificates
 import paths
 import programs
-from backup import pgbackrest, recovery
+from backup import pgbackrest, recovery, restore
 
 LONGEST_RESULT = 200
 
@@ -33,10 +32,11 @@ def first_value(query: str) -> str:
 def rehearse(settings: dict[str, Any]) -> dict[str, Any]:
     if missing := programs.find():
         raise recovery.failure("the image has no " + ", ".join(missing))
-    certificates.Certificates(["localhost"]).refresh(time.time())
-    configuration = pgbackrest.Configuration("rehearsal")
-    configuration.write({**pgbackrest.repository_options(settings["repository"]), "pg1-path": settings["dataDirectory"]})
+    repository, configuration = settings["repository"], pgbackrest.Configuration("rehearsal")
+    options = restore.pod_options(repository["host"]) if "host" in repository else pgbackrest.bucket_options(repository, "")
+    configuration.write({**options, "pg1-path": settings["dataDirectory"]})
     with recovery.recovered(configuration, settings["dataDirectory"], None) as restored:
+        restore.remove_certificate()
         return {**restored, "result": first_value(settings["query"])}
 
 

@@ -6,11 +6,13 @@ import time
 from typing import Any
 
 import http_api
+import network
 
 LONGEST_WAIT_FOR_START_SECONDS = 300
 
 
 def back_up(host: str, full: bool) -> Any:
+    network.await_server(host, http_api.PORT)
     request = http_api.call(host, "/backups", {"full": full})
     deadline = time.monotonic() + LONGEST_WAIT_FOR_START_SECONDS
     while True:

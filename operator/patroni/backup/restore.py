@@ -10,6 +10,7 @@ from typing import Any
 
 import certificates
 import data_directory
+import network
 import paths
 from backup import catalog, pgbackrest, recovery
 
@@ -42,12 +43,19 @@ def remove_certificate() -> None:
         os.remove(os.path.join(paths.WORK, IDENTITY))
 
 
-def pod_options(source: dict[str, Any]) -> pgbackrest.Options:
-    """The source's backup pod trusts only its own application's CA."""
-    if not os.path.exists(identity := os.path.join(paths.WORK, IDENTITY)):
+def pod_options(host: str) -> pgbackrest.Options:
+    """The backup pod trusts only its own application's CA."""
+    network.await_server(host, pgbackrest.PORT)
+    return pgbackrest.client_options("repo1", host, os.path.join(paths.WORK, IDENTITY), os.path.join(paths.WORK, AUTHORITY))
+
+
+def source_options(source: dict[str, Any]) -> pgbackrest.Options:
+    if "host" not in source:
+        return pgbackrest.bucket_options(source, PREFIX)
+    if not os.path.exists(os.path.join(paths.WORK, IDENTITY)):
         raise recovery.failure(f'the Secret "{source["caSecretName"]}" did not exist when this pod started: `from.application` must name '
-                               "a ScalableApp in this namespace that has `backup` without `s3`; if it does, delete this pod")
-    return pgbackrest.client_options("repo1", source["host"], identity, os.path.join(paths.WORK, AUTHORITY))
+                               "a ScalableApp in this namespace that has its backups on a PVC; if it does, delete this pod")
+    return pod_options(source["host"])
 
 
 def repository_below(configuration: pgbackrest.Configuration, path: str, own: str) -> str:
@@ -65,7 +73,7 @@ def repository_below(configuration: pgbackrest.Configuration, path: str, own: st
 
 def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
     configuration = pgbackrest.Configuration("restore")
-    options = {**(pgbackrest.bucket_options(source, PREFIX) if "s3" in source else pod_options(source)), "pg1-path": data}
+    options = {**source_options(source), "pg1-path": data}
     configuration.write(options)
     if "s3" in source:
         path = repository_below(configuration, source["s3"]["path"], source.get("ownUid", ""))

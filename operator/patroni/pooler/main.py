@@ -60,7 +60,7 @@ def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     with open(sys.argv[1], encoding="utf-8") as file:
         settings: dict[str, Any] = json.load(file)
-    own = certificates.Certificates(settings["tlsNames"])
+    own = certificates.Certificates(settings["tlsNames"], settings.get("hasSigner", False))
     own.refresh(time.time())
     pgbouncer.configure(settings, [], [])
     # Container runtimes set a soft limit of 1,024 open files, and each client needs one.

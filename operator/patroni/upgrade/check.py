@@ -8,6 +8,7 @@ from typing import Any
 import psycopg2
 
 import data_directory
+import network
 from backup import request
 from upgrade import convert, job, old_programs
 
@@ -16,6 +17,7 @@ USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has t
 
 def rehearse(settings: dict[str, Any], data: str) -> None:
     about = old_programs.activate()
+    network.await_server(settings["primary"], 5432)
     job.run(os.path.join(about["programs"], "pg_basebackup"), "--pgdata=" + data, "--checkpoint=fast", "--no-sync", "--no-password",
             "--host=" + settings["primary"], "--username=replicator",
             env={**os.environ, "PGPASSWORD": os.environ["REPLICATION_PASSWORD"], "PGOPTIONS": "-c wal_sender_timeout=5min"})

@@ -83,7 +83,11 @@ base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image
                                 const Observed& observed) {
     const auto& backup = *app.database->backup;
     auto secrets = bucketMounts(app);
-    secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
+    if (!bundleSignsApart(app, observed)) {
+        secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
+    } else if (!backup.s3) {
+        secrets.push_back({.name = "restore-ca", .secret = databaseCaName(app)});
+    }
     return bundlePod(app,
                      {.labels = labelsOf(app, kRehearsalRole),
                       .image = image,

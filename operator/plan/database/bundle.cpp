@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
 #include "plan/database/observed.h"
@@ -58,8 +59,24 @@ void mountSecrets(const std::vector<SecretMount>& mounts, Json& pod) {
         if (mount.optional) {
             secret["optional"] = true;
         }
+        if (!mount.onlyKey.empty()) {
+            secret["items"] = Json::array({{{"key", mount.onlyKey}, {"path", mount.onlyKey}}});
+        }
         addVolume({{"name", "secret-" + mount.name}, {"secret", std::move(secret)}},
                   "/etc/scalableapp/" + mount.name, true, pod);
+    }
+}
+
+void signInInitContainer(Json& pod) {
+    auto& mounts = pod["spec"]["containers"][0]["volumeMounts"];
+    const auto key = std::find_if(mounts.begin(), mounts.end(), [](const Json& one) {
+        return base::viewAt(one, "/name") == "secret-restore-ca";
+    });
+    if (key != mounts.end()) {
+        auto& ofInstaller = pod["spec"]["initContainers"][0]["volumeMounts"];
+        ofInstaller.push_back(*key);
+        ofInstaller.push_back({{"name", "tmp"}, {"mountPath", "/tmp"}});
+        mounts.erase(key);
     }
 }
 
@@ -87,6 +104,12 @@ std::string bundleImage(const ScalableApp& app, const Observed& observed) {
         }
     }
     return newestBundleImage(observed);
+}
+
+bool bundleSignsApart(const ScalableApp& app, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+    return members == nullptr || !hasDuties(*members) ||
+           !annotationOf(members->at("spec").at("template"), kBundleAnnotation).empty();
 }
 
 std::string memberImage(const ScalableApp& app, const Observed& observed) {
@@ -139,8 +162,9 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
         addVolume({{"name", "patroni"}, {"emptyDir", Json::object()}}, "/patroni", true, out);
     }
     mountSecrets(pod.secrets, out);
-    if (!pod.sidecar.is_null()) {
-        out["spec"]["containers"].push_back(pod.sidecar);
+    signInInitContainer(out);
+    for (const auto& sidecar : pod.sidecars) {
+        out["spec"]["containers"].push_back(sidecar);
     }
     return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.database->overrides),
                          pod.labels);

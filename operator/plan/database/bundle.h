@@ -29,10 +29,15 @@ struct SecretMount {
     std::string secret;
     // The program reports a missing Secret itself, with the field that names it.
     bool optional = false;
+    std::string onlyKey = {};  // empty: all keys
 };
 
 // Into the first container of the template.
 void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
+
+// Moves the mount "restore-ca", if there is one, into the init container. That signs a certificate,
+// which the pod's program deletes before any SQL of a user runs.
+void signInInitContainer(base::Json& pod);
 
 // The application's CA, and the user's certificate if there is one.
 std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);
@@ -47,6 +52,9 @@ std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::stri
 
 // The image that the members have, because both ends of pgBackRest must have the same version.
 std::string bundleImage(const api::ScalableApp& app, const Observed& observed);
+
+// Whether bundleImage() is of 0.3 or later, whose poolers and rehearsals need no CA key.
+bool bundleSignsApart(const api::ScalableApp& app, const Observed& observed);
 
 // The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
 std::string memberImage(const api::ScalableApp& app, const Observed& observed);
@@ -69,7 +77,7 @@ struct BundlePod {
     std::vector<SecretMount> secrets = {};
     base::Json containerFields = base::Json::object();
     base::Json podFields = base::Json::object();  // of its spec; `volumes` are added
-    base::Json sidecar = nullptr;
+    std::vector<base::Json> sidecars = {};
     api::Overrides overrides = {};
 };
 

@@ -82,7 +82,7 @@ Json initdbOptions(const std::string& locale) {
 Json dutiesOf(const Json& member) {
     Json out = Json::object();
     for (const char* name : {"tls", "archive", "objects", "restored", "usedMiB", "import", "major",
-                             "keptMajor", "shards", "shardLoad", "region", "overridden"}) {
+                             "keptMajor", "shards", "shardLoad", "region", "overridden", "bundle"}) {
         if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
             out[name] = *tag;
         }

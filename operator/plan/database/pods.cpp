@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/version.h"
 #include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/exporter.h"
@@ -170,21 +171,6 @@ Json ownSettings(const ScalableApp& app) {
         out["restore"]["source"]["ownUid"] = app.uid;
     }
     return out;
-}
-
-// The source's CA key can delete the source's backups, so PostgreSQL never sees it. The init
-// container signs a certificate, which the member removes before it accepts a client.
-void hideKeyOfSource(Json& pod) {
-    auto& mounts = pod["spec"]["containers"][0]["volumeMounts"];
-    const auto key = std::find_if(mounts.begin(), mounts.end(), [](const Json& one) {
-        return base::viewAt(one, "/name") == "secret-restore-ca";
-    });
-    if (key != mounts.end()) {
-        auto& ofInstaller = pod["spec"]["initContainers"][0]["volumeMounts"];
-        ofInstaller.push_back(*key);
-        ofInstaller.push_back(mount("tmp", "/tmp"));
-        mounts.erase(key);
-    }
 }
 
 // Volumes stay in the zones that they were made in, and so must the pods.
@@ -388,11 +374,12 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
         spec["containers"].push_back(exporterContainer(
             "postgres", newestBundleImage(observed), {.volume = "run", .path = kSocketDirectory}));
     }
-    Json annotations{{kPatroniConfigAnnotation, settingsFile(app, ran ? present : nullptr)}};
+    Json annotations{{kPatroniConfigAnnotation, settingsFile(app, ran ? present : nullptr)},
+                     {kBundleAnnotation, base::version()}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
     mountSecrets(secretMounts(app), pod);
-    hideKeyOfSource(pod);
+    signInInitContainer(pod);
     return withUsersOverrides(app, pod);
 }
 

@@ -220,6 +220,9 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
     if (&member == database.cluster.primary()) {
         out["login"] = member.login.empty() ? "NotChecked" : member.login.substr(0, kLongestState);
     }
+    if (auto bundle = lineAt(member.duties, "/bundle", kLongestState); !bundle.empty()) {
+        out["bundleVersion"] = bundle;
+    }
     if (member.timeline > 0) {
         out["timeline"] = member.timeline;
     }

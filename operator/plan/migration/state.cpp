@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/condition.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
@@ -164,6 +165,11 @@ TierState migrationState(const ScalableApp& app, const Observed& observed) {
         {"job", name}, {"retries", retriesSoFar(app)}, {"lastLogLines", keptLogLines(app)}};
     if (!tellOfShards(app, observed, out)) {
         tellOfRelease(app, observed, out);
+    }
+    const auto* before = api::findCondition(app.conditions, "Migrated");
+    if (out.serving && before != nullptr && before->status != api::kTrue) {
+        out.events.push_back(
+            {.reason = "Migrated", .action = "Release", .note = "migration: " + out.progress});
     }
     if (out.summary["retries"] == 0) {
         out.summary.erase("retries");

@@ -15,6 +15,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr int64_t kTransactionGraceSeconds = 30;
+constexpr const char* kKeyVolume = "ca-key";
 
 Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
     const auto& tls = app.database->tls;
@@ -41,19 +42,52 @@ Json containerFields() {
         {"lifecycle", {{"preStop", {{"sleep", {{"seconds", kProxyDrainSeconds}}}}}}}};
 }
 
+// The only container with the CA's key (operator/patroni/pooler/signer.py).
+Json signerContainer(const ScalableApp& app, const std::string& image) {
+    Json command = Json::array({kBundlePython, "-I", "-m", "pooler.signer"});
+    for (const auto& name : tlsNamesOf(app, poolerName(app))) {
+        command.push_back(name);
+    }
+    return {{"name", "signer"},
+            {"image", image},
+            {"command", std::move(command)},
+            {"resources",
+             {{"requests", {{"cpu", "10m"}, {"memory", "16Mi"}}},
+              {"limits", {{"cpu", "500m"}, {"memory", "64Mi"}}}}},
+            {"securityContext", lockedContainer()},
+            {"volumeMounts",
+             Json::array({{{"name", "tmp"}, {"mountPath", "/tmp"}},
+                          {{"name", kKeyVolume},
+                           {"mountPath", "/etc/scalableapp/ca"},
+                           {"readOnly", true}}})}};
+}
+
 }  // namespace
 
 base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& pooler,
                                     const Observed& observed) {
     const Json selector = selectorFor(app, kPoolerTier);
-    const Json settings = settingsOf(app, pooler);
+    Json settings = settingsOf(app, pooler);
     auto secrets = certificateMounts(app);
     secrets.push_back({.name = "pooler", .secret = poolerName(app)});
     if (api::hasRegions(app.geo)) {
         secrets.push_back(regionsMount(app));
     }
-    const Json exporter = exporterContainer("pgbouncer", newestBundleImage(observed),
-                                            {.volume = "tmp", .path = "/tmp"});
+    Json podFields{
+        {"terminationGracePeriodSeconds", kProxyDrainSeconds + kTransactionGraceSeconds},
+        {"topologySpreadConstraints", spreadOver({kZoneDomain, kNodeDomain}, selector)}};
+    std::vector<Json> sidecars;
+    if (app.monitoring.exporters) {
+        sidecars.push_back(exporterContainer("pgbouncer", newestBundleImage(observed),
+                                             {.volume = "tmp", .path = "/tmp"}));
+    }
+    if (bundleSignsApart(app, observed)) {
+        settings["hasSigner"] = true;
+        secrets.front().onlyKey = "ca.crt";
+        sidecars.push_back(signerContainer(app, bundleImage(app, observed)));
+        podFields["volumes"].push_back(
+            {{"name", kKeyVolume}, {"secret", {{"secretName", databaseCaName(app)}}}});
+    }
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
                                .image = bundleImage(app, observed),
                                .container = "pgbouncer",
@@ -62,11 +96,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                .resources = proxyResources(pooler.resources),
                                .secrets = secrets,
                                .containerFields = containerFields(),
-                               .podFields = {{"terminationGracePeriodSeconds",
-                                              kProxyDrainSeconds + kTransactionGraceSeconds},
-                                             {"topologySpreadConstraints",
-                                              spreadOver({kZoneDomain, kNodeDomain}, selector)}},
-                               .sidecar = app.monitoring.exporters ? exporter : Json(),
+                               .podFields = std::move(podFields),
+                               .sidecars = std::move(sidecars),
                                .overrides = pooler.overrides});
     if (!pod) {
         return pod;

@@ -11,6 +11,7 @@
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
 #include "plan/status.h"
+#include "plan/web/releases.h"
 #include "plan/web/resize.h"
 
 namespace plan {
@@ -303,6 +304,17 @@ void putScaling(const ScalableApp& app, const Observed& observed, TierState& out
     }
 }
 
+// Empty while the zones' Deployments differ.
+std::string imageOfDeployments(const Observed& observed) {
+    std::set<std::string> images;
+    for (const auto* child : childrenOf(observed, kWebTier)) {
+        if (base::viewAt(*child, "/kind") == "Deployment") {
+            images.insert(base::textAt(*child, "/spec/template/spec/containers/0/image"));
+        }
+    }
+    return images.size() == 1 ? *images.begin() : "";
+}
+
 // --- for people
 
 // ", zones z1:2 z2:0 (drained)"
@@ -340,6 +352,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
                    {"ready", ready},
                    {"selector", selectorText(app)},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
+    reportRelease(app, imageOfDeployments(observed), out);
     putZones(app, web, out);
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);

@@ -45,7 +45,8 @@ spec:
 )yaml";
 
 constexpr const char* kSchema =
-    "create table buyers (id bigserial primary key); "
+    "create type standing as enum ('new'); "
+    "create table buyers (id bigserial primary key, standing standing); "
     "create table purchases (id bigserial primary key, buyer bigint not null references buyers)";
 
 class Sharding : public WithBucket<FaultTest> {
@@ -89,10 +90,13 @@ class Sharding : public WithBucket<FaultTest> {
         sql("--cluster=0", kSchema);
         apply(kCustomers);
         ASSERT_TRUE(moreAreAcknowledged());
+        const auto webPod = base::textAt(readyPods("shop").at(0), "/metadata/name");
         for (const char* verb : {"check", "split", "discard"}) {
             const auto done = plugin({"shards", verb, "shop", "-o", "json"});
             ASSERT_TRUE(done.ok() && base::parseJson(done.out).ok()) << done.out << done.err;
         }
+        EXPECT_TRUE(eventually(90s, "the web pod is replaced, because the enum has new type IDs",
+                               [&] { return !exists("pod", webPod); }));
         ASSERT_TRUE(placedAs("Placed"));
     }
 

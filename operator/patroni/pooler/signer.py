@@ -1,0 +1,21 @@
+"""python3 -m pooler.signer NAME...: the sidecar that signs and renews a pooler's certificate. PgBouncer faces the application's
+network, so it gets neither the CA's key nor a certificate that is valid for a client."""
+import os
+import sys
+import time
+
+import certificates
+import paths
+
+CHECK_EVERY_SECONDS = 10
+
+
+def main() -> None:
+    signer = certificates.Signer(sys.argv[1:], is_client=False)
+    while True:
+        paths.write_private(os.path.basename(certificates.FROM_SIDECAR), signer.current(time.time()))
+        time.sleep(CHECK_EVERY_SECONDS)
+
+
+if __name__ == "__main__":
+    main()
