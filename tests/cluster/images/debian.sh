@@ -12,13 +12,13 @@ own_apt() {
         -o APT::Sandbox::User=root -o Acquire::Languages=none -o APT::Install-Recommends=0 "$@"
 }
 
-# add_suite SUITE [FURTHER_SUITE...]
+# add_suite SUITE [FURTHER_SUITE...]: MIRROR may be a snapshot, whose lists have expired.
 add_suite() {
     local suite=$1 name
     mkdir -p "$DEBS/$suite"/{etc/apt/{apt.conf.d,preferences.d},var/lib/apt/lists/partial,var/cache/apt/archives/partial}
     touch "$DEBS/$suite/status"
     for name; do
-        echo "deb [signed-by=$KEYS] $MIRROR $name main"
+        echo "deb [signed-by=$KEYS check-valid-until=no] $MIRROR $name main"
     done >"$DEBS/$suite/etc/apt/sources.list"
     own_apt apt-get "$suite" update
 }

@@ -107,10 +107,11 @@ help_component() {
 
 help_network_policies() {
     cat <<-TEXT
-	cluster network-policies on|off
+	cluster network-policies on|late|off
 
 	From "on" to "off" every node lets through what the NetworkPolicies of the cluster allow, in both directions.
 	It is off after "up". As with Calico, a connection that is open when a policy forbids it goes on.
+	With "late", as on k3s, the connections of a new pod are refused for its first 5 s.
 
 	  cluster network-policies on
 	  nsenter --net=\$(cluster netns kn1) nft list table ip network-policies      what it comes to on a node

@@ -8,11 +8,12 @@ nodes_that_are_on() {
     for node in $(all_nodes); do ! node_is_on "$node" || echo "$node"; done
 }
 
-# Nodes that are off now begin with it at power-on.
+# enforce_policies DELAY: after which a new pod is admitted. Nodes that are off now begin with it at power-on.
 enforce_policies() {
     local nodes
     kubectl apply -f "$HERE/manifests/network-policies.yaml" >/dev/null
-    touch "$STATE/network-policies"
+    ! policies_enforced || [ "$(cat "$STATE/network-policies")" = "$1" ] || ignore_policies
+    echo "$1" >"$STATE/network-policies"
     nodes=$(nodes_that_are_on)
     # shellcheck disable=SC2086
     in_parallel guard $nodes

@@ -115,7 +115,7 @@ node_daemon() {
         kube-proxy) start_in_node "$node" kube-proxy "$bin/kube-proxy" --config=/etc/kubernetes/proxy.yaml --v=1 ;;
         network-policies)
             start_in_node "$node" network-policies "$bin/network-policies" \
-                --kubeconfig=/etc/kubernetes/network-policies.conf --node="$node"
+                --kubeconfig=/etc/kubernetes/network-policies.conf --node="$node" --delay="$(cat "$STATE/network-policies")"
             ;;
     esac
 }

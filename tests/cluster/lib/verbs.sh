@@ -271,10 +271,14 @@ known_components() {
 known_component() { known_components | tr ' ' '\n' | grep -qxF -- "$1"; }
 
 verb_network_policies() {
-    [ $# = 1 ] && [[ $1 == on || $1 == off ]] || misuse "network-policies: say on or off"
+    [ $# = 1 ] && [[ $1 =~ ^(on|late|off)$ ]] || misuse "network-policies: say on, late or off"
     need_up
     [ "$(profile)" != scale ] || die "network-policies: simulated nodes have no network"
-    if [ "$1" = on ]; then enforce_policies; else ignore_policies; fi
+    case $1 in
+        on) enforce_policies 0s ;;
+        late) enforce_policies 5s ;;
+        off) ignore_policies ;;
+    esac
 }
 
 verb_load_image() {

@@ -21,6 +21,7 @@ import (
 	networking "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
@@ -72,6 +73,28 @@ func look(node string, factory informers.SharedInformerFactory) (view, error) {
 	return out, err
 }
 
+// latecomers imitates kube-router, the engine of k3s, which admits a new pod as a client only after a while.
+type latecomers struct {
+	delay     time.Duration
+	firstSeen map[types.UID]time.Time
+}
+
+func (l *latecomers) among(pods []*v1.Pod) map[types.UID]bool {
+	out, seen := map[types.UID]bool{}, map[types.UID]time.Time{}
+	for _, pod := range pods {
+		since, known := l.firstSeen[pod.UID]
+		if !known && l.firstSeen != nil { // those from before the daemon's start are not new
+			since = time.Now()
+		}
+		seen[pod.UID] = since
+		if time.Since(since) < l.delay {
+			out[pod.UID] = true
+		}
+	}
+	l.firstSeen = seen
+	return out
+}
+
 func write(table string) error {
 	nft := exec.Command("nft", "-f", "-")
 	nft.Stdin = strings.NewReader(table)
@@ -81,7 +104,7 @@ func write(table string) error {
 	return nil
 }
 
-func run(ctx context.Context, kubeconfig, node string) error {
+func run(ctx context.Context, kubeconfig, node string, delay time.Duration) error {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return err
@@ -114,6 +137,7 @@ func run(ctx context.Context, kubeconfig, node string) error {
 	}
 	factory.Start(ctx.Done())
 	factory.WaitForCacheSync(ctx.Done())
+	late := latecomers{delay: delay}
 	for written := ""; ; time.Sleep(pause) {
 		select {
 		case <-ctx.Done():
@@ -124,6 +148,10 @@ func run(ctx context.Context, kubeconfig, node string) error {
 		if err != nil {
 			return err
 		}
+		if state.strangers = late.among(state.pods); len(state.strangers) > 0 {
+			note()
+		}
+		state.rejects = delay > 0
 		table := state.table()
 		if table == written {
 			continue
@@ -140,10 +168,11 @@ func run(ctx context.Context, kubeconfig, node string) error {
 func main() {
 	kubeconfig := flag.String("kubeconfig", "", "credentials")
 	node := flag.String("node", "", "the node whose pods are guarded")
+	delay := flag.Duration("delay", 0, "admit a new pod only after this time, and reject instead of dropping")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
-	if err := run(ctx, *kubeconfig, *node); err != nil {
+	if err := run(ctx, *kubeconfig, *node, *delay); err != nil {
 		log.Fatal(err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	networking "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
@@ -18,6 +19,8 @@ type view struct {
 	pods       []*v1.Pod
 	namespaces map[string]labels.Set
 	policies   []*networking.NetworkPolicy
+	strangers  map[types.UID]bool // pods that no selector of a peer finds yet
+	rejects    bool
 }
 
 // A direction says which end of a connection a chain looks at: the pod that a policy selects is the
@@ -54,7 +57,11 @@ func (v view) table() string {
 			}
 		}
 		if len(isolated) > 0 {
-			fmt.Fprintf(&out, "ip %s %s counter drop\n", d.own, set(isolated))
+			verdict := "drop"
+			if v.rejects {
+				verdict = "reject"
+			}
+			fmt.Fprintf(&out, "ip %s %s counter %s\n", d.own, set(isolated), verdict)
 		}
 		out.WriteString("}\n")
 	}
@@ -155,7 +162,7 @@ func (v view) find(namespace string, wanted networking.NetworkPolicyPeer) []*v1.
 		if wanted.NamespaceSelector != nil {
 			here = matches(wanted.NamespaceSelector, v.namespaces[pod.Namespace])
 		}
-		if here && (wanted.PodSelector == nil || matches(wanted.PodSelector, pod.Labels)) {
+		if here && !v.strangers[pod.UID] && (wanted.PodSelector == nil || matches(wanted.PodSelector, pod.Labels)) {
 			out = append(out, pod)
 		}
 	}
