@@ -78,6 +78,8 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
+            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience)"
+              message: "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: remove it, and let the cloud load balancer check `web.health.path`"
             - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
               message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
             - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !(has(self.database.sharding) || has(self.database.__import__) || has(self.database.restore) || has(self.database.upgradeTo))"
@@ -1326,6 +1328,8 @@ spec:
                   message: "`hosts` may not have `host` again, and needs one: remove it there, or set `host`"
                 - rule: "self.exposure in ['Ingress', 'Gateway'] || !has(self.tlsSecretName)"
                   message: "`tlsSecretName` may only be set when `exposure` is `Ingress` or `Gateway`"
+                - rule: "!has(self.service) || self.service.type != 'NodePort' || self.exposure in ['Ingress', 'Gateway']"
+                  message: "`service.type` may only be `NodePort` when `exposure` is `Ingress` or `Gateway`"
                 properties:
                   image:
                     description: "Container image with HAProxy 2.6 or later and a shell. It must run as a non-root user, on a port above 1023. Default: `haproxy:3.4.3`."
@@ -1556,6 +1560,60 @@ spec:
                           maxLength: 4096
                     x-kubernetes-list-map-keys:
                     - name
+                  service:
+                    description: The public Service.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      type:
+                        description: "Its type behind an Ingress or Gateway. Some controllers need `NodePort`."
+                        type: string
+                        enum:
+                        - ClusterIP
+                        - NodePort
+                        default: ClusterIP
+                      annotations:
+                        description: Its annotations.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/')"
+                                message: "annotations of `scalableapp.dev/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                  healthPath:
+                    description: Path that HAProxy pods and edges answer with 200 on their serving port, for the health check of a cloud load balancer. Their readiness probes use it too. Requests for it do not reach the application.
+                    type: string
+                    minLength: 2
+                    maxLength: 128
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$')"
+                      message: "`healthPath` must be a path of letters, digits, '-', '_' and '.', such as /lb-health"
+                  drainSeconds:
+                    description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds. A cloud load balancer has to drop the pod in that time.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 300
+                    default: 10
               resilience:
                 description: How the HAProxy pods handle slow, failing or overloaded web pods.
                 type: object
@@ -2281,7 +2339,7 @@ spec:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "Container image with the binaries of PostgreSQL 14 or later. Another major version needs `upgradeTo`. Another operating system can sort text differently. Default: `postgres:17.11`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. Another major version needs `upgradeTo`, and another operating system may need `collationChange`. Default: `postgres:17.11`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -2459,6 +2517,70 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.matches('^[A-Za-z][-._@A-Za-z0-9]*$')"
                       message: "`locale` must be the name of a locale, such as en_US.utf8 or de-DE"
+                  collationChange:
+                    description: "What a member does if its image sorts text differently from the one that built the indexes. `Refuse`: it does not start. `Reindex`: the new primary rebuilds them. A change replaces the members."
+                    type: string
+                    enum:
+                    - Refuse
+                    - Reindex
+                    default: Refuse
+                  serviceAccount:
+                    description: Metadata of the ServiceAccounts of the members and the backup pods, for a cloud identity.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      annotations:
+                        description: "Annotations, such as `eks.amazonaws.com/role-arn`. A change replaces the pods one at a time."
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/')"
+                                message: "annotations of `scalableapp.dev/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      labels:
+                        description: "Labels. Same fields as `spec.web.overrides.labels`."
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
                   extensions:
                     description: "Extensions to create in the application's database, including those that need a superuser or preloading. The image must have them. Removing one drops nothing."
                     type: array
@@ -2734,12 +2856,14 @@ spec:
                             pattern: "^(\\s*\\{|$)"
                             x-kubernetes-preserve-unknown-fields: true
                   backup:
-                    description: "Continuous WAL archiving and scheduled backups, for point-in-time recovery. `{}` stores them on a PVC in the cluster."
+                    description: "Continuous WAL archiving and scheduled backups, for point-in-time recovery. They go to `s3`, `gcs` or `azure`; `{}` stores them on a PVC in the cluster."
                     type: object
                     minProperties: 0
                     x-kubernetes-validations:
-                    - rule: "!has(self.s3) || has(self.encryptionSecretName)"
-                      message: "`s3` needs `encryptionSecretName`: create a Secret with the key `passphrase`, and keep a copy outside the cluster, because no backup can be restored without it"
+                    - rule: "!(has(self.s3) && has(self.gcs)) && !(has(self.azure) && (has(self.s3) || has(self.gcs)))"
+                      message: "set only one of `s3`, `gcs` and `azure`"
+                    - rule: "!(has(self.s3) || has(self.gcs) || has(self.azure)) || has(self.encryptionSecretName)"
+                      message: "a bucket needs `encryptionSecretName`: create a Secret with the key `passphrase`, and keep a copy outside the cluster, because no backup can be restored without it"
                     properties:
                       schedule:
                         description: Cron expression for backups. One backup a week is full, and the others are incremental.
@@ -2770,13 +2894,62 @@ spec:
                         - KeepServing
                         default: KeepWAL
                       s3:
-                        description: Stores the backups in a bucket instead of on a PVC.
+                        description: A bucket of Amazon S3 or a compatible store.
                         type: object
                         required:
                         - bucket
                         properties:
                           endpoint:
                             description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                              message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                            - rule: "!self.contains('storage.googleapis.com')"
+                              message: "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`"
+                          bucket:
+                            description: Name of the bucket, which must exist.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-._a-z0-9]+$')"
+                              message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
+                          region:
+                            description: Region of the bucket.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            default: us-east-1
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-_A-Za-z0-9]+$')"
+                              message: "`region` must be the name of a region, such as eu-central-1"
+                          secretName:
+                            description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                              message: "`secretName` must be the name of a Secret in this namespace"
+                          path:
+                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                              message: "`path` must be folder names separated by '/', with no '/' at either end"
+                      gcs:
+                        description: A bucket of Google Cloud Storage.
+                        type: object
+                        required:
+                        - bucket
+                        properties:
+                          endpoint:
+                            description: URL of a private endpoint. If unset, the public one.
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -2790,16 +2963,15 @@ spec:
                             maxLength: 63
                             x-kubernetes-validations:
                             - rule: "self.matches('^[-._a-z0-9]+$')"
-                              message: "`bucket` must be only the name of the bucket, in lower case and without s3://"
-                          region:
-                            description: Region of the bucket.
+                              message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
+                          secretName:
+                            description: "Secret with a service account's key file in `key.json`. If unset, the pods use Workload Identity."
                             type: string
                             minLength: 1
-                            maxLength: 63
-                            default: us-east-1
+                            maxLength: 253
                             x-kubernetes-validations:
-                            - rule: "self.matches('^[-_A-Za-z0-9]+$')"
-                              message: "`region` must be the name of a region, such as eu-central-1"
+                            - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                              message: "`secretName` must be the name of a Secret in this namespace"
                           path:
                             description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
                             type: string
@@ -2808,16 +2980,56 @@ spec:
                             x-kubernetes-validations:
                             - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
                               message: "`path` must be folder names separated by '/', with no '/' at either end"
+                      azure:
+                        description: A container of Azure Blob Storage.
+                        type: object
+                        required:
+                        - account
+                        - container
+                        - secretName
+                        properties:
+                          endpoint:
+                            description: "The Blob service of another Azure cloud, without the account's name, such as `blob.core.usgovcloudapi.net`."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                              message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                          account:
+                            description: Name of the storage account.
+                            type: string
+                            minLength: 1
+                            maxLength: 24
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]+$')"
+                              message: "`account` must be only the name of the storage account, in lower case"
+                          container:
+                            description: Name of the container, which must exist.
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-a-z0-9]+$')"
+                              message: "`container` must be only the name of the container, in lower case"
                           secretName:
-                            description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                            description: "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`."
                             type: string
                             minLength: 1
                             maxLength: 253
                             x-kubernetes-validations:
                             - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                               message: "`secretName` must be the name of a Secret in this namespace"
+                          path:
+                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                              message: "`path` must be folder names separated by '/', with no '/' at either end"
                       encryptionSecretName:
-                        description: "Secret with the passphrase that encrypts the backups, in the key `passphrase`. Required with `s3`. The passphrase cannot be changed."
+                        description: "Secret with the passphrase that encrypts the backups, in the key `passphrase`. Required with a bucket. The passphrase cannot be changed."
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -2825,7 +3037,7 @@ spec:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`encryptionSecretName` must be the name of a Secret in this namespace"
                       storage:
-                        description: "The PVC for the backups, if `s3` is not set."
+                        description: The PVC for the backups, if they have no bucket.
                         type: object
                         minProperties: 0
                         properties:
@@ -3039,10 +3251,10 @@ spec:
                         type: object
                         minProperties: 0
                         x-kubernetes-validations:
-                        - rule: "has(self.application) != has(self.s3)"
-                          message: "`from` needs either `application` or `s3`"
-                        - rule: has(self.s3) == has(self.encryptionSecretName)
-                          message: "`encryptionSecretName` must be set with `s3`, and only then: it names the Secret with the passphrase of the backups"
+                        - rule: "[has(self.application), has(self.s3), has(self.gcs), has(self.azure)].exists_one(isSet, isSet)"
+                          message: "`from` needs either `application` or `s3`, `gcs` or `azure`"
+                        - rule: "(has(self.s3) || has(self.gcs) || has(self.azure)) == has(self.encryptionSecretName)"
+                          message: "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`, and only then: it names the Secret with the passphrase of the backups"
                         properties:
                           application:
                             description: A ScalableApp in this namespace that has its backups on a volume.
@@ -3053,11 +3265,11 @@ spec:
                             - rule: "self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
                               message: "`application` must be the name of a ScalableApp in this namespace"
                           s3:
-                            description: The bucket with the backups.
+                            description: A bucket of Amazon S3 or a compatible store.
                             type: object
                             required:
-                            - path
                             - bucket
+                            - path
                             properties:
                               endpoint:
                                 description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
@@ -3074,7 +3286,7 @@ spec:
                                 maxLength: 63
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[-._a-z0-9]+$')"
-                                  message: "`bucket` must be only the name of the bucket, in lower case and without s3://"
+                                  message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
                               region:
                                 description: Region of the bucket.
                                 type: string
@@ -3084,14 +3296,6 @@ spec:
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[-_A-Za-z0-9]+$')"
                                   message: "`region` must be the name of a region, such as eu-central-1"
-                              path:
-                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
-                                type: string
-                                minLength: 1
-                                maxLength: 256
-                                x-kubernetes-validations:
-                                - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
-                                  message: "`path` must be folder names separated by '/', with no '/' at either end"
                               secretName:
                                 description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
                                 type: string
@@ -3100,8 +3304,104 @@ spec:
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                                   message: "`secretName` must be the name of a Secret in this namespace"
+                              path:
+                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                type: string
+                                minLength: 1
+                                maxLength: 256
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                                  message: "`path` must be folder names separated by '/', with no '/' at either end"
+                          gcs:
+                            description: A bucket of Google Cloud Storage.
+                            type: object
+                            required:
+                            - bucket
+                            - path
+                            properties:
+                              endpoint:
+                                description: URL of a private endpoint. If unset, the public one.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                                  message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                              bucket:
+                                description: Name of the bucket, which must exist.
+                                type: string
+                                minLength: 1
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-._a-z0-9]+$')"
+                                  message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
+                              secretName:
+                                description: "Secret with a service account's key file in `key.json`. If unset, the pods use Workload Identity."
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                                  message: "`secretName` must be the name of a Secret in this namespace"
+                              path:
+                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                type: string
+                                minLength: 1
+                                maxLength: 256
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                                  message: "`path` must be folder names separated by '/', with no '/' at either end"
+                          azure:
+                            description: A container of Azure Blob Storage.
+                            type: object
+                            required:
+                            - account
+                            - container
+                            - secretName
+                            - path
+                            properties:
+                              endpoint:
+                                description: "The Blob service of another Azure cloud, without the account's name, such as `blob.core.usgovcloudapi.net`."
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$')"
+                                  message: "`endpoint` must be a host name or a URL without a path, such as https://s3.example.com"
+                              account:
+                                description: Name of the storage account.
+                                type: string
+                                minLength: 1
+                                maxLength: 24
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[a-z0-9]+$')"
+                                  message: "`account` must be only the name of the storage account, in lower case"
+                              container:
+                                description: Name of the container, which must exist.
+                                type: string
+                                minLength: 1
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-a-z0-9]+$')"
+                                  message: "`container` must be only the name of the container, in lower case"
+                              secretName:
+                                description: "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`."
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                                  message: "`secretName` must be the name of a Secret in this namespace"
+                              path:
+                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                type: string
+                                minLength: 1
+                                maxLength: 256
+                                x-kubernetes-validations:
+                                - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
+                                  message: "`path` must be folder names separated by '/', with no '/' at either end"
                           encryptionSecretName:
-                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with `s3`."
+                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -5533,6 +5833,24 @@ spec:
                     description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it. A change rolls out their pods."
                     type: boolean
                     default: false
+              imagePullSecrets:
+                description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes. A change replaces the pods."
+                type: array
+                minItems: 0
+                maxItems: 8
+                x-kubernetes-list-type: map
+                items:
+                  type: object
+                  required:
+                  - name
+                  properties:
+                    name:
+                      description: Name of the Secret.
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                x-kubernetes-list-map-keys:
+                - name
           status:
             description: Observed state, written by the operator.
             type: object
@@ -5659,6 +5977,18 @@ spec:
                     description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
+                  image:
+                    description: The last image that was rolled out completely.
+                    type: string
+                    maxLength: 512
+                  previousImage:
+                    description: The one before it.
+                    type: string
+                    maxLength: 512
+                  targetImage:
+                    description: The image that is being rolled out.
+                    type: string
+                    maxLength: 512
                   zones:
                     description: "Web pods by zone, if `zones` is set."
                     type: array
@@ -5939,6 +6269,10 @@ spec:
                           description: Zone of the member, if pods have a zone label.
                           type: string
                           maxLength: 63
+                        bundleVersion:
+                          description: Version of the image scalableapp-patroni that it runs. Absent before 0.3.0.
+                          type: string
+                          maxLength: 64
                         login:
                           description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted."
                           type: string
@@ -6014,9 +6348,21 @@ spec:
                     type: string
                     maxLength: 512
                   path:
-                    description: "The folder in the bucket, for `restore.from.s3.path`."
+                    description: "The folder in the bucket, for the `path` of `restore.from`."
                     type: string
                     maxLength: 512
+                  credentials:
+                    description: "What the pods log in to the bucket with: `AccessKey`, `WebIdentity`, `PodIdentity`, `NodeRole`, `KeyFile`, `WorkloadIdentity`, `AccountKey` or `SAS`."
+                    type: object
+                    properties:
+                      backupPod:
+                        description: For backups.
+                        type: string
+                        maxLength: 64
+                      primary:
+                        description: For the WAL archive.
+                        type: string
+                        maxLength: 64
                   pod:
                     description: The pod that takes the backups.
                     type: string
@@ -6463,6 +6809,9 @@ spec:
                                   zone:
                                     type: string
                                     maxLength: 63
+                                  bundleVersion:
+                                    type: string
+                                    maxLength: 64
                                   login:
                                     type: string
                                     maxLength: 64
@@ -6502,6 +6851,15 @@ spec:
                             path:
                               type: string
                               maxLength: 512
+                            credentials:
+                              type: object
+                              properties:
+                                backupPod:
+                                  type: string
+                                  maxLength: 64
+                                primary:
+                                  type: string
+                                  maxLength: 64
                             pod:
                               type: string
                               maxLength: 253

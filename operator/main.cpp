@@ -35,7 +35,21 @@ std::string checkPeers(const std::string& text) {
                       R"([{"namespaceSelector": {}}])";
 }
 
+void declare(CLI::App& app, plan::GatewaySettings& gateway) {
+    app.add_option("--gateway-http-port", gateway.httpPort,
+                   "port of a Gateway's HTTP listener; default: 80")
+        ->check(CLI::Range(1, 65535))
+        ->type_name("PORT");
+    app.add_option("--gateway-https-port", gateway.httpsPort,
+                   "port of a Gateway's HTTPS listener; default: 443")
+        ->check(CLI::Range(1, 65535))
+        ->type_name("PORT");
+    app.add_flag("--route-timeouts", gateway.routeTimeouts,
+                 "turn off an HTTPRoute's timeout where `resilience.timeoutSeconds` is set");
+}
+
 void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
+    declare(app, exposure.gateway);
     app.add_option("--ingress-class", exposure.ingressClass,
                    "class of the Ingresses that the operator creates; default: the cluster's")
         ->type_name("NAME");

@@ -107,8 +107,13 @@ std::string nothingHinders(const Effect&, const Scene&) {
     return "";
 }
 
-probes::PodRequest faultPod(const Effect& effect, const run::Run& run) {
+probes::PodRequest faultPod(const Effect& effect, const Scene& scene) {
+    const auto& run = scene.run;
     probes::PodRequest pod;
+    if (const auto& app = scene.seen.app) {
+        pod.imagePullSecrets = app->imagePullSecrets;
+        pod.tolerations = app->tolerations;
+    }
     pod.name = effect.name;
     pod.namespace_ = run.namespace_;
     pod.runName = run.name;
@@ -123,7 +128,7 @@ MaybeAction startLoad(const Effect& effect, const Scene& scene) {
     if (!scene.seen.step.uid.empty()) {
         return std::nullopt;
     }
-    auto pod = faultPod(effect, run);
+    auto pod = faultPod(effect, scene);
     pod.url = probes::urlOf(run.spec.app, run.namespace_, run.spec.load.path);
     pod.headers = probes::headersOf(scene.seen.app.value_or(topology::App{}), run.spec.load);
     pod.ramp = run.spec.fault.ramp;
@@ -141,7 +146,7 @@ MaybeAction startBurst(const Effect& effect, const Scene& scene) {
     if (queue == scene.seen.app->queues.end()) {
         return std::nullopt;
     }
-    auto pod = faultPod(effect, scene.run);
+    auto pod = faultPod(effect, scene);
     pod.ledger = probes::Ledger{.app = spec.app, .burst = spec.fault.burst};
     pod.ledger->burst->queue = queue->second.nameInBroker;
     return run::CreateProbe{std::move(pod)};

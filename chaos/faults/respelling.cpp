@@ -1,10 +1,12 @@
 #include "chaos/faults/respelling.h"
 
+#include "api/default_images.h"
+
 namespace chaos::faults {
 namespace {
 
-const std::string kDefaultDomain = "docker.io/";
-const std::string kDefaultFolder = "library/";
+const std::string kDefaultDomain = api::kDefaultImageDomain;
+const std::string kDefaultFolder = api::kDefaultImageFolder;
 
 // Whether the part before the first slash is a registry: as every client reads it.
 bool namesRegistry(const std::string& image) {

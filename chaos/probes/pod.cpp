@@ -203,6 +203,12 @@ base::Json probePod(const PodRequest& request) {
     if (auto affinity = affinityOf(request); !affinity.empty()) {
         spec["affinity"]["nodeAffinity"] = std::move(affinity);
     }
+    if (!request.imagePullSecrets.empty()) {
+        spec["imagePullSecrets"] = request.imagePullSecrets;
+    }
+    if (!request.tolerations.empty()) {
+        spec["tolerations"] = request.tolerations;
+    }
     spec["containers"] = base::Json::array({container(request)});
     return {{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", spec}};
 }

@@ -24,7 +24,7 @@
 #include <vector>
 
 #include "api/chaos.h"
-#include "base/json_fwd.h"
+#include "base/json.h"
 
 namespace chaos::probes {
 
@@ -70,6 +70,8 @@ struct PodRequest {
     std::set<std::string> avoidNodes{};
     std::set<std::string> avoidZones{};
     bool mustAvoid = false;  // rather not run at all than run there
+    std::vector<base::Json> imagePullSecrets{};
+    std::vector<base::Json> tolerations{};
 };
 
 inline constexpr const char* kRunLabel = "scalableapp.dev/chaos-run";

@@ -239,6 +239,8 @@ probes::PodRequest Turn::probeRequest() const {
     pod.runUid = run_.uid;
     pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
     pod.headers = probes::headersOf(*seen_.app, spec_.load);
+    pod.imagePullSecrets = seen_.app->imagePullSecrets;
+    pod.tolerations = seen_.app->tolerations;
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
     pod.cpuMillicores = spec_.load.cpuMillicores;
     const bool cutsOff = fault_->takesZone() && !fault_->kills();

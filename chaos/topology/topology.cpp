@@ -213,6 +213,14 @@ App parseApp(const base::Json& app) {
     }
     const auto* reconciling = api::findCondition(conditions, "Reconciling");
     out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
+    for (const char* list : {"/spec/imagePullSecrets", "/spec/web/overrides/imagePullSecrets"}) {
+        for (const auto& secret : base::arrayAt(app, list)) {
+            if (std::ranges::find(out.imagePullSecrets, secret) == out.imagePullSecrets.end()) {
+                out.imagePullSecrets.push_back(secret);
+            }
+        }
+    }
+    out.tolerations = base::arrayAt(app, "/spec/web/overrides/tolerations");
     readTiers(app, out);
     readAppQueues(app, out);
     return out;

@@ -109,6 +109,9 @@ struct App {
     std::string uid;
     int64_t generation = 0;
     bool optedIn = false;
+    // What its web pods need to be scheduled and to pull their image, as lists of a pod's spec.
+    std::vector<base::Json> imagePullSecrets;
+    std::vector<base::Json> tolerations;
     bool deleting = false;
     bool ready = false;
     bool reconciling = false;  // a change is being rolled out

@@ -598,6 +598,8 @@ spec:
           args:
             - --workers=4
             - --replicas=2
+            - --gateway-http-port=80
+            - --gateway-https-port=443
             - --patroni-image=scalableapp-patroni:0.3.0
             - --watch-node-leases
             - --watch-chaos-runs
@@ -688,6 +690,7 @@ spec:
         || variables.before.?loadBalancer.?hosts != object.spec.?loadBalancer.?hosts
         || variables.before.?loadBalancer.?tlsSecretName != object.spec.?loadBalancer.?tlsSecretName
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
+        || variables.before.?loadBalancer.?service != object.spec.?loadBalancer.?service
     - name: overrides
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,

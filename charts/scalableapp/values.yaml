@@ -40,6 +40,8 @@ exposure:              # settings for the Ingresses and Gateways of `loadBalance
   ingressClassName: "" # empty: the cluster's default class
   gatewayClassName: "" # empty: the cluster's only GatewayClass
   gateway: ""          # "namespace/name" of a Gateway shared by all applications; empty: one Gateway per application
+  gatewayPorts: {http: 80, https: 443}  # of the listeners of each application's Gateway; Traefik needs 8000 and 8443
+  routeTimeouts: false # true if the controller supports HTTPRoute timeouts: `resilience.timeoutSeconds` then replaces its own
   tlsSecretNames: []   # TLS Secrets that the operator may get, to report a missing Ingress certificate
 
 database:

@@ -8,28 +8,99 @@ namespace {
 
 constexpr int64_t kWeekSeconds = 604800;
 
-// The values end in a configuration file, one to a line.
-void readBucket(Fields& from, Bucket& out, std::string_view aboutPath) {
-    from.text("endpoint", out.endpoint, {1, 253},
-              "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, "
-              "Amazon S3 in `region`.");
+// These values end in a configuration file, one to a line.
+void readEndpoint(Fields& from, Bucket& out, std::string_view about) {
+    from.text("endpoint", out.endpoint, {1, 253}, about);
     requirePattern(from, "endpoint", out.endpoint, "^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$",
                    "must be a host name or a URL without a path, such as https://s3.example.com");
+}
+
+void readBucketName(Fields& from, Bucket& out) {
     from.requiredText("bucket", out.bucket, {1, 63}, "name the bucket",
                       "Name of the bucket, which must exist.");
     requirePattern(from, "bucket", out.bucket, "^[-._a-z0-9]+$",
-                   "must be only the name of the bucket, in lower case and without s3://");
+                   "must be only the name of the bucket, in lower case and without s3:// or gs://");
+}
+
+void readS3(Fields& from, Bucket& out) {
+    readEndpoint(from, out,
+                 "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If "
+                 "unset, Amazon S3 in `region`.");
+    readBucketName(from, out);
     from.text("region", out.region, {1, 63}, "Region of the bucket.");
     requirePattern(from, "region", out.region, "^[-_A-Za-z0-9]+$",
                    "must be the name of a region, such as eu-central-1");
-    from.text("path", out.path, {1, 256}, aboutPath);
-    requirePattern(from, "path", out.path,
-                   "^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$",
-                   "must be folder names separated by '/', with no '/' at either end");
     readSecretName(from, "secretName", out.secretName,
                    "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and "
                    "`ca.crt` if the store has a private CA. If unset, the pods use the cloud "
                    "identity of their ServiceAccount.");
+}
+
+void readGcs(Fields& from, Bucket& out) {
+    readEndpoint(from, out, "URL of a private endpoint. If unset, the public one.");
+    readBucketName(from, out);
+    readSecretName(from, "secretName", out.secretName,
+                   "Secret with a service account's key file in `key.json`. If unset, the pods use "
+                   "Workload Identity.");
+}
+
+void readAzure(Fields& from, Bucket& out) {
+    readEndpoint(from, out,
+                 "The Blob service of another Azure cloud, without the account's name, such as "
+                 "`blob.core.usgovcloudapi.net`.");
+    from.requiredText("account", out.account, {1, 24}, "name the storage account",
+                      "Name of the storage account.");
+    requirePattern(from, "account", out.account, "^[a-z0-9]+$",
+                   "must be only the name of the storage account, in lower case");
+    from.requiredText("container", out.bucket, {1, 63}, "name the container",
+                      "Name of the container, which must exist.");
+    requirePattern(from, "container", out.bucket, "^[-a-z0-9]+$",
+                   "must be only the name of the container, in lower case");
+    from.require("secretName", "name the Secret with the account's key or a SAS token");
+    readSecretName(from, "secretName", out.secretName,
+                   "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`.");
+}
+
+// pgBackRest takes the 404 with which Google answers the deletion of a missing object as an error.
+void refuseGoogleAsS3(Fields& from, const Bucket& bucket) {
+    from.rule(bucket.endpoint.find("storage.googleapis.com") == std::string::npos,
+              "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`",
+              {"!self.contains('storage.googleapis.com')", "endpoint"});
+}
+
+// Returns how many of `s3`, `gcs` and `azure` are set.
+int readBuckets(Fields& parent, std::optional<Bucket>& out, bool isSource) {
+    struct Kind {
+        Store store;
+        const char* about;
+        void (*read)(Fields&, Bucket&);
+    };
+    int count = 0;
+    for (const auto& kind :
+         {Kind{Store::S3, "A bucket of Amazon S3 or a compatible store.", readS3},
+          Kind{Store::Gcs, "A bucket of Google Cloud Storage.", readGcs},
+          Kind{Store::Azure, "A container of Azure Blob Storage.", readAzure}}) {
+        parent.object(fieldOf(kind.store), kind.about, [&](Fields& from) {
+            ++count;
+            auto& bucket = out.emplace();
+            bucket.store = kind.store;
+            kind.read(from, bucket);
+            if (isSource) {
+                from.require("path", "give NAMESPACE/NAME of the application that was backed up");
+            } else if (kind.store == Store::S3) {
+                refuseGoogleAsS3(from, bucket);
+            }
+            from.text("path", bucket.path, {1, 256},
+                      isSource ? "Folder of the backups: `status.backup.path` of the source. Its "
+                                 "last part, the UID, can be omitted if there is only one."
+                               : "Folder in the bucket. The backups are below it in "
+                                 "NAMESPACE/NAME/UID.");
+            requirePattern(from, "path", bucket.path,
+                           "^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$",
+                           "must be folder names separated by '/', with no '/' at either end");
+        });
+    }
+    return count;
 }
 
 void readRehearsal(Fields& backup, Rehearsal& out) {
@@ -56,32 +127,32 @@ void readSource(Fields& source, Restore& out) {
                 "A ScalableApp in this namespace that has its backups on a volume.");
     requirePattern(source, "application", out.application, "^[a-z]([-a-z0-9]*[a-z0-9])?$",
                    "must be the name of a ScalableApp in this namespace");
-    source.object("s3", "The bucket with the backups.", [&](Fields& from) {
-        from.require("path", "give NAMESPACE/NAME of the application that was backed up");
-        readBucket(from, out.s3.emplace(),
-                   "Folder of the backups: `status.backup.path` of the source. Its last part, the "
-                   "UID, can be omitted if there is only one.");
-    });
+    const int buckets = readBuckets(source, out.bucket, true);
     readSecretName(
         source, "encryptionSecretName", out.encryptionSecretName,
-        "Secret with the backups' passphrase in the key `passphrase`. Required with `s3`.");
-    source.rule(out.application.empty() == out.s3.has_value(),
-                "`from` needs either `application` or `s3`",
-                {"has(self.application) != has(self.s3)"});
+        "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket.");
+    source.rule(buckets + (out.application.empty() ? 0 : 1) == 1,
+                "`from` needs either `application` or `s3`, `gcs` or `azure`",
+                {"[has(self.application), has(self.s3), has(self.gcs), "
+                 "has(self.azure)].exists_one(isSet, isSet)"});
     source.rule(
-        out.s3.has_value() != out.encryptionSecretName.empty(),
-        "`encryptionSecretName` must be set with `s3`, and only then: it names the Secret with the "
-        "passphrase of the backups",
-        {"has(self.s3) == has(self.encryptionSecretName)"});
+        out.bucket.has_value() != out.encryptionSecretName.empty(),
+        "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`, and only then: it names "
+        "the Secret with the passphrase of the backups",
+        {"(has(self.s3) || has(self.gcs) || has(self.azure)) == has(self.encryptionSecretName)"});
 }
 
 }  // namespace
 
+const char* fieldOf(Store store) {
+    return store == Store::S3 ? "s3" : store == Store::Gcs ? "gcs" : "azure";
+}
+
 void readBackup(Fields& database, std::optional<Backup>& out) {
     database.object(
         "backup",
-        "Continuous WAL archiving and scheduled backups, for point-in-time recovery. `{}` stores "
-        "them on a PVC in the cluster.",
+        "Continuous WAL archiving and scheduled backups, for point-in-time recovery. They go to "
+        "`s3`, `gcs` or `azure`; `{}` stores them on a PVC in the cluster.",
         [&](Fields& from) {
             auto& backup = out.emplace();
             from.text("schedule", backup.schedule, {1, 200},
@@ -98,21 +169,22 @@ void readBackup(Fields& database, std::optional<Backup>& out) {
                        "What the primary does while it cannot archive. `KeepWAL` keeps all WAL, "
                        "until its volume is full and it stops. `KeepServing` discards the waiting "
                        "WAL before that, which leaves a gap until the next full backup.");
-            from.object(
-                "s3", "Stores the backups in a bucket instead of on a PVC.", [&](Fields& s3) {
-                    readBucket(
-                        s3, backup.s3.emplace(),
-                        "Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.");
-                });
+            const int buckets = readBuckets(from, backup.bucket, false);
+            from.rule(buckets <= 1,
+                      "only one of `s3`, `gcs` and `azure` may be set: remove the others",
+                      {"!(has(self.s3) && has(self.gcs)) && !(has(self.azure) && (has(self.s3) || "
+                       "has(self.gcs)))"});
             readSecretName(from, "encryptionSecretName", backup.encryptionSecretName,
                            "Secret with the passphrase that encrypts the backups, in the key "
-                           "`passphrase`. Required with `s3`. The passphrase cannot be changed.");
-            from.rule(!backup.s3 || !backup.encryptionSecretName.empty(),
-                      "`s3` needs `encryptionSecretName`: create a Secret with the key "
+                           "`passphrase`. Required with a bucket. The passphrase cannot be "
+                           "changed.");
+            from.rule(!backup.bucket || !backup.encryptionSecretName.empty(),
+                      "a bucket needs `encryptionSecretName`: create a Secret with the key "
                       "`passphrase`, and keep a copy outside the cluster, because no backup can be "
                       "restored without it",
-                      {"!has(self.s3) || has(self.encryptionSecretName)"});
-            readStorage(from, backup.storage, "The PVC for the backups, if `s3` is not set.");
+                      {"!(has(self.s3) || has(self.gcs) || has(self.azure)) || "
+                       "has(self.encryptionSecretName)"});
+            readStorage(from, backup.storage, "The PVC for the backups, if they have no bucket.");
             readRehearsal(from, backup.rehearsal);
             readResources(from, backup.resources,
                           "Resource requests and limits of the backup pod and of its Jobs.");

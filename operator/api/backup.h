@@ -15,10 +15,17 @@
 
 namespace api {
 
+enum class Store { S3, Gcs, Azure };
+
+// The name of its field: "s3", "gcs" or "azure".
+const char* fieldOf(Store store);
+
 struct Bucket {
-    std::string endpoint;  // empty: Amazon S3
-    std::string bucket;
-    std::string region = "us-east-1";
+    Store store = Store::S3;
+    std::string endpoint;              // empty: the provider's public one
+    std::string bucket;                // or Azure's container
+    std::string region = "us-east-1";  // of S3
+    std::string account;               // of Azure
     std::string path;
     std::string secretName;  // empty: the pod's own identity
     bool operator==(const Bucket&) const = default;
@@ -37,19 +44,19 @@ struct Backup {
     std::string timeZone;
     int64_t retentionDays = 14;
     bool keepsServing = false;  // `whenStalled`
-    std::optional<Bucket> s3;
+    std::optional<Bucket> bucket;
     std::string encryptionSecretName;  // empty: the operator creates one
-    Storage storage{.sizeGiB = 20};    // without `s3`
+    Storage storage{.sizeGiB = 20};    // without a bucket
     Rehearsal rehearsal;
     Resources resources;
     Overrides overrides;
     bool operator==(const Backup&) const = default;
 };
 
-// Either `application` or `s3` is set.
+// Either `application` or `bucket` is set.
 struct Restore {
     std::string application;
-    std::optional<Bucket> s3;
+    std::optional<Bucket> bucket;
     std::string encryptionSecretName;
     std::string targetTime;  // empty: the end of the archive
     bool operator==(const Restore&) const = default;

@@ -92,6 +92,18 @@ void readTls(Fields& database, std::optional<DatabaseTls>& out) {
         });
 }
 
+void readServiceAccount(Fields& database, ServiceAccountMetadata& out) {
+    database.object(
+        "serviceAccount",
+        "Metadata of the ServiceAccounts of the members and the backup pods, for a cloud identity.",
+        [&](Fields& from) {
+            readAnnotations(from, out.annotations,
+                            "Annotations, such as `eks.amazonaws.com/role-arn`. A change replaces "
+                            "the pods one at a time.");
+            readLabels(from, out.labels, "Labels.");
+        });
+}
+
 void readUpgrade(Fields& database, Database& out) {
     database.integer("upgradeTo", out.upgradeTo, 14, 99,
                      "Major version of `image`, as consent to a major upgrade, which stops the "
@@ -143,10 +155,10 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
             auto& database = out.emplace();
             std::string engine = "PostgreSQL";
             from.oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
-            from.text(
-                "image", database.image, {1, 512},
-                "Container image with the binaries of PostgreSQL 14 or later. Another major "
-                "version needs `upgradeTo`. Another operating system can sort text differently.");
+            from.text("image", database.image, {1, 512},
+                      "Container image with the binaries of PostgreSQL 14 or later. Another major "
+                      "version needs `upgradeTo`, and another operating system may need "
+                      "`collationChange`.");
             from.integer(
                 "replicas", database.replicas, 0, 4,
                 "Number of standbys in addition to the primary. One takes over when the primary "
@@ -177,6 +189,12 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
                       "later). Applies only when the database is created.");
             requirePattern(from, "locale", database.locale, "^[A-Za-z][-._@A-Za-z0-9]*$",
                            "must be the name of a locale, such as en_US.utf8 or de-DE");
+            from.oneOf("collationChange", database.reindexes,
+                       {{"Refuse", false}, {"Reindex", true}},
+                       "What a member does if its image sorts text differently from the one that "
+                       "built the indexes. `Refuse`: it does not start. `Reindex`: the new primary "
+                       "rebuilds them. A change replaces the members.");
+            readServiceAccount(from, database.serviceAccount);
             readDatabaseObjects(from, database.objects);
             readTls(from, database.tls);
             readPooler(from, database.pooler);

@@ -37,6 +37,13 @@ struct DatabaseTls {
     bool operator==(const DatabaseTls&) const = default;
 };
 
+// Of the ServiceAccounts of the members and the backup pods.
+struct ServiceAccountMetadata {
+    std::vector<NameValue> annotations;
+    std::vector<NameValue> labels;
+    bool operator==(const ServiceAccountMetadata&) const = default;
+};
+
 struct Database {
     std::string image = kPostgresImage;
     int64_t replicas = 2;  // standbys beside the primary
@@ -49,6 +56,8 @@ struct Database {
     std::vector<NameValue> parameters;  // those that people may set
     Overrides overrides;
     std::string locale = kDefaultLocale;
+    bool reindexes = false;  // `collationChange`
+    ServiceAccountMetadata serviceAccount;
     DatabaseObjects objects;
     std::optional<DatabaseTls> tls;
     std::optional<Pooler> pooler;

@@ -17,6 +17,10 @@ inline constexpr const char* kPostgresImage = "postgres:17.11";
 inline constexpr const char* kRedisImage = "redis:7.4.11";
 inline constexpr const char* kRabbitmqImage = "rabbitmq:4.3.5";
 
+// What Docker and containerd put in front of a short name.
+inline constexpr const char* kDefaultImageDomain = "docker.io/";
+inline constexpr const char* kDefaultImageFolder = "library/";
+
 // The defaults of versions before, which the API server has stored in applications: they are read as
 // those of today.
 inline constexpr const char* kFormerHaproxyImage = "haproxy:2";

@@ -218,9 +218,20 @@ void readAnnotations(Fields& from, std::vector<NameValue>& out, std::string_view
         {"!self.startsWith('scalableapp.dev/')", "annotations[].name"});
 }
 
+void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view about) {
+    readPairs(from, "labels", about, "label", 63, out);
+}
+
+void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about) {
+    from.list("imagePullSecrets", {.most = 8, .key = "name"}, about, [&](Fields& item) {
+        item.requiredText("name", out.emplace_back(), kReference, "name the Secret",
+                          "Name of the Secret.");
+    });
+}
+
 void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
     tier.object("overrides", about, [&](Fields& from) {
-        readPairs(from, "labels", "Additional labels of the pods.", "label", 63, out.labels);
+        readLabels(from, out.labels, "Additional labels of the pods.");
         readPairs(from, "annotations", "Additional annotations of the pods.", "annotation", 4096,
                   out.annotations);
         from.textMap("nodeSelector", out.nodeSelector, 32, 63,
@@ -228,11 +239,8 @@ void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
         readTolerations(from, out.tolerations);
         from.text("serviceAccountName", out.serviceAccountName, {0, 253},
                   "The ServiceAccount of the pods; its token is not mounted.");
-        from.list("imagePullSecrets", {.most = 8, .key = "name"},
-                  "Secrets with credentials for the image registry.", [&](Fields& item) {
-                      item.requiredText("name", out.imagePullSecrets.emplace_back(), kReference,
-                                        "name the Secret", "Name of the Secret.");
-                  });
+        readPullSecrets(from, out.imagePullSecrets,
+                        "Secrets with credentials for the image registry.");
         from.jsonObject(
             "podTemplatePatch", out.podTemplatePatch, 16384,
             "Strategic merge patch of the pod template, for settings that no field covers. An "

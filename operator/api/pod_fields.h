@@ -98,5 +98,7 @@ void readResources(Fields& tier, Resources& out, std::string_view about);
 void readOverrides(Fields& tier, Overrides& out, std::string_view about);
 // Of an object of the operator's own, beside the annotations that it writes itself.
 void readAnnotations(Fields& from, std::vector<NameValue>& out, std::string_view about);
+void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view about);
+void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about);
 
 }  // namespace api

@@ -158,6 +158,45 @@ bool saysHowBalancersAre(Fields& spec, const LoadBalancer& read) {
            (given != nullptr && (given->contains("resources") || given->contains("overrides")));
 }
 
+// Workers, tasks, the pooler and backups inherit their list unless they have one of their own.
+void addToEveryTier(const std::vector<std::string>& pullSecrets, ScalableApp& app) {
+    const auto add = [&](Overrides& overrides, bool inherits = false) {
+        auto& own = overrides.imagePullSecrets;
+        if (inherits && own.empty()) {
+            return;
+        }
+        for (const auto& name : pullSecrets) {
+            if (std::ranges::find(own, name) == own.end()) {
+                own.push_back(name);
+            }
+        }
+    };
+    const auto addIfSet = [&](auto& tier, bool inherits = false) {
+        if (tier) {
+            add(tier->overrides, inherits);
+        }
+    };
+    add(app.web.overrides);
+    add(app.loadBalancer.overrides);
+    addIfSet(app.cdn);
+    addIfSet(app.database);
+    addIfSet(app.cache);
+    addIfSet(app.queue);
+    if (app.database) {
+        addIfSet(app.database->pooler, true);
+        addIfSet(app.database->backup, true);
+    }
+    for (auto& worker : app.workers) {
+        add(worker.overrides, true);
+    }
+    for (auto& job : app.jobs) {
+        add(job.settings.overrides, true);
+    }
+    if (app.migration) {
+        add(app.migration->settings.overrides, true);
+    }
+}
+
 void readSpec(Fields& spec, ScalableApp& out) {
     spec.oneOf("management", out.management,
                {{"Manage", Management::Manage}, {"Observe", Management::Observe}},
@@ -194,6 +233,17 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
     readMonitoring(spec, out.monitoring);
+    std::vector<std::string> pullSecrets;
+    readPullSecrets(spec, pullSecrets,
+                    "Secrets with registry credentials for every pod of the application: its own, "
+                    "those of its servers, and chaos probes. A change replaces the pods.");
+    addToEveryTier(pullSecrets, out);
+    spec.rule(out.loadBalancer.healthPath.empty() || out.loadBalancer.algorithm || out.cdn ||
+                  spec.find("resilience") != nullptr,
+              "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: "
+              "remove it, and let the cloud load balancer check `web.health.path`",
+              {"!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || "
+               "has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience)"});
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     spec.rule(out.hasLoadBalancerTier() || !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "api/pattern.h"
+
 namespace api {
 namespace {
 
@@ -82,6 +84,28 @@ void readExposure(Fields& from, LoadBalancer& out) {
     from.rule(byName || out.tlsSecretName.empty(),
               "`tlsSecretName` may only be set when `exposure` is `Ingress` or `Gateway`",
               {"self.exposure in ['Ingress', 'Gateway'] || !has(self.tlsSecretName)"});
+}
+
+void readForCloudBalancers(Fields& from, LoadBalancer& out) {
+    from.object("service", "The public Service.", [&](Fields& service) {
+        service.oneOf("type", out.nodePort, {{"ClusterIP", false}, {"NodePort", true}},
+                      "Its type behind an Ingress or Gateway. Some controllers need `NodePort`.");
+        readAnnotations(service, out.serviceAnnotations, "Its annotations.");
+    });
+    from.rule(
+        !out.nodePort || out.exposure == Exposure::Ingress || out.exposure == Exposure::Gateway,
+        "`service.type` may only be `NodePort` when `exposure` is `Ingress` or `Gateway`",
+        {"!has(self.service) || self.service.type != 'NodePort' || self.exposure in ['Ingress', "
+         "'Gateway']"});
+    from.text("healthPath", out.healthPath, {2, 128},
+              "Path that HAProxy pods and edges answer with 200 on their serving port, for the "
+              "health check of a cloud load balancer. Their readiness probes use it too. Requests "
+              "for it do not reach the application.");
+    requirePattern(from, "healthPath", out.healthPath, "^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$",
+                   "must be a path of letters, digits, '-', '_' and '.', such as /lb-health");
+    from.integer("drainSeconds", out.drainSeconds, 1, 300,
+                 "How long an HAProxy pod or an edge keeps serving after it was told to stop, in "
+                 "seconds. A cloud load balancer has to drop the pod in that time.");
 }
 
 void readBreaker(Fields& from, CircuitBreaker& out) {
@@ -199,6 +223,7 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
                           "if that is larger.");
             readOverrides(from, out.overrides, "Additional settings for the HAProxy pods.");
             readExposure(from, out);
+            readForCloudBalancers(from, out);
         });
 }
 

@@ -49,6 +49,10 @@ struct LoadBalancer {
     std::vector<std::string> hosts;      // likewise; "*.shop.example" stands for any
     std::string tlsSecretName;           // likewise; empty: plain HTTP
     std::vector<NameValue> annotations;  // of the object by which requests come in
+    std::vector<NameValue> serviceAnnotations;
+    bool nodePort = false;      // `service.type`
+    std::string healthPath;     // that the outermost proxies answer themselves; empty: none
+    int64_t drainSeconds = 10;  // of HAProxy pods and edges
     bool operator==(const LoadBalancer&) const = default;
 };
 

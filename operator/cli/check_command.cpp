@@ -8,6 +8,9 @@
 #include "base/json.h"
 #include "chaos/kinds.h"
 #include "cli/checks.h"
+#include "cli/lookup.h"
+#include "cli/platform_checks.h"
+#include "cli/production_checks.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -130,6 +133,35 @@ void askForInstallation(Questions& ask) {
                         ask.allowed("rbac.authorization.k8s.io", "clusterroles")));
 }
 
+// These only add advice, so a list that is absent or may not be read is left out.
+void askForPlatform(kube::Client& client, Questions& ask) {
+    const auto list = [&](const char* group, const char* plural, const char* kind,
+                          std::vector<base::Json>& out) {
+        const auto found = client.list({group, "v1", plural, kind, false}, {}, {});
+        for (size_t i = 0; found && i < found->items.size(); ++i) {
+            out.push_back(found->items[i]->json());
+        }
+        return found.ok();
+    };
+    if (ask.error) {
+        return;
+    }
+    if (std::vector<base::Json> classes;
+        list("storage.k8s.io", "storageclasses", "StorageClass", classes)) {
+        ask.add(storageCheck(classes));
+    }
+    std::vector<base::Json> classes;
+    list("networking.k8s.io", "ingressclasses", "IngressClass", classes);
+    list("gateway.networking.k8s.io", "gatewayclasses", "GatewayClass", classes);
+    std::vector<base::Json> webhooks;
+    const char* admission = "admissionregistration.k8s.io";
+    list(admission, "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", webhooks);
+    list(admission, "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", webhooks);
+    for (const auto& checks : {controllerChecks(classes), webhookChecks(webhooks)}) {
+        ask.checks.insert(ask.checks.end(), checks.begin(), checks.end());
+    }
+}
+
 void askForCluster(Questions& ask) {
     ask.add(serverCheck(ask.raw("/version")));
     ask.add(nodesCheck(ask.list(chaos::kNodes, "")));
@@ -166,9 +198,27 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
     }
 }
 
+void printChecks(const Globals& globals, const std::vector<Check>& checks) {
+    std::cout << (globals.output == "text" ? text(checks) : render(json(checks), globals.output));
+}
+
+int checkApplication(const Globals& globals, const NamedApp& named) {
+    const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
+    if (!app) {
+        return complain(app.error().message, kFailed);
+    }
+    const auto checks = productionChecks(*app);
+    printChecks(globals, checks);
+    return allWell(checks) ? kOk : kFailed;
+}
+
 }  // namespace
 
 int checkCommand(const Globals& globals, const CheckFlags& flags) {
+    if (!flags.name.empty()) {
+        return withApp(globals, flags.name,
+                       [&](const NamedApp& named) { return checkApplication(globals, named); });
+    }
     auto session = connect(globals);
     if (!session) {
         return complain(session.error().message);
@@ -177,11 +227,11 @@ int checkCommand(const Globals& globals, const CheckFlags& flags) {
     askForCluster(ask);
     if (flags.pre) {
         askForInstallation(ask);
+        askForPlatform(*session->client, ask);
     } else {
         askForInstalled(ask, session->namespace_);
     }
-    std::cout << (globals.output == "text" ? text(ask.checks)
-                                           : render(json(ask.checks), globals.output));
+    printChecks(globals, ask.checks);
     if (ask.error) {
         return complain(ask.error->str(), kFailed);
     }

@@ -1,5 +1,7 @@
-// `kubectl scalableapp check [--pre]`: one line for each thing that has to be as it is needed.
+// `kubectl scalableapp check [--pre | NAME]`: one line for each thing that has to be as it is needed.
 #pragma once
+
+#include <string>
 
 #include "cli/command.h"
 
@@ -7,6 +9,7 @@ namespace cli {
 
 struct CheckFlags {
     bool pre = false;  // before an installation: only what it needs
+    std::string name;  // of an application to check for production; empty: the cluster
 };
 
 // Answers the exit code: 1 when something is bad, warnings aside.

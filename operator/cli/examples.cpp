@@ -108,6 +108,7 @@ const std::vector<Example>& examples() {
         {"export dns shop --target 203.0.113.7", "weighted records that lead here"},
         {"check --pre", "does this cluster meet the requirements?", true},
         {"check", "is the operator healthy?"},
+        {"check shop", "is the application fit for production?"},
         {"chaos run -f pod-kill.yaml", "inject a fault, and print the verdict", true},
         {"chaos run -f pod-kill.yaml --no-wait", "only begin; prints the run's name"},
         {"chaos suite shop", "test every tier, and print a scorecard"},

@@ -35,6 +35,14 @@ bool givesAddresses(const std::string& target) {
     return isAddress(target) || target.ends_with(".amazonaws.com");
 }
 
+// "true" makes an A and an AAAA alias, and Route 53 refuses one whose target has no such record.
+const char* aliasTo(const std::string& target) {
+    if (isAddress(target)) {
+        return recordTypeOf(target);
+    }
+    return givesAddresses(target) ? "true" : "false";
+}
+
 Json recordOf(const std::string& name, const std::string& target) {
     return {{"dnsName", name},
             {"recordType", recordTypeOf(target)},
@@ -138,13 +146,15 @@ void addContinents(Json& records, std::vector<std::string>& notes, const api::Ge
     if (geo.regions.front().name == geo.region) {
         records.push_back(
             recordInSet(host, any, "default",
-                        {{"aws/geolocation-country-code", "*"},
-                         {"alias", givesAddresses(names.target) ? "true" : "false"}}));
+                        {{"aws/geolocation-country-code", "*"}, {"alias", aliasTo(names.target)}}));
     }
     for (auto& note : applying(
              {{names.healthCheck.empty(),
                "failover: without a health check, visitors stay with this region when it is down: "
                "make one in Route 53 and give its ID with --health-check"},
+              {isAddress(names.target) && geo.regions.front().name == geo.region,
+               "alias: the default record needs ExternalDNS 0.22 or later; with an older one, give "
+               "a host name as --target"},
               {!isAddress(names.target),
                "regions: give both of them a host name as --target, or both an address: Route 53 "
                "takes no CNAME beside an address"}})) {

@@ -89,6 +89,11 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
             out.ingressClass = text("/spec/ingressClassName");
         } else if (kind == "Gateway") {
             out.gatewayClass = text("/spec/gatewayClassName");
+            for (const auto& listener : base::arrayAt(child, "/spec/listeners")) {
+                (base::viewAt(listener, "/protocol") == "HTTPS" ? out.gateway.httpsPort
+                                                                : out.gateway.httpPort) =
+                    base::intAt(listener, "/port").value_or(0);
+            }
         } else if (kind == "StatefulSet" && !patroniImageIn(child).empty()) {
             out.patroniImage = patroniImageIn(child);
         } else if (kind == "NetworkPolicy" && !plan::operatorNamespaceIn(child).empty()) {
@@ -97,6 +102,7 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
             out.sharedGateway =
                 text("/spec/parentRefs/0/namespace") + "/" + text("/spec/parentRefs/0/name");
         }
+        out.gateway.routeTimeouts |= base::at(child, "/spec/rules/0/timeouts") != nullptr;
     }
     return out;
 }
@@ -242,6 +248,7 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         seen.children = std::move(*found);
     }
     plan::useDefaultImages(manifest.app, manifest.object, plan::imagesSeen(before, seen.children));
+    plan::useFullImageNames(manifest.app, manifest.object, seen.children);
     reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
     auto environment = reader.look(manifest.app, before, {});

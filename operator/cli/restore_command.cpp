@@ -121,12 +121,13 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
 }
 
 Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup& backup) {
-    if (!backup.s3) {
+    if (!backup.bucket) {
         return {{"application", app.name}};
     }
-    Json bucket = object.at("spec").at("database").at("backup").at("s3");
-    bucket["path"] = plan::bucketPath(app, *backup.s3);
-    return {{"s3", std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
+    const char* store = api::fieldOf(backup.bucket->store);
+    Json bucket = object.at("spec").at("database").at("backup").at(store);
+    bucket["path"] = plan::bucketPath(app, *backup.bucket);
+    return {{store, std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
 }
 
 std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
@@ -204,8 +205,10 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     const auto& given = object.at("spec");
     Json spec{{"web", {{"image", app.web.image}, {"replicas", 0}}},
               {"database", given.at("database")}};
-    if (given.contains("zones")) {
-        spec["zones"] = given.at("zones");
+    for (const char* field : {"zones", "imagePullSecrets"}) {
+        if (given.contains(field)) {
+            spec[field] = given.at(field);
+        }
     }
     spec["database"].erase("import");
     spec["database"].erase("upgradeTo");

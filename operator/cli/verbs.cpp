@@ -235,7 +235,10 @@ void declareCheck(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<CheckFlags>(
         app, line, "check", "check the cluster's requirements and the operator's health",
         checkCommand);
-    command->add_flag("--pre", flags->pre, "only what an installation needs");
+    auto* pre = command->add_flag("--pre", flags->pre, "only what an installation needs");
+    command
+        ->add_option("name", flags->name, "a ScalableApp: check whether it is fit for production")
+        ->excludes(pre);
     addOutput(*command, line.globals);
 }
 

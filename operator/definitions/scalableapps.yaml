@@ -142,9 +142,9 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     selector: {description: "Label selector of the pods, for autoscalers and `kubectl get pods -l`.", type: string, maxLength: 1024}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
-                    image: {description: "The last image that was rolled out completely.", type: string}
-                    previousImage: {description: "The one before it.", type: string}
-                    targetImage: {description: "The image that is being rolled out.", type: string}
+                    image: {description: "The last image that was rolled out completely.", type: string, maxLength: 512}
+                    previousImage: {description: "The one before it.", type: string, maxLength: 512}
+                    targetImage: {description: "The image that is being rolled out.", type: string, maxLength: 512}
                     zones:
                       description: "Web pods by zone, if `zones` is set."
                       type: array
@@ -276,7 +276,13 @@ spec:
                   type: object
                   properties:
                     location: {description: "The bucket and folder, or the PVC.", type: string, maxLength: 512}
-                    path: {description: "The folder in the bucket, for `restore.from.s3.path`.", type: string, maxLength: 512}
+                    path: {description: "The folder in the bucket, for the `path` of `restore.from`.", type: string, maxLength: 512}
+                    credentials:
+                      description: "What the pods log in to the bucket with: `AccessKey`, `WebIdentity`, `PodIdentity`, `NodeRole`, `KeyFile`, `WorkloadIdentity`, `AccountKey` or `SAS`."
+                      type: object
+                      properties:
+                        backupPod: {description: "For backups.", type: string, maxLength: 64}
+                        primary: {description: "For the WAL archive.", type: string, maxLength: 64}
                     pod: {description: "The pod that takes the backups.", type: string, maxLength: 253}
                     running: {description: "True while a backup is being taken.", type: boolean}
                     count: {<<: *count, description: "Number of backups that can be restored."}

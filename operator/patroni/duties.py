@@ -16,6 +16,7 @@ import psycopg2
 from psycopg2 import errors
 
 import certificates
+import collation
 import declared_objects
 import login_check
 import logins
@@ -72,6 +73,7 @@ class Duties:
         self._serves_tls = serves_tls
         self._archiver = archiver.Archiver(data)
         self._logins = logins.Follower(login_check.BINDING)
+        self._collation = collation.Keeper(data)
         self._importer = importer.Importer()
         self._shard_member = shard_member.Member(data)
         self._shard_load = load.Load()
@@ -88,7 +90,7 @@ class Duties:
     def tags(self) -> dict[str, Any]:
         # Read here, so that a primary is never seen without it: the operator would take its data for other than restored.
         tags = {**self._tags, "restored": restore.record_in(self._data), "import": self._importer.tag(), **kept.tags(self._data),
-                "shards": self._coordinator and self._coordinator.tag, "shardLoad": self._shard_load.tag}
+                "shards": self._coordinator and self._coordinator.tag, "shardLoad": self._shard_load.tag, **self._collation.tags()}
         return {name: value for name, value in tags.items() if value}
 
     def renew_certificates(self, ha: Any, _: dict[str, Any]) -> None:
@@ -120,6 +122,12 @@ class Duties:
             result = declared_objects.ensure(wanted)
             self._tags["objects"] = {"id": wanted["id"], **result}
             self._next_objects = time.monotonic() + (OBJECTS_RETRY_SECONDS if result else OBJECTS_EVERY_SECONDS)
+
+    def keep_collation(self, ha: Any, _: dict[str, Any]) -> None:
+        if is_primary(ha):
+            self._collation.lead(time.monotonic())
+        elif ha.state_handler.state == "running" and not ha.is_leader() and ha.cluster.leader:
+            self._collation.follow_leader(ha.cluster.leader.member.tags.get("collation"))
 
     def follow_logins(self, ha: Any, _: dict[str, Any]) -> None:
         if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
@@ -181,7 +189,8 @@ class Duties:
             initialize(ha, patroni)
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
-                           (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,)):
+                           (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
+                           (self.keep_collation,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         ha_class.__init__ = initialize_and_start

@@ -52,19 +52,26 @@ def publish_tags(ha, volume, tags, checks, duties, region):
     ha.get_effective_tags = with_ours
 
 
-def avoid_huge_pages(bootstrap: Any) -> None:
-    """bootstrap: Patroni's class. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error.
-    initdb takes settings from version 16 on, and keeps them as the cluster's defaults."""
+def options_of_newer_versions(options: list[Any], usage: str) -> list[Any]:
+    """usage: initdb's help. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error. The builtin
+    locale sorts the same in every image."""
+    is_default = {"locale": "C.UTF-8"} in options and not any("locale-provider" in option for option in options)
+    return [*([{"set": "huge_pages=off"}] if "--set" in usage else []),
+            *([{"locale-provider": "builtin"}, {"builtin-locale": "C.UTF-8"}] if is_default and "--builtin-locale" in usage else [])]
+
+
+def complete_initdb(bootstrap: Any) -> None:
+    """bootstrap: Patroni's class."""
     initdb = bootstrap._initdb
 
-    def without_huge_pages(self: Any, options: list[Any]) -> Any:
-        takes_settings = "--set" in subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
-        if initdb(self, [*options, {"set": "huge_pages=off"}] if takes_settings else options):
+    def with_our_options(self: Any, options: list[Any]) -> Any:
+        usage = subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
+        if initdb(self, [*options, *options_of_newer_versions(options, usage)]):
             return True
         paths.report_at_exit("initdb failed: check that the image has the locale of `database.locale`; the pod's log has the cause")
         return False
 
-    bootstrap._initdb = without_huge_pages
+    bootstrap._initdb = with_our_options
 
 
 def own_certificates(names: list[str]) -> Any:
@@ -96,6 +103,7 @@ def join_regions(volume: str, data: str, checks: Any) -> Any:
 def prepare(file):
     # Not at the top: each start of PostgreSQL imports this file again.
     import agent
+    import collation
     import duties
     import image_support
     import logins
@@ -130,10 +138,12 @@ def prepare(file):
     handover.guard(Ha)
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
-    avoid_huge_pages(Bootstrap)
+    complete_initdb(Bootstrap)
     tags = {"bundle": release.VERSION}
     time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
     ours = settings.get("scalableapp", {})
+    if not ours.get("reindex"):
+        collation.guard(Postgresql, data)
     if "restore" in ours:
         restore.install(Bootstrap, ours["restore"], data)
     own = own_certificates(ours.get("tlsNames", ["localhost"]))

@@ -1,5 +1,6 @@
 #include "plan/default_images.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "base/json.h"
@@ -44,6 +45,17 @@ std::string defaultOf(const Server& server, const DefaultImages& images, bool pi
     return images.registry.empty() || hasRegistry(image) ? image : images.registry + "/" + image;
 }
 
+std::string fullNameOf(const Server& server) {
+    return std::string(api::kDefaultImageDomain) + api::kDefaultImageFolder + server.image;
+}
+
+bool hasContainerWith(const base::Json& child, std::string_view image) {
+    const auto& containers = base::arrayAt(child, "/spec/template/spec/containers");
+    return base::viewAt(child, "/kind") != "ReplicaSet" &&
+           std::any_of(containers.begin(), containers.end(),
+                       [&](const base::Json& one) { return base::viewAt(one, "/image") == image; });
+}
+
 }  // namespace
 
 void useDefaultImages(api::ScalableApp& app, const base::Json& object,
@@ -56,6 +68,25 @@ void useDefaultImages(api::ScalableApp& app, const base::Json& object,
     }
     if (app.cache) {
         app.cache->proxyImage = defaultOf(kHaproxy, images, false);
+    }
+}
+
+void useFullImageNames(api::ScalableApp& app, const base::Json& object,
+                       const std::vector<base::Json>& children) {
+    const auto qualify = [&](std::string& image, const Server& server, std::string_view tier) {
+        if (image == server.image && std::ranges::none_of(children, [&](const base::Json& child) {
+                return tierOf(child) == tier && hasContainerWith(child, image);
+            })) {
+            image = fullNameOf(server);
+        }
+    };
+    for (const auto& server : kServers) {
+        if (auto* image = imageOf(app, server.tier); image != nullptr && !isNamed(object, server)) {
+            qualify(*image, server, server.tier);
+        }
+    }
+    if (app.cache) {
+        qualify(app.cache->proxyImage, kHaproxy, "cache");
     }
 }
 
@@ -78,6 +109,9 @@ DefaultImages imagesSeen(const base::Json& object, const std::vector<base::Json>
             const auto image = base::textAt(containers.front(), "/image");
             const auto named = base::textAt(object, std::string("/spec/") + server.tier + "/image");
             const std::string end = std::string("/") + server.image;
+            if (image == fullNameOf(server)) {
+                continue;
+            }
             if (image.ends_with(end) && image != named) {
                 out.registry = image.substr(0, image.size() - end.size());
             } else if (!isNamed(object, server) && image != server.image) {

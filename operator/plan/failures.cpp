@@ -120,6 +120,9 @@ std::vector<Failure> withoutImage() {
         {Image, "InvalidImageName", "", "InvalidImageName", "", "correct `$TIER.image`", "", true},
         {Image, "ErrImageNeverPull", "", "ErrImageNeverPull", "",
          "load the image on the nodes, or let them pull it", kDescribe},
+        {Image, "ImageInspectError", "short name", "ImageInspectError",
+         "CRI-O refuses a name without a registry", "write the registry in `$TIER.image`",
+         kDescribe, true},
         {Image, "ImageInspectError", "", "ImageInspectError", "",
          "push the image again, or see the node's container runtime", kDescribe},
     };

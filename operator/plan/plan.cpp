@@ -13,6 +13,7 @@
 #include "plan/diff.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
+#include "plan/stateful/volumes.h"
 #include "plan/status.h"
 #include "plan/tier.h"
 #include "plan/unreachable.h"
@@ -166,6 +167,7 @@ class Planner {
     TierReport planTier(const Tier& tier) {
         TierReport report{.tier = &tier, .state = tier.state(app_, observed_)};
         allowForStart(report.state, observed_.now);
+        warnOfStuckResizes(tier.name, observed_, report.state);
         if (report.state.pollEvery) {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
         }

@@ -27,6 +27,13 @@ inline constexpr const char* kGatewayGroup = "gateway.networking.k8s.io";
 
 enum class Presence { Unknown, There, Missing };
 
+// What the cluster's Gateway controller expects.
+struct GatewaySettings {
+    int64_t httpPort = 80;
+    int64_t httpsPort = 443;
+    bool routeTimeouts = false;  // a controller without them refuses the whole route
+};
+
 // What is so outside of an app and decides about it: how the operator was set up, what the cluster
 // offers, and what the app refers to.
 struct Environment {
@@ -37,6 +44,7 @@ struct Environment {
     std::string sharedGateway = {};        // "namespace/name": routes go there, no Gateway is made
     std::string gatewayClass = {};         // of the Gateways that are made; empty: see below
     std::string gatewayClassProblem = {};  // why none could be chosen, and the remedy
+    GatewaySettings gateway = {};
     Presence tlsSecret = Presence::Unknown;
     // The resourceVersions of Secrets and ConfigMaps that its pods use, as far as they are known, by
     // kind and name: "ConfigMap/shop".

@@ -123,6 +123,12 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
         app.loadBalancer.exposure == api::Exposure::ClusterIP) {
         annotateWayIn(app, out);
     }
+    if (app.loadBalancer.nodePort) {
+        out["spec"]["type"] = "NodePort";
+    }
+    for (const auto& annotation : app.loadBalancer.serviceAnnotations) {
+        out["metadata"]["annotations"][annotation.name] = annotation.value;
+    }
     if (const auto* had = givenChild(app, observed, "Service")) {
         keepForClients(app, *had, out);
     }

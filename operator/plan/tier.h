@@ -125,8 +125,9 @@ struct Binding {
     // for all pods.
     std::string directSecret = {};
     std::vector<std::pair<std::string, std::string>> directEnvironment = {};
-    std::string caSecret = {};  // its `ca.crt` is added to the files; empty: none
-    bool mounted = true;        // false: only as environment
+    std::string caSecret = {};                // its `ca.crt` is added to the files; empty: none
+    std::vector<std::string> addresses = {};  // HOST:PORT of its servers that have a NetworkPolicy
+    bool mounted = true;                      // false: only as environment
 };
 
 // $NS, $APP, $PODS and $WEB (the labels of the pods of the tier and of the web tier) are filled in.

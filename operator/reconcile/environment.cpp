@@ -74,6 +74,7 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
     out.scrapers = settings_.scrapers;
     out.ingressClass = settings_.ingressClass;
     out.sharedGateway = settings_.sharedGateway;
+    out.gateway = settings_.gateway;
     if (plan::concernsGateway(app, object)) {
         auto facts = clusterFacts(stop);
         if (!facts) {

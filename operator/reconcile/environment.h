@@ -30,6 +30,7 @@ struct ExposureSettings {
     std::string ingressClass = {};   // empty: the cluster's default
     std::string gatewayClass = {};   // empty: the only one there is
     std::string sharedGateway = {};  // "namespace/name"; empty: each app has its own
+    plan::GatewaySettings gateway = {};
     int64_t operatorReplicas = 0;
     std::string operatorNamespace = {};
     std::string patroniImage = {};

@@ -163,6 +163,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     auto fingerprint = fingerprintOf(*object, family, runs);
     plan::Observed seen = observe(*object, *app, std::move(family),
                                   std::get<plan::Environment>(environment), context.stop);
+    plan::useFullImageNames(*app, before, seen.children);
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);

@@ -260,7 +260,7 @@ class InABucket(Backups):
     source = {"s3": {**bucket, "path": "ns/shop"}, "encryptionSecretName": "passphrase"}
 
     def start_store(self) -> None:
-        self.server = self.start(os.environ["S3_SERVER"], "--port", HOSTS["s3"] + ":9000", "--cert", self.store.path("tls.crt"), "--key",
+        self.server = self.start(os.environ["STORE_SERVER"], "--port", HOSTS["s3"] + ":9000", "--cert", self.store.path("tls.crt"), "--key",
                                  self.store.path("tls.key"), "--quiet", "posix", self.store.path("buckets"),
                                  env={"ROOT_ACCESS_KEY": "test-id", "ROOT_SECRET_KEY": "test-key"})
 

@@ -69,6 +69,15 @@ class Import(ImportLab):
             self.at_source("SELECT", user="postgres")
         self.assertEqual(self.leftovers(), "00")
 
+    def test_the_extensions_of_a_cloud_provider_stay_behind(self) -> None:
+        self.add_extension("google_vacuum_mgmt", "CREATE TABLE runs (id serial PRIMARY KEY); INSERT INTO runs DEFAULT VALUES;")
+        self.at_source("CREATE SCHEMA google_vacuum_mgmt", "CREATE EXTENSION google_vacuum_mgmt SCHEMA google_vacuum_mgmt", user="postgres")
+        os.remove(os.path.join(self.folder, "extensions-with-google_vacuum_mgmt", "google_vacuum_mgmt.control"))
+        self.until_following()
+        tag = self.follow("Cutover 1")
+        self.assertEqual((tag["step"], tag["problem"]), ("Done", ""))
+        self.assertEqual(self.target.sql("SELECT count(*) FROM pg_extension WHERE extname ~ 'google'", "TABLE log"), "0\n1")
+
     def test_a_cutover_that_cannot_finish_opens_the_source_again(self) -> None:
         self.until_following()
         self.follow("Cutover 1", how="killed")

@@ -15,7 +15,8 @@ from typing import Any
 USER = 65534
 POSTGRES = max(glob.glob("/usr/lib/postgresql/*/bin"))
 HOSTS = {"pg": "127.0.1.1", "pg-0.pg": "127.0.1.1", "backup": "127.0.1.2", "pooler": "127.0.1.3", "s3": "127.0.1.4",
-         "source": "127.0.1.5", "pg-s1": "127.0.1.6", "pg-s2": "127.0.1.7", "pooler-2": "127.0.1.8"}
+         "source": "127.0.1.5", "pg-s1": "127.0.1.6", "pg-s2": "127.0.1.7", "pooler-2": "127.0.1.8", "gcs": "127.0.1.9",
+         "shopdata.blob": "127.0.1.10"}
 
 
 def sh(*words: str, **options: Any) -> str:

@@ -319,4 +319,18 @@ TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {
     EXPECT_EQ(after(0, 6).reason, "Duplicates");
 }
 
+TEST(DatabaseRun, ItsPodsPullAndTolerateAsTheWebPodsDo) {
+    const auto parsed = topology::parseApp(*base::parseJson(R"({"spec": {
+        "imagePullSecrets": [{"name": "shared"}],
+        "web": {"overrides": {"imagePullSecrets": [{"name": "shared"}, {"name": "own"}],
+                              "tolerations": [{"key": "team"}]}}}})"));
+    DatabaseWorld world;
+    world.app->imagePullSecrets = parsed.imagePullSecrets;
+    world.app->tolerations = parsed.tolerations;
+    const auto pod = ledgerPodOf(world);
+    EXPECT_EQ(base::dumpJson(pod["spec"]["imagePullSecrets"]),
+              R"([{"name":"shared"},{"name":"own"}])");
+    EXPECT_EQ(base::textAt(pod, "/spec/tolerations/0/key"), "team");
+}
+
 }  // namespace

@@ -69,6 +69,11 @@ class Routing(unittest.TestCase):
             time.sleep(0.2)
         self.assertEqual(found, regions)
 
+    def test_an_alias_has_only_the_record_type_that_its_target_has(self) -> None:
+        records = exported("east")
+        default, = (one for one in records if one["setIdentifier"] == "default")
+        self.assertEqual({default["alias"]}, {one["recordType"] for one in records if one["dnsName"] == default["targets"][0]})
+
     def test_each_visitor_gets_the_nearest_region_that_is_up(self) -> None:
         with socket.socket() as control:
             fcntl.ioctl(control, 0x8914, struct.pack("16sH14x", b"lo", 1))  # SIOCSIFFLAGS, IFF_UP

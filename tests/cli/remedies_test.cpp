@@ -152,13 +152,15 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "Cancelled",
                              "Placed",
                              "ShardMoved",
+                             "Migrated",
                              "PrimaryRegionChanged"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning :
          {"DatabaseExposed", "EarlierDatabase", "ForwardedInClearText", "ImportNeedsAttention",
-          "NoResourceRequests", "ParameterOverridden", "ReservedName", "WhenStalledNotInForce"}) {
+          "NoResourceRequests", "ParameterOverridden", "Reindexing", "ReservedName",
+          "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

@@ -11,7 +11,8 @@ target_compile_definitions(plan_test PRIVATE SHOP="$<TARGET_FILE:shop>")
 add_dependencies(plan_test shop)
 sa_test(processes_test
         SOURCES advice_test.cpp config_test.cpp failures_test.cpp fields_test.cpp health_test.cpp jobs_test.cpp log_excerpt_test.cpp
-                migration_test.cpp objects.cpp pod_parts_test.cpp root_cause_test.cpp shared_settings_test.cpp unreachable_test.cpp
+                migration_test.cpp objects.cpp pod_parts_test.cpp releases_test.cpp root_cause_test.cpp shared_settings_test.cpp
+                unreachable_test.cpp
         LINK sa_plan sa_cli spec_fields)
 target_compile_definitions(processes_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds" EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                   SOURCES="${PROJECT_SOURCE_DIR}/operator")

@@ -117,4 +117,47 @@ TEST(DefaultImages, AreToldByWhatTheOperatorMade) {
     }
 }
 
+constexpr const char* kWithEveryPod = R"({"web": {"image": "shop:1"},
+    "imagePullSecrets": [{"name": "shared"}], "loadBalancer": {"algorithm": "RoundRobin"},
+    "cdn": {"paths": [{"match": "/a", "ttlSeconds": 1}]}, "queue": {"queues": [{"name": "a"}]},
+    "cache": {"overrides": {"imagePullSecrets": [{"name": "of-cache"}]}},
+    "database": {"backup": {}, "sharding": {"logicalShards": 2, "clusters": 2}},
+    "workers": [{"name": "a", "overrides": {"imagePullSecrets": [{"name": "own"}]}}],
+    "migration": {"command": ["a"]}, "jobs": [{"name": "a", "schedule": "@daily", "command": ["a"]}]})";
+
+TEST(PrivateRegistry, OnePullSecretReachesEveryPod) {
+    size_t pods = 0;
+    for (const auto& child : childrenOf(appWith(kWithEveryPod, {}))) {
+        const auto* pod = base::at(child, "/spec/template/spec");
+        pod = pod != nullptr ? pod : base::at(child, "/spec/jobTemplate/spec/template/spec");
+        if (pod == nullptr) {
+            continue;
+        }
+        ++pods;
+        const auto secrets = base::dumpJson(pod->value("imagePullSecrets", Json()));
+        EXPECT_THAT(secrets, testing::HasSubstr("shared")) << child["metadata"]["name"];
+        if (base::textAt(*pod, "/initContainers/0/name") == "await-servers") {
+            EXPECT_THAT(secrets, testing::HasSubstr("of-cache")) << child["metadata"]["name"];
+        }
+    }
+    EXPECT_GE(pods, 16U);
+}
+
+TEST(FullImageNames, AreForNewServersAndRestartNoRunningOne) {
+    const Json object = objectWith(kWithEveryPod);
+    const auto ofEarlierRelease = appWith(kWithEveryPod, {});
+    auto created = ofEarlierRelease;
+    plan::useFullImageNames(created, object, {});
+    for (const auto& image : imagesOf(created)) {
+        EXPECT_TRUE(image.starts_with(api::kDefaultImageDomain) || image == "shop:1" ||
+                    image.starts_with("scalableapp-patroni:"))
+            << image;
+    }
+    for (const auto& running : {ofEarlierRelease, created}) {
+        auto again = appWith(kWithEveryPod, plan::imagesSeen(object, childrenOf(running)));
+        plan::useFullImageNames(again, object, childrenOf(running));
+        EXPECT_EQ(childrenOf(again), childrenOf(running));
+    }
+}
+
 }  // namespace

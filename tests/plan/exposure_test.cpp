@@ -381,4 +381,41 @@ TEST(SinglePoints, AnOperatorWithOneReplicaIsOne) {
     }
 }
 
+TEST(CloudLoadBalancers, GetTheServiceTheProbeAndTheTimeThatTheyNeed) {
+    Simulation cluster(app(kExposedWeb, R"({"cdn": {"paths": [{"match": "/a", "ttlSeconds": 1}]},
+        "loadBalancer": {"algorithm": "RoundRobin", "exposure": "Ingress", "host": "shop.example",
+          "healthPath": "/lb-health", "drainSeconds": 45,
+          "service": {"type": "NodePort", "annotations": [{"name": "neg", "value": "on"}]}}})"));
+    cluster.settle();
+    const auto& service = *cluster.find("Service", "shop");
+    EXPECT_EQ(service["spec"]["type"], "NodePort");
+    EXPECT_EQ(base::textAt(service, "/metadata/annotations/neg"), "on");
+    for (const char* name : {"shop-lb", "shop-edge"}) {
+        ASSERT_TRUE(cluster.has("Deployment", name)) << name;
+        const auto& pod = (*cluster.find("Deployment", name))["spec"]["template"]["spec"];
+        const auto& container = pod["containers"][0];
+        EXPECT_EQ(container["readinessProbe"]["httpGet"]["path"], "/lb-health") << name;
+        EXPECT_EQ(container["readinessProbe"]["httpGet"]["port"], container["ports"][0]["name"]);
+        EXPECT_THAT(base::dumpJson(container["lifecycle"]), HasSubstr("45")) << name;
+        EXPECT_GT(pod["terminationGracePeriodSeconds"], 45 + 60) << name;
+    }
+}
+
+TEST(CloudLoadBalancers, AGatewayHasThePortsAndTheTimeoutOfItsController) {
+    Simulation cluster(
+        app(kExposedWeb, R"({"resilience": {"timeoutSeconds": 90}, "loadBalancer":)" +
+                             std::string(kSafeGateway) + "}"));
+    cluster.seen.environment = withGateways();
+    cluster.settle();
+    EXPECT_THAT(condition(cluster.last, "PartiallyEnforced")->message,
+                HasSubstr("exposure.routeTimeouts"));
+    cluster.seen.environment.gateway = {.httpPort = 8000, .httpsPort = 8443, .routeTimeouts = true};
+    cluster.settle();
+    EXPECT_EQ(base::intAt(*cluster.find("Gateway", "shop"), "/spec/listeners/0/port"), 8443);
+    EXPECT_EQ(base::intAt(*cluster.find("Gateway", "shop"), "/spec/listeners/1/port"), 8000);
+    EXPECT_EQ(base::textAt(*cluster.find("HTTPRoute", "shop"), "/spec/rules/0/timeouts/request"),
+              "0s");
+    EXPECT_EQ(condition(cluster.last, "PartiallyEnforced"), nullptr);
+}
+
 }  // namespace

@@ -137,6 +137,11 @@ std::vector<Case> cases() {
         {"RateLimit",
          pod(waiting("ErrImagePull", pull("429 Too Many Requests: toomanyrequests: slow down"))),
          "rate limit", "log in to it"},
+        {"ShortName",
+         pod(waiting("ImageInspectError",
+                     "Failed to inspect image: short name mode is enforcing, but image name shop:1 "
+                     "returns ambiguous list")),
+         "CRI-O refuses", "write the registry in `web.image`"},
         {"ImageName", pod(waiting("InvalidImageName", "couldn't parse image name")),
          "InvalidImageName \"shop:1\"", "correct `web.image`"},
         {"Volume",

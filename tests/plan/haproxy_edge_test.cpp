@@ -134,4 +134,21 @@ TEST_F(BehindAnEdge, WhoeverAsksIsBelievedWhileEdgesHaveNoKey) {
     EXPECT_THAT(addressesSeen(pod(0)), testing::ElementsAre("127.0.0.9 127.0.0.9"));
 }
 
+TEST_F(BehindAnEdge, BothAnswerTheHealthPathOfACloudLoadBalancerThemselves) {
+    const auto web = pods(1);
+    auto ofBalancer = withBreaker(model());
+    ofBalancer.ownHealthPath = "/lb-health";
+    Balancer balancer(ofBalancer, {{"web", web}});
+    EXPECT_EQ(ask(balancer.port(), {.path = "/lb-health"}).status, 200);
+    Balancer withoutPods(ofBalancer, {});
+    EXPECT_EQ(ask(withoutPods.port(), {.path = "/lb-health"}).status, 503);
+
+    auto ofEdge = edgeOf(600);
+    ofEdge.ownHealthPath = "/lb-health";
+    EdgeProcess edge(ofEdge, withoutPods.port());
+    EXPECT_EQ(edge.get("/lb-health").status, 200);
+    EXPECT_EQ(web[0]->hits(), 0);
+    EXPECT_EQ(ask(balancer.port(), {.path = "/lb-health/more"}).body, web[0]->name());
+}
+
 }  // namespace

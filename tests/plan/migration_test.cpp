@@ -85,6 +85,20 @@ TEST(Migration, ComesBeforeTheFirstPod) {
     EXPECT_EQ(condition(after, "Migrated")->status, api::kTrue);
 }
 
+TEST(Migration, ItsEndIsOneEvent) {
+    NextRelease release;
+    auto& job = release.begin();
+    const auto reported = [&] {
+        const auto plan = plan::planApp(release.next, release.seen);
+        remember(release.next, plan);
+        return std::ranges::count(plan.events, "Migrated", &plan::EventIntent::reason);
+    };
+    EXPECT_EQ(reported(), 0);
+    endJob(job, "Complete");
+    EXPECT_EQ(reported(), 1);
+    EXPECT_EQ(reported(), 0);
+}
+
 TEST(Migration, WaitsForTheDatabase) {
     auto plan = plan::planApp(
         app(R"({"image":"shop:1"})", R"({"database":{},"migration":{"command":["bin/migrate"]}})"),

@@ -36,6 +36,7 @@ spec:
         || variables.before.?loadBalancer.?hosts != object.spec.?loadBalancer.?hosts
         || variables.before.?loadBalancer.?tlsSecretName != object.spec.?loadBalancer.?tlsSecretName
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
+        || variables.before.?loadBalancer.?service != object.spec.?loadBalancer.?service
     - name: overrides
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
@@ -97,6 +98,10 @@ spec:
         object.spec.?loadBalancer.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
         note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
       message: "`loadBalancer.annotations` may only have {{ join ", " . }} (chart value admission.annotations)"
+    - expression: >-
+        object.spec.?loadBalancer.?service.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
+        note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
+      message: "`loadBalancer.service.annotations` may only have {{ join ", " . }} (chart value admission.annotations)"
     - expression: >-
         object.spec.?geo.?service.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
         note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))

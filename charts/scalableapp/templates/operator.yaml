@@ -2,6 +2,8 @@
 {{- with (.Values.exposure).ingressClassName }}{{ $args = append $args (printf "--ingress-class=%s" .) }}{{ end -}}
 {{- with (.Values.exposure).gatewayClassName }}{{ $args = append $args (printf "--gateway-class=%s" .) }}{{ end -}}
 {{- with (.Values.exposure).gateway }}{{ $args = append $args (printf "--gateway=%s" .) }}{{ end -}}
+{{- range $protocol, $port := (.Values.exposure).gatewayPorts }}{{ $args = append $args (printf "--gateway-%s-port=%d" $protocol (int $port)) }}{{ end -}}
+{{- if (.Values.exposure).routeTimeouts }}{{ $args = append $args "--route-timeouts" }}{{ end -}}
 {{- $args = append $args (printf "--patroni-image=%s" (include "scalableapp.patroniImage" .)) -}}
 {{- with .Values.imageRegistry }}{{ $args = append $args (printf "--image-registry=%s" (trimSuffix "/" .)) }}{{ end -}}
 {{- range $server, $image := .Values.defaultImages }}{{ if $image }}{{ $args = append $args (printf "--%s-image=%s" $server $image) }}{{ end }}{{ end -}}

@@ -5,6 +5,7 @@
 #include <iostream>
 #include <string_view>
 
+#include "api/labels.h"
 #include "cli/pod_state.h"
 #include "cli/remote/interrupt.h"
 #include "cli/remote/run_pod.h"
@@ -195,6 +196,25 @@ int runWithoutShell(const Target& target, const RunFlags& flags) {
     return awaitExitCode(pod);
 }
 
+// The pod's init container uses a server's image, and only the operator knows its defaults.
+Target withImagesOfServers(Target target) {
+    auto& app = target.app;
+    const auto follow = [&](auto& server, const std::string& tier) {
+        if (!server) {
+            return;
+        }
+        const auto pods = podsOf(target.client, {app.namespace_, app.name},
+                                 std::string(api::kTierLabel) + "=" + tier);
+        if (pods && !pods->empty()) {
+            server->image = base::textAt(pods->front(), "/spec/containers/0/image", server->image);
+        }
+    };
+    follow(app.cache, "cache");
+    follow(app.database, "database");
+    follow(app.queue, "queue");
+    return target;
+}
+
 int runInPod(const Target& target, const RunFlags& flags) {
     if (!flags.direct && plan::poolerIsBound(target.app)) {
         std::cerr << "DATABASE_URL leads through the pooler; for a migration tool, use --direct\n";
@@ -222,8 +242,9 @@ int runCommand(const Globals& globals, const RunFlags& flags) {
     if (flags.words.empty()) {
         return complain("name the command after --, as in: run " + flags.name + " -- sh");
     }
-    return withTarget(globals, flags.name,
-                      [&](const Target& target) { return runInPod(target, flags); });
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        return runInPod(withImagesOfServers(target), flags);
+    });
 }
 
 }  // namespace cli::remote

@@ -7,7 +7,7 @@ from typing import Any
 
 import paths
 import sql
-from backup import backlog, pgbackrest
+from backup import backlog, pgbackrest, stores
 
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
@@ -43,8 +43,9 @@ class Archiver:
             backlog.discard(self._data, waiting)
             self._next_check = 0.0
         try:
+            options = stores.repository_options(repository)
             # One process sends the segments in order, so a hole in the archive is always a gap.
-            self._configuration.write({**pgbackrest.repository_options(repository), "archive-async": "y", "process-max": "1",
+            self._configuration.write({**options, "archive-async": "y", "process-max": "1",
                                        "pg1-path": self._data, "pg1-socket-path": paths.SOCKETS})
         except pgbackrest.Problem as problem:
             self._tag = {"error": str(problem), **self._backlog()} if is_primary else {}
@@ -53,7 +54,7 @@ class Archiver:
             self._tag = {}
         elif self._tag.get("id") != repository["id"] or time.monotonic() >= self._next_check:
             self._next_check = time.monotonic() + CHECK_EVERY_SECONDS
-            self._tag = self._check(repository["id"])
+            self._tag = {**self._check(repository["id"]), **stores.credentials_in(options)}
         return self._tag
 
     def _backlog(self) -> dict[str, Any]:

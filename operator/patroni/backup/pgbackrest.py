@@ -3,17 +3,15 @@ import os
 import re
 import signal
 import subprocess
-from typing import Any
 
 import certificates
 import paths
 
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
-PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")
 STANZA = "app"
 PORT = 8432
 SPOOL = os.path.join(paths.WORK, "spool")
-SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token")
+SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token", "repo1-azure-key")
 CRYPTO_ERROR, FORMAT_ERROR = 95, 29
 LONGEST_MESSAGE = 300
 
@@ -28,43 +26,6 @@ class Problem(Exception):
         self.reason, self.code = reason, code
 
 
-def required(mount: str, secret_name: str, key: str) -> str:
-    value = paths.secret(mount, key)
-    if not value:
-        raise Problem("SecretMissing", f'the Secret "{secret_name}" does not exist or has no key `{key}`')
-    if value != value.strip() or re.search(r"[\x00-\x1f]", value):
-        raise Problem("SecretMissing", f'`{key}` of the Secret "{secret_name}" must be one line without spaces at its ends')
-    return value
-
-
-def credentials(s3: dict[str, Any], mount: str) -> Options:
-    if s3["secretName"]:
-        token = paths.secret(mount, "AWS_SESSION_TOKEN")
-        return {"repo1-s3-key": required(mount, s3["secretName"], "AWS_ACCESS_KEY_ID"),
-                "repo1-s3-key-secret": required(mount, s3["secretName"], "AWS_SECRET_ACCESS_KEY"),
-                **({"repo1-s3-token": required(mount, s3["secretName"], "AWS_SESSION_TOKEN")} if token else {})}
-    # The platform's webhook sets these variables for a ServiceAccount that has a role.
-    if "AWS_WEB_IDENTITY_TOKEN_FILE" in os.environ:
-        return {"repo1-s3-key-type": "web-id"}
-    return {"repo1-s3-key-type": "pod-id" if "AWS_CONTAINER_CREDENTIALS_FULL_URI" in os.environ else "auto"}
-
-
-def bucket_options(repository: dict[str, Any], prefix: str) -> Options:
-    s3, mount = repository["s3"], prefix + "s3"
-    own_ca = os.path.join(paths.MOUNTS, mount, "ca.crt")
-    return {"repo1-type": "s3", "repo1-path": "/" + s3["path"], "repo1-s3-bucket": s3["bucket"], "repo1-s3-region": s3["region"],
-            "repo1-s3-endpoint": s3["endpoint"].rstrip("/") or f"s3.{s3['region']}.amazonaws.com",
-            # Most other stores have no host name for each bucket, and Amazon's certificate does not cover a name with dots.
-            "repo1-s3-uri-style": "path" if s3["endpoint"] or "." in s3["bucket"] else "host",
-            "repo1-storage-ca-file": own_ca if os.path.exists(own_ca) else PUBLIC_CA,
-            **credentials(s3, mount), **encryption(repository, prefix)}
-
-
-def encryption(repository: dict[str, Any], prefix: str = "") -> Options:
-    return {"repo1-cipher-type": "aes-256-cbc",
-            "repo1-cipher-pass": required(prefix + "encryption", repository["encryptionSecretName"], "passphrase")}
-
-
 def client_options(name: str, host: str, identity: str = certificates.OWN, authority: str = certificates.CA) -> Options:
     """name: "repo1" or "pg1", which another pod serves."""
     return {f"{name}-host": host, f"{name}-host-type": "tls", f"{name}-host-ca-file": authority,
@@ -76,19 +37,14 @@ def server_options() -> Options:
             "tls-server-key-file": certificates.OWN, "tls-server-auth": certificates.COMMON_NAME + "=*"}
 
 
-def repository_options(repository: dict[str, Any]) -> Options:
-    """For every pod but the one that has the volume."""
-    return bucket_options(repository, "") if "s3" in repository else client_options("repo1", repository["host"])
-
-
 def one_line(text: str, secrets: list[str]) -> str:
-    """Drops the hints, which mislead, and the HTTP exchange, except for the error code of S3."""
+    """Drops the hints, which mislead, and the HTTP exchange, except for the store's error code."""
     lines = text[max(text.find("ERROR: "), 0):].strip().split("\n")
     line = re.sub(r"^ERROR: \[\d+\]: ", "", lines[0])
     cause = next((other.strip() for other in lines[1:] if re.match(r"\s*\[?\w+Error\]?:? ", other)), "")
-    code = re.search(r"<Code>(\w+)</Code>", text)
-    line = " ".join(filter(None, (line, cause, code[1] if code else ""))).rstrip(":")
-    if "failed with 403" in line:
+    code = re.search(r'<Code>(\w+)</Code>|"(?:error_description|message)": *"([^"]+)"', text)
+    line = " ".join(filter(None, (line, cause, *(code.groups() if code else ())))).rstrip(":")
+    if re.search("failed with 40[13]", line):
         line += "; check the keys, the region and the permissions on the bucket"
     for secret in secrets:
         line = line.replace(secret, "***")

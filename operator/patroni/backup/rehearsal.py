@@ -10,7 +10,7 @@ import psycopg2
 
 import paths
 import programs
-from backup import pgbackrest, recovery, restore
+from backup import pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
 
@@ -33,7 +33,7 @@ def rehearse(settings: dict[str, Any]) -> dict[str, Any]:
     if missing := programs.find():
         raise recovery.failure("the image has no " + ", ".join(missing))
     repository, configuration = settings["repository"], pgbackrest.Configuration("rehearsal")
-    options = restore.pod_options(repository["host"]) if "host" in repository else pgbackrest.bucket_options(repository, "")
+    options = stores.bucket_options(repository) if stores.kind_of(repository) else restore.pod_options(repository["host"])
     configuration.write({**options, "pg1-path": settings["dataDirectory"]})
     with recovery.recovered(configuration, settings["dataDirectory"], None) as restored:
         restore.remove_certificate()

@@ -11,7 +11,7 @@ from typing import Any
 
 import certificates
 import http_api
-from backup import catalog, pgbackrest
+from backup import catalog, pgbackrest, stores
 
 LIST_EVERY_SECONDS = 300
 FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
@@ -33,6 +33,7 @@ class Repository:
         self.primary = ""
         self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
+        self.credentials: dict[str, str] = {}
         self.backups: list[catalog.Backup] | None = None
         self.problem: pgbackrest.Problem | None = None
         self.waiting = ""
@@ -54,12 +55,13 @@ class Repository:
                    "pg1-path": self.settings["dataDirectory"], "pg1-socket-path": self.settings["sockets"], "pg1-user": "postgres"}
         if self.primary:
             options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings['members']}"))
-        if "s3" in self.repository:
-            options.update(pgbackrest.bucket_options(self.repository, ""))
+        if stores.kind_of(self.repository):
+            options.update(stores.bucket_options(self.repository))
         else:
-            options.update({"repo1-path": self.settings["volumePath"], "repo1-symlink": "n", **pgbackrest.encryption(self.repository),
+            options.update({"repo1-path": self.settings["volumePath"], "repo1-symlink": "n", **stores.encryption(self.repository),
                             **pgbackrest.server_options()})
         self.configuration.write(options)
+        self.credentials = stores.credentials_in(options)
 
     def find_primary(self) -> dict[str, Any]:
         try:
@@ -186,7 +188,7 @@ class Repository:
     def status(self, _: dict[str, Any]) -> tuple[int, Any]:
         problem = self.problem
         return 200, {"id": self.repository["id"], "writable": self.writable, "running": self.running, "waiting": self.waiting,
-                     "served": self.served, "failures": self.failures,
+                     "served": self.served, "failures": self.failures, **self.credentials,
                      **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
                      **(catalog.summary_of(self.backups) if self.backups is not None else {})}
 
@@ -232,7 +234,7 @@ def main() -> None:
     while not stop.wait(1):
         if repository.own.refresh(time.time()):
             repository.server.reload()
-        if "s3" not in repository.repository and os.path.exists(repository.configuration.path):
+        if not stores.kind_of(repository.repository) and os.path.exists(repository.configuration.path):
             repository.server.start()
     repository.server.stop()
 

@@ -12,7 +12,7 @@ import certificates
 import data_directory
 import network
 import paths
-from backup import catalog, pgbackrest, recovery
+from backup import catalog, pgbackrest, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
@@ -50,15 +50,15 @@ def pod_options(host: str) -> pgbackrest.Options:
 
 
 def source_options(source: dict[str, Any]) -> pgbackrest.Options:
-    if "host" not in source:
-        return pgbackrest.bucket_options(source, PREFIX)
+    if stores.kind_of(source):
+        return stores.bucket_options(source, PREFIX)
     if not os.path.exists(os.path.join(paths.WORK, IDENTITY)):
         raise recovery.failure(f'the Secret "{source["caSecretName"]}" did not exist when this pod started: `from.application` must name '
                                "a ScalableApp in this namespace that has its backups on a PVC; if it does, delete this pod")
     return pod_options(source["host"])
 
 
-def repository_below(configuration: pgbackrest.Configuration, path: str, own: str) -> str:
+def repository_below(configuration: pgbackrest.Configuration, kind: str, path: str, own: str) -> str:
     """People know the namespace and the name of a lost application, but rarely its UID. own: that of this application, whose first
     cluster already has backups there when the others restore."""
     listing = json.loads(configuration.run("repo-ls", "--output=json"))
@@ -66,8 +66,8 @@ def repository_below(configuration: pgbackrest.Configuration, path: str, own: st
     if "backup" in names and "archive" in names:
         return path
     if len(names) != 1:
-        raise recovery.failure(f'the bucket has nothing below "{path}": correct `from.s3.path`' if not names else
-                               f'"{path}" has several repositories: append one of {", ".join(names[:8])} to `from.s3.path`')
+        raise recovery.failure(f'the bucket has nothing below "{path}": correct `from.{kind}.path`' if not names else
+                               f'"{path}" has several repositories: append one of {", ".join(names[:8])} to `from.{kind}.path`')
     return f"{path}/{names[0]}"
 
 
@@ -75,8 +75,8 @@ def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
     configuration = pgbackrest.Configuration("restore")
     options = {**source_options(source), "pg1-path": data}
     configuration.write(options)
-    if "s3" in source:
-        path = repository_below(configuration, source["s3"]["path"], source.get("ownUid", ""))
+    if kind := stores.kind_of(source):
+        path = repository_below(configuration, kind, source[kind]["path"], source.get("ownUid", ""))
         configuration.write({**options, "repo1-path": "/" + path + source.get("folder", "")})  # that of a cluster of shards
     return configuration
 

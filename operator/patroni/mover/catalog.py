@@ -1,4 +1,5 @@
 """What a database consists of, and which of it logical replication cannot carry."""
+import re
 from typing import Any
 
 from psycopg2 import errors
@@ -23,6 +24,8 @@ NOT_OWNED = {"relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')"
              "the login does not own {}: run ALTER TABLE ... OWNER TO the owner of the database"}
 # They describe the application's tables in catalogs of their own, which only their own tools can restore.
 IMMOVABLE_EXTENSIONS = ["citus", "timescaledb"]
+# Cloud SQL, AlloyDB, RDS, Aurora and Azure install these for their own use. No image has them, and an import leaves them out.
+OF_PROVIDERS = "(google|alloydb|aws|rds|aurora|apg|azure)_[a-z0-9_]+|azure|pgaadauth"
 # The functions in what PostgreSQL evaluates when it stores a row. 0 stands for any table.
 CODE_OF_ROWS = r"""
     SELECT conrelid, conbin::text FROM pg_constraint
@@ -129,7 +132,7 @@ def check_event_functions(cursor: Any) -> None:
 
 def check_schema(origin: Any, target: Any) -> None:
     """What no copy of the schema can have."""
-    extensions = [name for name, in sql.rows(origin, "SELECT extname FROM pg_extension ORDER BY 1")]
+    extensions = [name for name, in sql.rows(origin, "SELECT extname FROM pg_extension ORDER BY 1") if not re.fullmatch(OF_PROVIDERS, name)]
     available = {name for name, in sql.rows(target, "SELECT name FROM pg_available_extensions")}
     if missing := [name for name in extensions if name not in available]:
         raise Unfit(f"the image lacks the source's extension {some(missing)}: use an image that has it, or drop it at the source")

@@ -13,9 +13,12 @@ import sql
 from mover import Problem, Unfit, access, catalog, some
 
 # pg_cron would run its jobs in the copy too.
-OF_EXTENSIONS = """
+OF_EXTENSIONS = f"""
     pg_class c JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
-    JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND e.oid = refobjid AND extname <> 'pg_cron'"""
+    JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND e.oid = refobjid AND extname !~ '^(pg_cron|{catalog.OF_PROVIDERS})$'"""
+OF_A_PROVIDER = f"""EXISTS (
+    SELECT FROM pg_depend JOIN pg_extension e ON e.oid = refobjid
+    WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e' AND extname ~ '^({catalog.OF_PROVIDERS})$')"""
 # Changes with each write, once the writer's session has ended or reported its statistics.
 VERSION = ("concat_ws(' ', relfilenode, relispopulated, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), "
            "pg_stat_get_tuples_deleted(c.oid))")
@@ -162,7 +165,9 @@ class Unreplicated:
 
 def sequence_values(cursor: Any) -> dict[str, int]:
     return dict(sql.rows(cursor, "SELECT quote_ident(schemaname) || '.' || quote_ident(sequencename), last_value FROM pg_sequences "
-                                 "WHERE last_value IS NOT NULL AND schemaname !~ '^(pg_|cron$)'"))
+                                 "WHERE last_value IS NOT NULL AND schemaname !~ '^(pg_|cron$)' AND NOT EXISTS (SELECT FROM "
+                                 "pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = schemaname AND "
+                                 f"relname = sequencename AND {OF_A_PROVIDER})"))
 
 
 def copy_sequences(origin: Any, target: Any) -> None:
@@ -194,8 +199,8 @@ def everything(origin: Any) -> dict[str, str]:
     """Each table that has data, as the catalog lists it and whatever was copied, with the condition for the user's rows."""
     of_extensions = extension_tables(origin)
     return {name: of_extensions[name].rows if name in of_extensions else "true" for name, in sql.rows(
-        origin, "SELECT oid::regclass::text FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't' AND "
-                "relnamespace::regnamespace::text <> 'cron' ORDER BY oid")}
+        origin, "SELECT oid::regclass::text FROM pg_class c WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't' AND "
+                f"relnamespace::regnamespace::text <> 'cron' AND NOT {OF_A_PROVIDER} ORDER BY oid")}
 
 
 def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool = False) -> tuple[list[str], dict[str, int]]:

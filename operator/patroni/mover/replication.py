@@ -45,7 +45,8 @@ def progress_of(origin: Any, superuser: Any, name: str) -> Progress | None:
     tables, copied = sql.rows(superuser, "SELECT count(*), count(*) FILTER (WHERE srsubstate = 'r') FROM pg_subscription_rel "
                                          "WHERE srsubid = %s", subscription)[0]
     errors = 0 if superuser.connection.server_version < 150000 else sql.rows(
-        superuser, "SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats WHERE subid = %s", subscription)[0][0]
+        superuser, "SELECT sum(value::int8)::int8 FROM pg_stat_subscription_stats s, jsonb_each_text(to_jsonb(s)) WHERE subid = %s AND "
+                   "key ~ '_error_count$'", subscription)[0][0]  # their names differ between versions
     runs = sql.rows(superuser, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
     return Progress(tables, copied, lag, errors, bool(runs))
 

@@ -24,10 +24,12 @@ SCHEMAS = re.compile(KIND + r"SCHEMA ")
 EXTENSIONS = re.compile(KIND + r'(?:EXTENSION -|COMMENT - EXTENSION) "?([^" ]+)')
 # pg_cron can only be created in the database `app`.
 OF_PG_CRON = re.compile(KIND + r"((EXTENSION -|COMMENT - EXTENSION) pg_cron|(POLICY|ROW SECURITY) cron) ")
+OF_PROVIDER = re.compile(KIND + f"(EXTENSION -|COMMENT - EXTENSION) ({catalog.OF_PROVIDERS}) ")
 BARE = ("--no-owner", "--no-privileges", "--no-tablespaces")
 HEADING = re.compile(r"^--\n-- Name: (.*); Type: (.*); Schema: (.*); Owner: -\n--\n", re.MULTILINE)
 NOT_OF_AN_OBJECT = re.compile(r"^(\\(un)?restrict |SET default_|--( PostgreSQL database dump complete)?$|$).*\n", re.MULTILINE)
 OF_THE_MOVER = re.compile(r"(^|[ .])scalableapp([_.]|$)|^(SCHEMA|COMMENT) (SCHEMA )?public$")
+NOT_COPIED = re.compile(f"(COMMENT )?EXTENSION ({catalog.OF_PROVIDERS})")
 
 CATALOGS = """
     SELECT relname, array_agg(quote_ident(attname) ORDER BY attnum) FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attnum > 0
@@ -78,7 +80,8 @@ def objects_in(dump: str) -> Objects:
     parts = HEADING.split(run("pg_restore", "--file=-", *BARE, dump))[1:]
     found: Objects = {}
     for name, kind, space, text in zip(parts[::4], parts[1::4], parts[2::4], parts[3::4]):
-        if not OF_THE_MOVER.search(key := f"{kind} {name}" if space == "-" else f"{kind} {space}.{name}"):
+        key = f"{kind} {name}" if space == "-" else f"{kind} {space}.{name}"
+        if not OF_THE_MOVER.search(key) and not NOT_COPIED.fullmatch(key):
             found[key] = found.get(key, "") + NOT_OF_AN_OBJECT.sub("", text)
     return found
 
@@ -107,7 +110,8 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
 
     with dumped(address) as dump:
         entries = [line for line in run("pg_restore", "--list", dump).split("\n")
-                   if re.match(KIND, line) and not OF_PUBLIC_SCHEMA.match(line) and (with_pg_cron or not OF_PG_CRON.match(line))]
+                   if re.match(KIND, line) and not OF_PUBLIC_SCHEMA.match(line) and not OF_PROVIDER.match(line) and
+                   (with_pg_cron or not OF_PG_CRON.match(line))]
         # An extension needs its schema. Its script runs before any object of the application exists that it could call by mistake.
         entries.sort(key=lambda line: 0 if SCHEMAS.match(line) else 1 if EXTENSIONS.match(line) else 2)
         for privileged, lines in itertools.groupby(entries, needs_superuser):

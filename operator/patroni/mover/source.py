@@ -95,8 +95,9 @@ def end_sessions(cursor: Any, spared: int = 0) -> None:
             try:
                 sql.rows(cursor, "SELECT pg_terminate_backend(%s)", pid)
             except errors.InsufficientPrivilege:
-                raise Problem(f"the login may not end the source's sessions of {user}: grant it pg_signal_backend, or stop "
-                              "that client") from None
+                is_superuser = sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s AND rolsuper", user)
+                remedy = "stop that client, which is a superuser" if is_superuser else "grant it pg_signal_backend, or stop that client"
+                raise Problem(f"the login may not end the source's sessions of {user}: {remedy}") from None
         time.sleep(0.1 if empty < 2 else 0)
     if sql.rows(cursor, "SELECT FROM pg_prepared_xacts WHERE database = current_database()"):
         raise Problem("the source has prepared transactions: commit them or roll them back")

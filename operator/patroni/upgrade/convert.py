@@ -10,6 +10,7 @@ import subprocess
 from collections.abc import Iterator
 from typing import Any
 
+import collation
 import data_directory
 import paths
 import sql
@@ -20,7 +21,6 @@ from upgrade import job, old_programs
 # The new server needs them to load the schema.
 CARRIED_SETTINGS = ("shared_preload_libraries", "max_locks_per_transaction", "max_prepared_transactions", "wal_level",
                     "max_replication_slots")
-BY_CODE_POINT = ["C", "POSIX", "C.UTF-8", "C.utf8"]
 LONGEST_DETAIL = 450
 
 logger = logging.getLogger("upgrade")
@@ -69,6 +69,8 @@ def initdb(data: str, settings: dict[str, str], template: dict[str, Any]) -> Non
                f"--wal-segsize={int(settings['wal_segment_size']) >> 20}"]
     if template.get("datlocprovider") == "i":
         options += ["--locale-provider=icu", "--icu-locale=" + (template.get("datlocale") or template["daticulocale"])]
+    elif template.get("datlocprovider") == "b":
+        options += ["--locale-provider=builtin", "--builtin-locale=" + template["datlocale"]]
     checksums = "--data-checksums" if settings["data_checksums"] == "on" else "--no-data-checksums"
     options += [option for option in (checksums, "--set=huge_pages=off") if option.split("=")[0] in known]
     job.run("initdb", *options, data)
@@ -106,25 +108,15 @@ def pg_upgrade(old: str, new: str, programs: str, carried: dict[str, str], mode:
         raise job.Refusal("pg_upgrade: " + why_it_failed(done.stdout, new))
 
 
-def rebuild_sorted_indexes(cursor: Any) -> None:
-    """Another release of the C library or of ICU may sort differently, which silently breaks an index."""
-    for schema, name in sql.rows(cursor, """
-            SELECT nspname, relname FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_namespace n ON n.oid = relnamespace
-            WHERE relkind = 'i' AND c.oid >= 16384 AND EXISTS (
-                SELECT FROM pg_collation l, pg_database d WHERE l.oid = ANY(indcollation) AND datname = current_database() AND
-                CASE CASE collprovider WHEN 'd' THEN datlocprovider ELSE collprovider END
-                    WHEN 'i' THEN true WHEN 'c' THEN coalesce(nullif(collcollate, ''), datcollate) <> ALL(%s) END)""", BY_CODE_POINT):
-        logger.info("rebuilding the index %s.%s", schema, name)
-        sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
-    for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datname = current_database() "
-                                  "AND datcollversion <> pg_database_collation_actual_version(oid)"):
-        sql.run(cursor, "ALTER DATABASE {} REFRESH COLLATION VERSION", name)
-    for schema, name in sql.rows(cursor, "SELECT nspname, collname FROM pg_collation l JOIN pg_namespace n ON n.oid = collnamespace "
-                                         "WHERE l.oid >= 16384 AND collversion <> pg_collation_actual_version(l.oid)"):
-        sql.run(cursor, "ALTER COLLATION {}.{} REFRESH VERSION", schema, name)
+def sorts_differently(about: dict[str, Any]) -> set[str]:
+    """Another release of the operating system may also have patched its libraries."""
+    if about["system"] and about["system"] == old_programs.system():
+        return set()
+    both = (about["libraries"][collation.LIBC], collation.of_image()[collation.LIBC])
+    return {collation.LIBC, collation.ICU, *(() if all(map(collation.sorts_by_code_point, both)) else (collation.C_UTF8,))}
 
 
-def convert(old: str, new: str, about: dict[str, str], mode: str) -> None:
+def convert(old: str, new: str, about: dict[str, Any], mode: str) -> None:
     """about: old_programs.activate(). mode: --copy leaves `old` usable, --link does not."""
     if shutil.which("pg_upgrade") is None:
         raise job.Refusal("`database.image` has no pg_upgrade")
@@ -132,11 +124,11 @@ def convert(old: str, new: str, about: dict[str, str], mode: str) -> None:
     carried = {name: settings[name].replace(" ", "") for name in CARRIED_SETTINGS}
     initdb(new, settings, template)
     pg_upgrade(old, new, about["programs"], carried, mode)
-    if not about["system"] or about["system"] != old_programs.system():
+    if risks := sorts_differently(about) | collation.at_risk(collation.read(old)):
         with running(new, "postgres", carried), connected() as cursor:
             for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
                 with connected(database) as inside:
-                    rebuild_sorted_indexes(inside)
+                    collation.rebuild_indexes(inside, risks, logger.info)
     if os.path.exists(os.path.join(old, restore.RECORD)):
         data_directory.sync(shutil.copy(os.path.join(old, restore.RECORD), new))
     data_directory.create_marker(os.path.join(new, data_directory.COMPLETE))

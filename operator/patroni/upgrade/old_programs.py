@@ -9,6 +9,7 @@ import shutil
 import subprocess
 from typing import Any
 
+import collation
 from upgrade import job
 
 OLD = os.environ.get("SCALABLEAPP_OLD", "/old")
@@ -41,10 +42,10 @@ def copy(settings: dict[str, Any], _: dict[str, Any]) -> None:
     for library in set(re.findall(r"=> (/\S+)", needed)):
         shutil.copy(library, LIBRARIES)
     with open(ABOUT, "w", encoding="utf-8") as file:
-        json.dump({"programs": OLD + programs, "system": system()}, file)
+        json.dump({"programs": OLD + programs, "system": system(), "libraries": collation.of_image()}, file)
 
 
-def activate() -> dict[str, str]:
+def activate() -> dict[str, Any]:
     """In the new image. Its own libraries come first, because the C library has to fit its loader."""
     for name in os.listdir(LIBRARIES):
         if any(glob.glob(os.path.join(folder, glob.escape(name))) for folder in SYSTEM_LIBRARIES):

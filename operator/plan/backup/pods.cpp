@@ -43,7 +43,7 @@ base::Result<Json> repositoryPod(const ScalableApp& app, const std::string& imag
          Json::array({{{"name", "admin"}, {"containerPort", kPatroniPort}, {"protocol", "TCP"}}})},
         {"readinessProbe", adminProbe("/status", 3, 2, 5)},
         {"livenessProbe", adminProbe("/status", 5, 10, 6)}};
-    if (!backup.s3) {
+    if (!backup.bucket) {
         container["volumeMounts"] = dataMount();
         secrets.push_back({.name = "encryption",
                            .secret = encryptionSecretName(app),
@@ -85,7 +85,7 @@ base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image
     auto secrets = bucketMounts(app);
     if (!bundleSignsApart(app, observed)) {
         secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
-    } else if (!backup.s3) {
+    } else if (!backup.bucket) {
         secrets.push_back({.name = "restore-ca", .secret = databaseCaName(app)});
     }
     return bundlePod(app,
@@ -121,16 +121,25 @@ Json cronJobOf(const ScalableApp& app, const std::string& name, const std::strin
     return out;
 }
 
+// A StatefulSet cannot change its volumes, and its name has room for two more letters.
+const char* suffixOf(const api::Backup& backup) {
+    if (!backup.bucket) {
+        return "";
+    }
+    const auto store = backup.bucket->store;
+    return store == api::Store::S3 ? "-s3" : store == api::Store::Gcs ? "-gs" : "-az";
+}
+
 }  // namespace
 
 MemberSet backupSet(const ScalableApp& app) {
     const auto& backup = *app.database->backup;
     return {.tier = backupTierOf(app),
             .id = kRepositoryRole,
-            .name = repositoryName(app) + (backup.s3 ? "-s3" : ""),
+            .name = repositoryName(app) + suffixOf(backup),
             .binding = "",
             .size = 1,
-            .storageGiB = backup.s3 ? 0 : backup.storage.sizeGiB,
+            .storageGiB = backup.bucket ? 0 : backup.storage.sizeGiB,
             .storageClass = backup.storage.storageClassName,
             .labels = {{api::kRoleLabel, kRepositoryRole}}};
 }
@@ -150,12 +159,13 @@ base::Result<std::vector<Json>> backupWorkloads(const ScalableApp& app, const Ob
             return base::fail(pod->error().message);
         }
     }
+    followServiceAccount(app, *repository);
     const auto set = backupSet(app);
     Json members =
         statefulSet(app, set, observeSet(set, observed),
                     {.replicas = 1, .pod = std::move(*repository), .keepsTemplate = false});
     // Whatever `deletionPolicy` says: after the database's PVCs are deleted it has the only copy.
-    if (!backup.s3) {
+    if (!backup.bucket) {
         members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
     }
     Json rehearsals = cronJobOf(app, rehearsalName(app), backup.rehearsal.schedule,

@@ -10,18 +10,24 @@ using api::ScalableApp;
 using base::Json;
 
 Json bucketSettings(const api::Bucket& bucket, const std::string& path) {
-    return {{"endpoint", bucket.endpoint},
-            {"bucket", bucket.bucket},
-            {"region", bucket.region},
-            {"path", path},
-            {"secretName", bucket.secretName}};
+    Json out{{"endpoint", bucket.endpoint},
+             {"bucket", bucket.bucket},
+             {"region", bucket.region},
+             {"path", path},
+             {"secretName", bucket.secretName}};
+    if (bucket.store == api::Store::Azure) {
+        out["account"] = bucket.account;
+    }
+    return out;
 }
 
 // Optional: a member must start even if one of these Secrets has been deleted.
 void addBucketMounts(const std::string& prefix, const api::Bucket& bucket,
                      const std::string& encryption, std::vector<SecretMount>& out) {
     if (!bucket.secretName.empty()) {
-        out.push_back({.name = prefix + "s3", .secret = bucket.secretName, .optional = true});
+        out.push_back({.name = prefix + api::fieldOf(bucket.store),
+                       .secret = bucket.secretName,
+                       .optional = true});
     }
     out.push_back({.name = prefix + "encryption", .secret = encryption, .optional = true});
 }
@@ -51,8 +57,8 @@ std::string encryptionSecretName(const ScalableApp& app) {
 
 Json repositorySettings(const ScalableApp& app) {
     Json out{{"encryptionSecretName", encryptionSecretName(app)}};
-    if (const auto& bucket = app.database->backup->s3) {
-        out["s3"] = bucketSettings(*bucket, bucketPath(app, *bucket));
+    if (const auto& bucket = app.database->backup->bucket) {
+        out[api::fieldOf(bucket->store)] = bucketSettings(*bucket, bucketPath(app, *bucket));
     } else {
         out["host"] = hostOf(app, repositoryName(app));
     }
@@ -63,7 +69,7 @@ Json repositorySettings(const ScalableApp& app) {
 
 std::vector<SecretMount> bucketMounts(const ScalableApp& app) {
     std::vector<SecretMount> out;
-    if (const auto& bucket = app.database->backup->s3) {
+    if (const auto& bucket = app.database->backup->bucket) {
         addBucketMounts("", *bucket, encryptionSecretName(app), out);
     }
     return out;
@@ -88,8 +94,8 @@ bool repositoryIsWritable(const ScalableApp& app, const Observed& observed) {
 std::vector<SecretMount> memberBackupMounts(const ScalableApp& app) {
     auto out = app.database->backup ? bucketMounts(app) : std::vector<SecretMount>();
     if (const auto& restore = app.database->restore) {
-        if (restore->s3) {
-            addBucketMounts("restore-", *restore->s3, restore->encryptionSecretName, out);
+        if (restore->bucket) {
+            addBucketMounts("restore-", *restore->bucket, restore->encryptionSecretName, out);
         } else {
             out.push_back({.name = "restore-ca", .secret = caOfSource(*restore), .optional = true});
         }
@@ -101,8 +107,9 @@ Json restoreSettings(const ScalableApp& app) {
     const auto& restore = *app.database->restore;
     Json source{{"host", hostOf(app, backupName(restore.application) + numberInNames(app))},
                 {"caSecretName", caOfSource(restore)}};
-    if (restore.s3) {
-        source = {{"s3", bucketSettings(*restore.s3, restore.s3->path)},
+    if (restore.bucket) {
+        source = {{api::fieldOf(restore.bucket->store),
+                   bucketSettings(*restore.bucket, restore.bucket->path)},
                   {"encryptionSecretName", restore.encryptionSecretName}};
         if (clusterOf(app) != 0) {
             source["folder"] = folderOf(app);

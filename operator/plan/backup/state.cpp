@@ -78,13 +78,32 @@ Json catalogIn(const Json& from) {
     return out;
 }
 
+std::string urlOfBucket(const api::Bucket& bucket) {
+    if (bucket.store == api::Store::Azure) {
+        return "azure://" + bucket.account + "/" + bucket.bucket;
+    }
+    return (bucket.store == api::Store::S3 ? "s3://" : "gs://") + bucket.bucket;
+}
+
+// As each pod has found them: a webhook may have changed one pod and not the other.
+void reportCredentials(const ScalableApp& app, const Observed& observed,
+                       const std::optional<Json>& report, TierState& out) {
+    const Json ofPrimary = primaryTag(app, observed, "archive").value_or(Json());
+    for (const auto& [field, from] :
+         {std::pair{"backupPod", report.value_or(Json())}, {"primary", ofPrimary}}) {
+        if (const auto kind = textAt(from, "/credentials"); !kind.empty()) {
+            out.summary["credentials"][field] = kind.substr(0, kLongestValue);
+        }
+    }
+}
+
 // While the pod cannot list the repository, the status keeps what it listed last.
 Json summaryOf(const ScalableApp& app, const std::optional<Json>& report) {
     const auto set = backupSet(app);
-    const auto& bucket = app.database->backup->s3;
+    const auto& bucket = app.database->backup->bucket;
     const std::string path = bucket ? bucketPath(app, *bucket) : "";
     const std::string location =
-        bucket ? "s3://" + bucket->bucket + "/" + path : "PVC data-" + set.name + "-0";
+        bucket ? urlOfBucket(*bucket) + "/" + path : "PVC data-" + set.name + "-0";
     Json out = Json::object();
     if (report && report->contains("count")) {
         out = catalogIn(*report);
@@ -247,7 +266,7 @@ std::string progressOf(const ScalableApp& app, const Json& summary,
         return "no backup yet, " + (waiting.empty() ? "taking the first one" : waiting);
     }
     return "last backup " + textAt(summary, "/last/finishedAt") +
-           (app.database->backup->s3 ? "" : ", on a PVC that does not survive the cluster");
+           (app.database->backup->bucket ? "" : ", on a PVC that does not survive the cluster");
 }
 
 // Ready stays True, so these are the only events about backups.
@@ -296,6 +315,7 @@ TierState backupState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.settled = true;
     out.summary = summaryOf(app, report);
+    reportCredentials(app, observed, report, out);
     out.progress = progressOf(app, out.summary, report);
     out.cause = causeOf(app, observed, report, out);
     out.serving = out.summary.contains("last") && !out.cause;

@@ -144,6 +144,7 @@ std::vector<Binding> bindings(const ScalableApp& app) {
         if (!sessions) {
             binding.values = {{"CACHE_TTL_SECONDS", std::to_string(app.cache->ttlSeconds)}};
         }
+        binding.addresses = {cacheAddress(app, set)};
         out.push_back(std::move(binding));
     }
     return out;

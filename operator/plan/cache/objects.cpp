@@ -76,6 +76,10 @@ SecretIntent loginsFor(const ScalableApp& app, const CacheSet& set) {
 
 }  // namespace
 
+std::string cacheAddress(const ScalableApp& app, const CacheSet& set) {
+    return hostOf(app, set, "-rw") + ":" + std::to_string(kRedisPort);
+}
+
 void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observed& observed,
                       TierIntents& out) {
     bool several = set.members > 1;

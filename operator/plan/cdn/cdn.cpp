@@ -49,6 +49,7 @@ std::string configOf(const ScalableApp& app) {
                         .behindController = exposure == api::Exposure::Ingress ||
                                             exposure == api::Exposure::Gateway,
                         .requestLogs = app.monitoring.requestLogs,
+                        .ownHealthPath = app.loadBalancer.healthPath,
                         .cdn = *app.cdn});
 }
 
@@ -81,11 +82,12 @@ Json containerOf(const ScalableApp& app) {
             // An hour without any origin: a restart would not bring one, and its pauses would cost
             // time.
             {"startupProbe", adminProbe("/origins", 5, 1, 3600)},
-            {"readinessProbe", adminProbe("/healthz", 2, 1, 3)},
+            {"readinessProbe", proxyReadiness(app, "/healthz")},
             {"livenessProbe", proxyLiveness()},
             {"lifecycle",
              {{"preStop",
-               {{"exec", {{"command", {"/bin/sh", "-c", nginxLeave(kProxyDrainSeconds)}}}}}}}},
+               {{"exec",
+                 {{"command", {"/bin/sh", "-c", nginxLeave(app.loadBalancer.drainSeconds)}}}}}}}},
             {"volumeMounts",
              Json::array({mount("config", kEdgeConfigFolder, true),
                           mount("epoch", kEdgeEpochFolder, true),
@@ -114,7 +116,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) 
     Json out = proxyPod({.labels = labels,
                          .selector = selectorFor(app, kEdgeTier),
                          .user = kUser,
-                         .graceSeconds = proxyGraceSeconds(originSeconds(app)),
+                         .graceSeconds = proxyGraceSeconds(app, originSeconds(app)),
                          .container = containerOf(app),
                          .volumes = volumesOf(app)});
     out["spec"]["securityContext"]["fsGroup"] = kUser;

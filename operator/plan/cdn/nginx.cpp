@@ -188,6 +188,10 @@ std::string publicServer(const NginxModel& model) {
                       "            keepalive_timeout 0;\n"
                       "            rewrite ^/\\.edge-leaving(/.*)$ $1 last;\n"
                       "        }\n";
+    if (!model.ownHealthPath.empty()) {
+        out += "        location = " + model.ownHealthPath +
+               " {\n            access_log off;\n            return 200;\n        }\n";
+    }
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         out += nginx::keptLocation(model, cdn.paths[i], number(static_cast<int64_t>(i)));
     }

@@ -52,6 +52,7 @@ struct NginxModel {
     // An Ingress or Gateway controller is the client, and its headers describe the visitor.
     bool behindController = false;
     bool requestLogs = false;
+    std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
     api::Cdn cdn = {};
 };
 

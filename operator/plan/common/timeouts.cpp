@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "plan/pod/pod_template.h"
-
 namespace plan {
 namespace {
 
@@ -18,6 +16,7 @@ constexpr int64_t kLeastShutdown = 30;
 // Nobody who empties a node waits longer (the cluster autoscaler by default, and a drain of most
 // providers), and a rollout waits as long for every single pod.
 constexpr int64_t kMostGrace = 600;
+constexpr int64_t kUsualDrain = 10;  // the default of `loadBalancer.drainSeconds`
 
 }  // namespace
 
@@ -36,11 +35,11 @@ int64_t originSeconds(const api::ScalableApp& app) {
 }
 
 int64_t shutdownSeconds(int64_t longest) {
-    return std::clamp(longest, kLeastShutdown, kMostGrace - kProxyDrainSeconds - kEnd);
+    return std::clamp(longest, kLeastShutdown, kMostGrace - kUsualDrain - kEnd);
 }
 
-int64_t proxyGraceSeconds(int64_t longest) {
-    return kProxyDrainSeconds + shutdownSeconds(longest) + kEnd;
+int64_t proxyGraceSeconds(const api::ScalableApp& app, int64_t longest) {
+    return app.loadBalancer.drainSeconds + shutdownSeconds(longest) + kEnd;
 }
 
 }  // namespace plan

@@ -27,6 +27,6 @@ int64_t originSeconds(const api::ScalableApp& app);
 int64_t shutdownSeconds(int64_t longest);
 
 // Of its pod: from being told to go until it is ended by force.
-int64_t proxyGraceSeconds(int64_t longest);
+int64_t proxyGraceSeconds(const api::ScalableApp& app, int64_t longest);
 
 }  // namespace plan

@@ -8,6 +8,7 @@
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
+#include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
@@ -64,6 +65,16 @@ void mountSecrets(const std::vector<SecretMount>& mounts, Json& pod) {
         }
         addVolume({{"name", "secret-" + mount.name}, {"secret", std::move(secret)}},
                   "/etc/scalableapp/" + mount.name, true, pod);
+    }
+}
+
+void followServiceAccount(const ScalableApp& app, Json& pod) {
+    Json annotations = Json::object();
+    for (const auto& one : app.database->serviceAccount.annotations) {
+        annotations[one.name] = one.value;
+    }
+    if (!annotations.empty()) {
+        pod["metadata"]["annotations"]["scalableapp.dev/service-account"] = intentHash(annotations);
     }
 }
 

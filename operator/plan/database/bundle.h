@@ -35,6 +35,10 @@ struct SecretMount {
 // Into the first container of the template.
 void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
 
+// A cloud's webhook reads the ServiceAccount only when a pod is created. This changes the template
+// with `database.serviceAccount.annotations`.
+void followServiceAccount(const api::ScalableApp& app, base::Json& pod);
+
 // Moves the mount "restore-ca", if there is one, into the init container. That signs a certificate,
 // which the pod's program deletes before any SQL of a user runs.
 void signInInitContainer(base::Json& pod);

@@ -16,6 +16,7 @@
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/database/state.h"
 #include "plan/database/upgrade.h"
 #include "plan/database/validation.h"
@@ -176,6 +177,21 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     return out;
 }
 
+std::vector<std::string> databaseAddresses(const ScalableApp& app) {
+    std::vector<std::string> out;
+    const auto add = [&](const std::string& service) {
+        out.push_back(hostOf(app, service) + ":" + std::to_string(kPostgresPort));
+    };
+    const int64_t clusters = app.database->sharding ? app.database->sharding->clusters : 1;
+    for (int64_t cluster = 0; cluster < clusters; ++cluster) {
+        add(writeNameOf(app, cluster));
+    }
+    if (poolerIsBound(app)) {
+        add(poolerName(app));
+    }
+    return out;
+}
+
 std::vector<Binding> bindings(const ScalableApp& app) {
     auto out = declaredBindings(app);
     if (usesImportSource(app)) {
@@ -194,6 +210,7 @@ std::vector<Binding> bindings(const ScalableApp& app) {
     if (const auto& tls = app.database->tls) {
         own.caSecret = tls->secretName.empty() ? databaseCaName(app) : tls->secretName;
     }
+    own.addresses = databaseAddresses(app);
     out.insert(out.begin(), std::move(own));
     return out;
 }

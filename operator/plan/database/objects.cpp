@@ -127,8 +127,14 @@ Json readSelector(const ScalableApp& app, const Observed& observed) {
 }  // namespace
 
 std::vector<Json> databaseAccess(const ScalableApp& app) {
-    return {childOf(app, "v1", "ServiceAccount", databaseName(app), memberTier(app)), roleOf(app),
-            bindingOf(app)};
+    Json account = childOf(app, "v1", "ServiceAccount", databaseName(app), memberTier(app));
+    for (const auto& annotation : app.database->serviceAccount.annotations) {
+        account["metadata"]["annotations"][annotation.name] = annotation.value;
+    }
+    for (const auto& label : app.database->serviceAccount.labels) {
+        account["metadata"]["labels"][label.name] = label.value;
+    }
+    return {std::move(account), roleOf(app), bindingOf(app)};
 }
 
 std::vector<Json> databaseServices(const ScalableApp& app, const Observed& observed) {

@@ -81,8 +81,9 @@ Json initdbOptions(const std::string& locale) {
 
 Json dutiesOf(const Json& member) {
     Json out = Json::object();
-    for (const char* name : {"tls", "archive", "objects", "restored", "usedMiB", "import", "major",
-                             "keptMajor", "shards", "shardLoad", "region", "overridden", "bundle"}) {
+    for (const char* name :
+         {"tls", "archive", "objects", "restored", "usedMiB", "import", "major", "keptMajor",
+          "shards", "shardLoad", "region", "overridden", "bundle", "reindex"}) {
         if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
             out[name] = *tag;
         }

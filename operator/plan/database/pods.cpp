@@ -165,6 +165,9 @@ Json ownSettings(const ScalableApp& app) {
         }
     }
     Json out{{"tlsNames", std::move(names)}};
+    if (app.database->reindexes) {
+        out["reindex"] = true;
+    }
     if (app.database->restore) {
         out["restore"] = restoreSettings(app);
         // Not an input of the template. Its folder in the bucket is not one to restore from.
@@ -301,6 +304,17 @@ Json memberInputs(const ScalableApp& app) {
     if (database.restore) {
         out["restore"] = restoreSettings(app);
     }
+    for (const auto& annotation : database.serviceAccount.annotations) {
+        out["serviceAccount"][annotation.name] = Json::array({annotation.value});
+    }
+    // A bundle before 0.3 knows only S3.
+    if (database.backup && database.backup->bucket &&
+        database.backup->bucket->store != api::Store::S3) {
+        out["store"] = api::fieldOf(database.backup->bucket->store);
+    }
+    if (database.reindexes) {
+        out["reindex"] = true;
+    }
     addExporterInput(app, out);
     return out;
 }
@@ -380,6 +394,7 @@ base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
              {"spec", std::move(spec)}};
     mountSecrets(secretMounts(app), pod);
     signInInitContainer(pod);
+    followServiceAccount(app, pod);
     return withUsersOverrides(app, pod);
 }
 

@@ -70,10 +70,35 @@ void warnOfOpenRegion(const api::ScalableApp& app, TierState& out) {
     }
 }
 
+void warnOfImage(const DatabaseCluster& cluster, TierState& out) {
+    constexpr int64_t kNewestTestedMajor = 18;
+    constexpr size_t kLongestProgress = 300;
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return;
+    }
+    if (const auto major = base::intAt(primary->duties, "/major"); major > kNewestTestedMajor) {
+        out.warnings.push_back({.reason = "UntestedVersion",
+                                .message = "PostgreSQL " + std::to_string(*major) +
+                                           " is newer than " + std::to_string(kNewestTestedMajor) +
+                                           ", the newest that this operator was tested with: try "
+                                           "backups, imports and shard moves before you rely on "
+                                           "them"});
+    }
+    if (const auto step = lineAt(primary->duties, "/reindex", kLongestProgress); !step.empty()) {
+        out.warnings.push_back(
+            {.reason = "Reindexing",
+             .message = "the image sorts text differently, and lookups may miss rows until the "
+                        "indexes are rebuilt: " +
+                        step});
+    }
+}
+
 }  // namespace
 
 void reportWarnings(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
     warnOfAlterSystem(app, cluster, out);
+    warnOfImage(cluster, out);
     if (app.database && clusterOf(app) == 0) {
         warnOfReservedNames(*app.database, out);
         warnOfOpenRegion(app, out);

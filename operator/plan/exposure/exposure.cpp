@@ -109,11 +109,13 @@ Json gatewayOf(const ScalableApp& app, const Environment& environment) {
     for (size_t i = 0; i < hosts.size(); ++i) {
         if (!secret.empty()) {
             Json certificate{{"group", ""}, {"kind", "Secret"}, {"name", secret}};
-            auto safe = listenerOf(listenerName(kSafeListener, i), hosts[i], 443, "HTTPS");
+            auto safe = listenerOf(listenerName(kSafeListener, i), hosts[i],
+                                   environment.gateway.httpsPort, "HTTPS");
             safe["tls"] = {{"mode", "Terminate"}, {"certificateRefs", Json::array({certificate})}};
             listeners.push_back(std::move(safe));
         }
-        listeners.push_back(listenerOf(listenerName(kPlainListener, i), hosts[i], 80, "HTTP"));
+        listeners.push_back(listenerOf(listenerName(kPlainListener, i), hosts[i],
+                                       environment.gateway.httpPort, "HTTP"));
     }
     Json out = childOf(app, gatewayApiVersion(), "Gateway", app.name, kExposureTier);
     annotateWayIn(app, out);
@@ -161,8 +163,12 @@ Json routeOf(const ScalableApp& app, const Environment& environment) {
                  {"name", app.name},
                  {"port", kPublicPort},
                  {"weight", 1}};
-    Json out = routeNamed(app, app.name, std::move(parents),
-                          {{"backendRefs", Json::array({std::move(backend)})}});
+    Json rule{{"backendRefs", Json::array({std::move(backend)})}};
+    // The load balancer limits the wait for a response. A route's limit would also cut downloads.
+    if (app.resilience.timeoutSeconds && environment.gateway.routeTimeouts) {
+        rule["timeouts"] = {{"request", "0s"}};
+    }
+    Json out = routeNamed(app, app.name, std::move(parents), std::move(rule));
     if (!environment.sharedGateway.empty()) {
         annotateWayIn(app, out);
     }
@@ -331,10 +337,12 @@ std::vector<std::string> unenforced(const ScalableApp& app, const Environment& e
                       " every request comes from its controller's address, not from the client's; "
                       "configure sticky sessions there, or set `exposure` to LoadBalancer");
     }
-    if (app.resilience.timeoutSeconds) {
+    const bool hasRoute = app.loadBalancer.exposure == Exposure::Gateway;
+    if (app.resilience.timeoutSeconds && !(hasRoute && environment.gateway.routeTimeouts)) {
         out.push_back(
             "`resilience.timeoutSeconds`: enforced by the load balancer; the controller of the " +
-            target + " has a timeout of its own and may give up sooner");
+            target + " has a timeout of its own and may give up sooner" +
+            (hasRoute ? ": set `exposure.routeTimeouts` in the operator's chart" : ""));
     }
     if (app.loadBalancer.exposure == Exposure::Gateway && !environment.sharedGateway.empty() &&
         !app.loadBalancer.tlsSecretName.empty()) {

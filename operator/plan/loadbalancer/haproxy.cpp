@@ -266,9 +266,35 @@ std::string addressRules(AddressFrom from) {
            "    http-request del-header x-edge-key\n";
 }
 
+// Ready once a pod was found, and then for good: without any pod HAProxy is still the one to say
+// so.
+std::string readinessRules(const HaproxyModel& model, const std::string& path) {
+    const std::string asked = " if { path " + path + " }";
+    std::string out;
+    const auto watch = [&](const std::string& backend) {
+        out += "    http-request set-var(proc.seen) int(1) if { nbsrv(" + backend + ") gt 0 }\n";
+    };
+    if (zonesHaveWeights(model)) {
+        for (const auto& pool : model.pools) {
+            watch(pool.name);
+        }
+    } else {
+        watch("web");
+    }
+    return out + "    http-request return status 200" + asked +
+           " { var(proc.seen) -m int gt 0 }\n    http-request return status 503" + asked + "\n";
+}
+
+std::string ownHealthRules(const HaproxyModel& model) {
+    const auto& path = model.ownHealthPath;
+    return path.empty() ? ""
+                        : "    http-request set-log-level silent if { path " + path + " }\n" +
+                              readinessRules(model, path);
+}
+
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
-    std::string out = "frontend public\n" + bindOf(kBalancerPort) +
+    std::string out = "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
                       (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
                       kStrictHeaderNames + addressRules(model.addressFrom) +
                       (model.forwarding ? forwardingRules(*model.forwarding) : "");
@@ -388,19 +414,12 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
     return out + "\n";
 }
 
-// Ready once a pod was found, and then for good: without any pod HAProxy is still the one to say
-// so.
-std::string adminSection(const HaproxyModel& model, const std::vector<std::string>& backends) {
+std::string adminSection(const HaproxyModel& model) {
     std::string out = "frontend admin\n" + bindOf(kBalancerAdminPort) +
                       "    option dontlog-normal\n"
-                      "    http-request return status 200 if { path /healthz }\n";
-    for (const auto& backend : backends) {
-        out += "    http-request set-var(proc.seen) int(1) if { nbsrv(" + backend + ") gt 0 }\n";
-    }
-    out +=
-        "    http-request return status 200 if { path /readyz } { var(proc.seen) -m int gt 0 }\n"
-        "    http-request return status 503 if { path /readyz }\n"
-        "    http-request use-service prometheus-exporter if { path /metrics }\n";
+                      "    http-request return status 200 if { path /healthz }\n" +
+                      readinessRules(model, "/readyz") +
+                      "    http-request use-service prometheus-exporter if { path /metrics }\n";
     if (model.resilience.circuitBreaker) {
         out += breakerMetric();
     }
@@ -412,20 +431,17 @@ std::string adminSection(const HaproxyModel& model, const std::vector<std::strin
 std::string haproxyConfig(const HaproxyModel& model) {
     std::string out =
         globalSection(model) + resolversSection() + defaultsSection(model) + frontendSection(model);
-    std::vector<std::string> backends;
     if (zonesHaveWeights(model)) {
         for (const auto& pool : model.pools) {
-            backends.push_back(pool.name);
             out += backendSection(model, pool.name, {pool});
         }
     } else {
-        backends.emplace_back("web");
         out += backendSection(model, "web", model.pools);
     }
     if (model.forwarding) {
         out += forwardingBackends(*model.forwarding);
     }
-    return out + adminSection(model, backends);
+    return out + adminSection(model);
 }
 
 }  // namespace plan

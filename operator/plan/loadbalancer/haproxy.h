@@ -62,6 +62,7 @@ struct HaproxyModel {
     AddressFrom addressFrom = AddressFrom::Connection;
     std::optional<Forwarding> forwarding = {};
     bool requestLogs = false;
+    std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

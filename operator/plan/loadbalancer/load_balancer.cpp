@@ -137,7 +137,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, AddressF
                        .idleSeconds = idleSeconds(app),
                        .addressFrom = address,
                        .forwarding = forwardingOf(app),
-                       .requestLogs = app.monitoring.requestLogs};
+                       .requestLogs = app.monitoring.requestLogs,
+                       .ownHealthPath = app.loadBalancer.healthPath};
     for (const auto& [zone, most] : served) {
         model.pools.push_back(poolOf(app, zone, most));
     }
@@ -155,9 +156,9 @@ Json containerOf(const ScalableApp& app) {
         {"ports", Json::array({port(kWebPort, kBalancerPort), port("admin", kBalancerAdminPort)})},
         {"resources", proxyResources(app.loadBalancer.resources)},
         {"startupProbe", adminProbe("/healthz", 2, 1, 30)},
-        {"readinessProbe", adminProbe("/readyz", 2, 1, 3)},
+        {"readinessProbe", proxyReadiness(app, "/readyz")},
         {"livenessProbe", proxyLiveness()},
-        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", kProxyDrainSeconds}}}}}}},
+        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", app.loadBalancer.drainSeconds}}}}}}},
         {"volumeMounts",
          Json::array({{{"name", "config"}, {"mountPath", kConfigFolder}, {"readOnly", true}}})},
         {"securityContext", lockedContainer()}};
@@ -187,7 +188,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
     Json out = proxyPod({.labels = labels,
                          .selector = selectorFor(app, kBalancerTier),
                          .user = kUser,
-                         .graceSeconds = proxyGraceSeconds(answerSeconds(app.resilience)),
+                         .graceSeconds = proxyGraceSeconds(app, answerSeconds(app.resilience)),
                          .container = containerOf(app),
                          .volumes = Json::array({configVolume(app)})});
     std::vector<std::string> zones;
@@ -314,7 +315,7 @@ std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Ob
             continue;
         }
         // What is asked for no longer is deleted, if not yet.
-        auto until = observed.now + std::chrono::seconds(kProxyDrainSeconds);
+        auto until = observed.now + std::chrono::seconds(app.loadBalancer.drainSeconds);
         auto goneAt = base::textAt(*child, "/metadata/deletionTimestamp");
         bool going = goneAt.empty() ? !app.hasLoadBalancerTier() : base::parseTime(goneAt, until);
         if (going && until > observed.now) {

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "plan/pod/strategic_merge.h"
+#include "plan/pod/web_pods.h"
 
 namespace plan {
 namespace {
@@ -200,6 +201,15 @@ Json adminProbe(const char* path, int64_t timeout, int64_t period, int64_t failu
             {"periodSeconds", period},
             {"timeoutSeconds", timeout},
             {"failureThreshold", failures}};
+}
+
+Json proxyReadiness(const api::ScalableApp& app, const char* adminPath) {
+    Json out = adminProbe(adminPath, 2, 1, 3);
+    if (const auto& path = app.loadBalancer.healthPath; !path.empty()) {
+        out["httpGet"]["path"] = path;
+        out["httpGet"]["port"] = kWebPort;
+    }
+    return out;
 }
 
 Json proxyLiveness() {

@@ -22,10 +22,6 @@ namespace plan {
 inline constexpr const char* kZoneDomain = "topology.kubernetes.io/zone";
 inline constexpr const char* kNodeDomain = "kubernetes.io/hostname";
 
-// How long a proxy serves on after it was told to go: until no node leads new connections to it any
-// more. On a busy cluster that takes seconds, and whoever comes after it is refused.
-inline constexpr int64_t kProxyDrainSeconds = 10;
-
 // Over each of these domains, softly: a pod in a full zone is better than no pod. Every revision by
 // itself: what is about to go leaves no gap.
 base::Json spreadOver(const std::vector<const char*>& domains, const base::Json& selector);
@@ -56,6 +52,10 @@ base::Json proxyPod(ProxyPod pod);
 
 // Of a path of the proxy's own.
 base::Json adminProbe(const char* path, int64_t timeout, int64_t period, int64_t failures);
+
+// On the serving port if `loadBalancer.healthPath` is set, because GKE derives its health check from
+// such a probe only.
+base::Json proxyReadiness(const api::ScalableApp& app, const char* adminPath);
 
 // As patient as with a web pod: a proxy that has too much to do would do nothing while it restarts.
 base::Json proxyLiveness();

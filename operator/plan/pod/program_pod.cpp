@@ -2,6 +2,7 @@
 
 #include "api/labels.h"
 #include "plan/common/names.h"
+#include "plan/pod/await_servers.h"
 #include "plan/pod/bindings.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/pod_parts.h"
@@ -42,9 +43,13 @@ base::Result<Json> programPod(const ScalableApp& app, ProgramPod pod) {
     }
     addSharedSettings(app, out);
     bind(app, out, pod.direct);
+    auto overrides = withPlacementOf(pod.overrides, app.web.overrides);
+    if (pod.awaitsServers) {
+        awaitServers(app, out);
+        addServerPullSecrets(app, overrides);
+    }
     addParts(pod.parts, out);
-    return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.web.overrides),
-                         pod.labels);
+    return withOverrides(std::move(out), overrides, pod.labels);
 }
 
 base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
@@ -77,7 +82,8 @@ base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
                             .parts = app.web.parts,
                             .further = std::move(further),
                             .overrides = task.settings.overrides,
-                            .direct = task.direct});
+                            .direct = task.direct,
+                            .awaitsServers = true});
 }
 
 }  // namespace plan

@@ -25,6 +25,7 @@ struct ProgramPod {
     base::Json further;  // of the pod's spec
     api::Overrides overrides = {};
     bool direct = false;  // connects past any pooler
+    bool awaitsServers = false;
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 

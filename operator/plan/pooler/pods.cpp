@@ -14,6 +14,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
+// Until no node sends new connections to a pod that is stopping.
+constexpr int64_t kPoolerDrainSeconds = 10;
 constexpr int64_t kTransactionGraceSeconds = 30;
 constexpr const char* kKeyVolume = "ca-key";
 
@@ -39,7 +41,7 @@ Json containerFields() {
         {"ports", Json::array({port("postgresql", kPostgresPort), port("admin", kPatroniPort)})},
         {"readinessProbe", adminProbe("/ready", 3, 2, 5)},
         {"livenessProbe", adminProbe("/live", 5, 10, 6)},
-        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", kProxyDrainSeconds}}}}}}}};
+        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", kPoolerDrainSeconds}}}}}}}};
 }
 
 // The only container with the CA's key (operator/patroni/pooler/signer.py).
@@ -48,18 +50,18 @@ Json signerContainer(const ScalableApp& app, const std::string& image) {
     for (const auto& name : tlsNamesOf(app, poolerName(app))) {
         command.push_back(name);
     }
-    return {{"name", "signer"},
-            {"image", image},
-            {"command", std::move(command)},
-            {"resources",
-             {{"requests", {{"cpu", "10m"}, {"memory", "16Mi"}}},
-              {"limits", {{"cpu", "500m"}, {"memory", "64Mi"}}}}},
-            {"securityContext", lockedContainer()},
-            {"volumeMounts",
-             Json::array({{{"name", "tmp"}, {"mountPath", "/tmp"}},
-                          {{"name", kKeyVolume},
-                           {"mountPath", "/etc/scalableapp/ca"},
-                           {"readOnly", true}}})}};
+    return {
+        {"name", "signer"},
+        {"image", image},
+        {"command", std::move(command)},
+        {"resources",
+         {{"requests", {{"cpu", "10m"}, {"memory", "16Mi"}}},
+          {"limits", {{"cpu", "500m"}, {"memory", "64Mi"}}}}},
+        {"securityContext", lockedContainer()},
+        {"volumeMounts",
+         Json::array(
+             {{{"name", "tmp"}, {"mountPath", "/tmp"}},
+              {{"name", kKeyVolume}, {"mountPath", "/etc/scalableapp/ca"}, {"readOnly", true}}})}};
 }
 
 }  // namespace
@@ -74,19 +76,19 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         secrets.push_back(regionsMount(app));
     }
     Json podFields{
-        {"terminationGracePeriodSeconds", kProxyDrainSeconds + kTransactionGraceSeconds},
+        {"terminationGracePeriodSeconds", kPoolerDrainSeconds + kTransactionGraceSeconds},
         {"topologySpreadConstraints", spreadOver({kZoneDomain, kNodeDomain}, selector)}};
     std::vector<Json> sidecars;
-    if (app.monitoring.exporters) {
-        sidecars.push_back(exporterContainer("pgbouncer", newestBundleImage(observed),
-                                             {.volume = "tmp", .path = "/tmp"}));
-    }
     if (bundleSignsApart(app, observed)) {
         settings["hasSigner"] = true;
         secrets.front().onlyKey = "ca.crt";
         sidecars.push_back(signerContainer(app, bundleImage(app, observed)));
         podFields["volumes"].push_back(
             {{"name", kKeyVolume}, {"secret", {{"secretName", databaseCaName(app)}}}});
+    }
+    if (app.monitoring.exporters) {
+        sidecars.push_back(exporterContainer("pgbouncer", newestBundleImage(observed),
+                                             {.volume = "tmp", .path = "/tmp"}));
     }
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
                                .image = bundleImage(app, observed),

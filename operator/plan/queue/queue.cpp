@@ -126,7 +126,8 @@ bool wanted(const ScalableApp& app) {
 std::vector<Binding> bindings(const ScalableApp& app) {
     return {{.type = kQueueTier,
              .secret = queueServiceName(app),
-             .environment = {{"QUEUE_URL", "uri"}}}};
+             .environment = {{"QUEUE_URL", "uri"}},
+             .addresses = {queueHost(app) + ":" + std::to_string(kAmqpPort)}}};
 }
 
 }  // namespace

@@ -3,8 +3,11 @@
 #include <algorithm>
 
 #include "base/quantity.h"
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/common/patches.h"
+#include "plan/common/requeue.h"
 
 namespace plan {
 namespace {
@@ -37,6 +40,50 @@ Json newClaim(const MemberSet& set) {
         out["spec"]["storageClassName"] = set.storageClass;
     }
     return out;
+}
+
+// Empty while the driver is within its usual time.
+std::string whyNotResized(const Json& claim, base::WallTime now, TierState& out) {
+    constexpr std::chrono::minutes kUsualTime{5};
+    constexpr size_t kLongestMessage = 300;
+    const auto& conditions = base::arrayAt(claim, "/status/conditions");
+    if (conditions.empty()) {
+        return "no storage driver has begun to resize it; check that the driver can expand volumes";
+    }
+    std::string why;
+    for (const auto& condition : conditions) {
+        const auto type = textAt(condition, "/type");
+        const auto message =
+            base::oneLine(textAt(condition, "/message").substr(0, kLongestMessage));
+        const auto text = message.empty() ? type : type + (": " + message);
+        base::WallTime since;
+        if (type.ends_with("ResizeError")) {
+            return text;
+        }
+        if (base::parseTime(textAt(condition, "/lastTransitionTime"), since) &&
+            now < since + kUsualTime) {
+            sooner(out.requeueAfter, untilAfter(since + kUsualTime, now));
+        } else {
+            why = text;
+        }
+    }
+    return why;
+}
+
+void warnIfStuck(const Json& claim, base::WallTime now, TierState& out) {
+    const auto capacity = textAt(claim, "/status/capacity/storage");
+    const auto has = base::Quantity::parse(capacity);
+    const auto wants = base::Quantity::parse(textAt(claim, kRequest));
+    const auto why = has && wants && *has < *wants ? whyNotResized(claim, now, out) : "";
+    if (why.empty()) {
+        return;
+    }
+    const auto name = textAt(claim, "/metadata/name");
+    out.warnings.push_back({.reason = "VolumeNotResized",
+                            .message = "PVC " + name + " has " + capacity + " of the " +
+                                       textAt(claim, kRequest) + " that it requests (" + why +
+                                       "): kubectl -n " + textAt(claim, "/metadata/namespace") +
+                                       " describe pvc " + name});
 }
 
 }  // namespace
@@ -86,15 +133,8 @@ void growVolumes(const MemberSet& set, const SetView& view, const Observed& obse
             observed.refusedPatches.contains(tierIn(set.tier))) {
             continue;
         }
-        Json sameClaim{
-            {"op", "test"}, {"path", "/metadata/uid"}, {"value", textAt(*claim, "/metadata/uid")}};
-        Json grow{{"op", "replace"}, {"path", kRequest}, {"value", sizeOf(set.storageGiB)}};
-        out.patches.push_back({.apiVersion = "v1",
-                               .kind = "PersistentVolumeClaim",
-                               .namespace_ = textAt(*claim, "/metadata/namespace"),
-                               .name = textAt(*claim, "/metadata/name"),
-                               .subresource = "",
-                               .operations = Json::array({std::move(sameClaim), std::move(grow)})});
+        const Json grow{{"op", "replace"}, {"path", kRequest}, {"value", sizeOf(set.storageGiB)}};
+        out.patches.push_back(patchOf(*claim, {grow}));
     }
 }
 
@@ -111,6 +151,14 @@ std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
                            "; set `allowVolumeExpansion: true` in the StorageClass",
                  .since = "",
                  .needsHelp = true};
+}
+
+void warnOfStuckResizes(const std::string& tier, const Observed& observed, TierState& out) {
+    for (const auto& child : observed.children) {
+        if (base::viewAt(child, "/kind") == "PersistentVolumeClaim" && tierOf(child) == tier) {
+            warnIfStuck(child, observed.now, out);
+        }
+    }
 }
 
 }  // namespace plan

@@ -34,4 +34,7 @@ void growVolumes(const MemberSet& set, const SetView& view, const Observed& obse
 std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
                                    const Observed& observed);
 
+// The API server has accepted a larger size for a PVC of the tier, and the driver does not provide it.
+void warnOfStuckResizes(const std::string& tier, const Observed& observed, TierState& out);
+
 }  // namespace plan

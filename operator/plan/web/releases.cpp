@@ -20,15 +20,15 @@ void reportRelease(const api::ScalableApp& app, const std::string& templateImage
         previous = std::exchange(image, templateImage);
         target.clear();
     } else if (templateImage == image && !target.empty()) {
-        add("RolledBack", image + " stays, and the rollout of " + std::exchange(target, "") +
-                              " was taken back");
+        add("RolledBack",
+            image + " stays, and the rollout of " + std::exchange(target, "") + " was taken back");
     } else if (!image.empty() && !templateImage.empty() && templateImage != image &&
                templateImage != target) {
         target = templateImage;
         add("ReleaseStarted", target + " is replacing " + image);
     }
-    for (const auto& [field, value] : {std::pair{"image", image}, {"previousImage", previous},
-                                       {"targetImage", target}}) {
+    for (const auto& [field, value] :
+         {std::pair{"image", image}, {"previousImage", previous}, {"targetImage", target}}) {
         if (!value.empty()) {
             out.summary[field] = value;
         }

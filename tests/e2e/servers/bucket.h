@@ -65,7 +65,7 @@ class WithBucket : public Base {
     }
 
     void startStore() const {
-        auto server = run({E2E_S3_SERVER}, "", 600s);
+        auto server = run({E2E_S3_SERVER, "s3"}, "", 600s);
         ASSERT_TRUE(server.ok()) << server.err;
         auto made =
             run({E2E_MAKE_IMAGE, "--name", "versitygw:1", "--entrypoint", "/usr/bin/versitygw",

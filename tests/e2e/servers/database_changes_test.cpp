@@ -157,4 +157,39 @@ TEST_F(DatabaseChanges, GrowVolumesWhereTheirClassCan) {
     cluster({"delete", "storageclass", ns()});
 }
 
+// No image with another C library is at hand, so the test changes the record beside the data.
+TEST_F(DatabaseChanges, AnImageThatSortsDifferentlyIsRefusedUntilItMayReindex) {
+    const std::string record = "/data/pgdata/collation.json";
+    const auto recorded = [&](const char* pod) {
+        return kubectl({"exec", pod, "-c", "postgres", "--", "cat", record}).out;
+    };
+    apply(database(1, "512Mi", "100"));
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    EXPECT_EQ(ask(primary(), "select datlocprovider from pg_database where datname = 'app'"),
+              "b\n");
+    EXPECT_TRUE(eventually(30s, "both members have the record", [&] {
+        return recorded("shop-pg-0").find("glibc 2.") != std::string::npos &&
+               recorded("shop-pg-0") == recorded("shop-pg-1");
+    }));
+    becomes(R"({"spec": {"database": {"replicas": 0}}})");
+    ask("shop-pg-0", "create table names (name text collate \"en_US.utf8\" primary key)");
+    const std::string fileOfIndex = "select pg_relation_filenode('names_pkey')";
+    const auto before = ask("shop-pg-0", fileOfIndex);
+    ASSERT_TRUE(kubectl({"exec", "-i", "shop-pg-0", "-c", "postgres", "--", "tee", record},
+                        R"({"libc": "glibc 2.31", "icu": "", "uses": ["libc"]})")
+                    .ok());
+    ASSERT_TRUE(kubectl({"delete", "pod", "shop-pg-0"}, "", 90s).ok());
+    ASSERT_TRUE(eventually(120s, "the status has the remedy", [&] {
+        return base::textAt(condition("shop", "Ready"), "/message").find("collationChange") !=
+               std::string::npos;
+    })) << condition("shop", "Ready");
+
+    becomes(R"({"spec": {"database": {"collationChange": "Reindex"}}})");
+    EXPECT_TRUE(eventually(60s, "the record has the image's library", [&] {
+        const auto now = recorded("shop-pg-0");
+        return !now.empty() && now.find("2.31") == std::string::npos;
+    }));
+    EXPECT_NE(ask("shop-pg-0", fileOfIndex), before);
+}
+
 }  // namespace

@@ -1,4 +1,4 @@
-# `s3` needs `encryptionSecretName`
+# a bucket needs `encryptionSecretName`
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}

@@ -1,0 +1,182 @@
+"""Keeps an image whose C library or ICU sorts text differently from silently corrupting indexes. A file in the data directory records
+the libraries with which the indexes were built. Clones and backups get it with the data, and standbys follow the primary's tag."""
+import contextlib
+import functools
+import glob
+import json
+import logging
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+import data_directory
+import paths
+import sql
+
+RECORD = "collation.json"
+CHECK_EVERY_SECONDS = 300
+RETRY_SECONDS = 20
+# What a collation depends on. C.UTF-8 of the C library sorts by code point only from glibc 2.35 on.
+LIBC, C_UTF8, ICU = "libc", "C.UTF-8", "icu"
+DEPENDS_ON = f"""
+    SELECT CASE WHEN provider = 'i' THEN '{ICU}' WHEN provider = 'b' OR name IN ('C', 'POSIX') THEN NULL
+                WHEN name ~* '^C[.]utf-?8$' THEN '{C_UTF8}' ELSE '{LIBC}' END
+    FROM pg_database d, LATERAL (
+        SELECT CASE collprovider WHEN 'd' THEN coalesce(to_jsonb(d) ->> 'datlocprovider', 'c') ELSE collprovider::text END AS provider,
+               coalesce(nullif(collcollate::text, ''), datcollate::text) AS name) AS effective
+    WHERE datname = current_database()"""
+INDEXES = f"""
+    SELECT DISTINCT nspname, relname, dependency FROM pg_index JOIN pg_class c ON c.oid = indexrelid
+    JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_collation l ON l.oid = ANY(indcollation), LATERAL ({DEPENDS_ON}) AS e (dependency)
+    WHERE relkind = 'i' AND c.oid >= 16384 AND relpersistence <> 't' AND dependency IS NOT NULL ORDER BY 1, 2"""
+
+Record = dict[str, Any]  # "libc" and "icu": versions, empty if unknown. "uses": what the data depends on.
+
+logger = logging.getLogger(__name__)
+
+
+@functools.cache
+def of_image() -> Record:
+    """The bundle has a C library of its own, so this asks the image's programs."""
+    libc = "musl" if glob.glob("/lib/ld-musl-*") else ""
+    with contextlib.suppress(FileNotFoundError):
+        libc = subprocess.run(["getconf", "GNU_LIBC_VERSION"], capture_output=True, text=True, check=False).stdout.strip() or libc
+    with open(shutil.which("postgres") or os.devnull, "rb") as file:
+        icu = re.search(rb"libicui18n\.so\.(\d+)", file.read())
+    return {LIBC: libc, ICU: "ICU " + icu[1].decode() if icu else ""}
+
+
+def sorts_by_code_point(libc: str) -> bool:
+    return libc == "musl" or [int(part) for part in re.findall(r"\d+", libc)] >= [2, 35]
+
+
+def changed(before: Record, now: Record) -> set[str]:
+    """Which of LIBC, C_UTF8 and ICU may sort differently now."""
+    found = {name for name in (LIBC, ICU) if before.get(name) and now[name] and before[name] != now[name]}
+    if LIBC in found and not (sorts_by_code_point(before[LIBC]) and sorts_by_code_point(now[LIBC])):
+        found.add(C_UTF8)
+    return found
+
+
+def at_risk(record: Record) -> set[str]:
+    return changed(record, of_image()) & set(record.get("uses", ()))
+
+
+def read(data: str) -> Record:
+    """Empty for data of a release before 0.3."""
+    try:
+        with open(os.path.join(data, RECORD), encoding="utf-8") as file:
+            return dict(json.load(file))
+    except (FileNotFoundError, ValueError):
+        return {}
+
+
+def write(data: str, record: Record) -> None:
+    if record != read(data):
+        with open(new := os.path.join(data, RECORD + ".new"), "w", encoding="utf-8") as file:
+            json.dump(record, file)
+        data_directory.sync(new)
+        os.replace(new, os.path.join(data, RECORD))
+
+
+def refusal(data: str) -> str | None:
+    record = read(data)
+    if not (risks := at_risk(record)):
+        return None
+    library = ICU if risks == {ICU} else LIBC
+    return (f"the indexes were built with {record[library]}, and the image has {of_image()[library]}, which sorts text differently: "
+            "go back to the previous `database.image`, or set `database.collationChange: Reindex`")
+
+
+def guard(postgresql_class: Any, data: str) -> None:
+    """postgresql_class: Patroni's. At each start of the server, because a clone or a restore brings the record later."""
+    start = postgresql_class.start
+
+    def checked_start(*arguments: Any, **options: Any) -> Any:
+        if message := refusal(data):
+            logger.critical("%s", message)
+            paths.report_at_exit(message)
+            os._exit(1)  # Patroni calls this in a thread, and would only try again
+        return start(*arguments, **options)
+
+    postgresql_class.start = checked_start
+
+
+def databases(cursor: Any) -> list[str]:
+    return [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY 1")]
+
+
+def dependencies(cursor: Any) -> set[str]:
+    """With that of the default collation, which the next index will have."""
+    default = sql.rows(cursor, f"SELECT e.* FROM pg_collation l, LATERAL ({DEPENDS_ON}) AS e WHERE collprovider = 'd'")
+    return {row[-1] for row in (*default, *sql.rows(cursor, INDEXES)) if row[-1]}
+
+
+def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None]) -> None:
+    """Of one database. PostgreSQL evaluates an index's expressions as the table's owner."""
+    for schema, name in dict.fromkeys((schema, name) for schema, name, dependency in sql.rows(cursor, INDEXES) if dependency in risks):
+        report(f"rebuilding the index {schema}.{name}")
+        sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
+    if cursor.connection.server_version >= 150000:
+        for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datname = current_database() "
+                                      "AND datcollversion <> pg_database_collation_actual_version(oid)"):
+            sql.run(cursor, "ALTER DATABASE {} REFRESH COLLATION VERSION", name)
+    for schema, name in sql.rows(cursor, "SELECT nspname, collname FROM pg_collation l JOIN pg_namespace n ON n.oid = collnamespace "
+                                         "WHERE l.oid >= 16384 AND collversion <> pg_collation_actual_version(l.oid)"):
+        sql.run(cursor, "ALTER COLLATION {}.{} REFRESH VERSION", schema, name)
+
+
+class Keeper:
+    """A member's duty. A primary only runs with indexes at risk if the spec asks for their rebuild."""
+
+    def __init__(self, data: str) -> None:
+        self._data = data
+        self._next_check = 0.0
+        self._rebuilt: set[str] = set()  # databases
+        self._progress = ""
+
+    def tags(self) -> dict[str, Any]:
+        return {"collation": read(self._data), "reindex": self._progress}
+
+    def follow_leader(self, record: Record | None) -> None:
+        self._next_check, self._progress = 0.0, ""
+        if record:
+            write(self._data, record)
+
+    def lead(self, now: float) -> None:
+        if now < self._next_check:
+            return
+        self._next_check = now + RETRY_SECONDS
+        with sql.superuser() as cursor:
+            names = databases(cursor)
+        if at_risk(record := read(self._data)) and not self._rebuild(names, changed(record, of_image())):
+            return
+        uses: set[str] = set()
+        for name in names:
+            with sql.superuser(name) as cursor:
+                uses |= dependencies(cursor)
+        write(self._data, {**of_image(), "uses": sorted(uses)})
+        self._next_check, self._progress = now + CHECK_EVERY_SECONDS, ""
+
+    def _report(self, step: str) -> None:
+        self._progress = step
+        logger.info("%s", step)
+
+    def _rebuild(self, names: list[str], risks: set[str]) -> bool:
+        for name in sorted(set(names) - self._rebuilt):
+            with sql.superuser(name) as cursor:
+                if triggers := sql.untrusted_event_triggers(cursor):
+                    self._report(f"an event trigger of {name} would run {triggers[0]} as a superuser: drop it")
+                    return False
+                try:
+                    rebuild_indexes(cursor, risks, self._report)
+                except psycopg2.Error as error:
+                    self._report(f"{self._progress} in {name} failed, and is tried again: {error.diag.message_primary}")
+                    return False
+            self._rebuilt.add(name)
+        return True

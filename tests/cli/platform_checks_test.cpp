@@ -1,0 +1,110 @@
+// `check --pre` on clusters that differ from the local one, and `check APP`.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "cli/platform_checks.h"
+#include "cli/stub_cluster.h"
+
+namespace {
+
+using namespace cli_test;
+using base::Json;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+std::vector<Json> itemsOf(const char* json) {
+    return base::parseJson(json)->get<std::vector<Json>>();
+}
+
+TEST(PlatformChecks, FindAMissingDefaultStorageClass) {
+    EXPECT_THAT(cli::text({cli::storageCheck(itemsOf(R"([{"metadata": {"name": "gp2"}}])"))}),
+                HasSubstr("! no default StorageClass"));
+    const auto found = cli::storageCheck(itemsOf(R"([{"metadata": {"name": "gp2"}},
+        {"metadata": {"name": "gp3", "annotations":
+          {"storageclass.kubernetes.io/is-default-class": "true"}}, "allowVolumeExpansion": true}])"));
+    EXPECT_EQ(cli::text({found}), "✔ default StorageClass gp3\n");
+}
+
+TEST(PlatformChecks, NameTheControllersThatNeedASetting) {
+    const auto about = [](const char* json) {
+        return cli::text(cli::controllerChecks(itemsOf(json)));
+    };
+    EXPECT_EQ(about(R"([{"spec": {"controller": "k8s.io/ingress-nginx"}}])"), "");
+    for (const char* json : {R"([{"spec": {"controller": "ingress.k8s.aws/alb"}}])",
+                             R"([{"spec": {"controller": "eks.amazonaws.com/alb"}}])",
+                             R"([{"spec": {"controllerName": "networking.gke.io/gateway"}}])"}) {
+        EXPECT_THAT(about(json), HasSubstr("`loadBalancer.healthPath`")) << json;
+    }
+    EXPECT_THAT(about(R"([{"spec": {"controller": "traefik.io/ingress-controller"}}])"),
+                AllOf(HasSubstr("port 80"), Not(HasSubstr("gatewayPorts"))));
+    EXPECT_THAT(about(R"([{"spec": {"controllerName": "traefik.io/gateway-controller"}}])"),
+                HasSubstr("exposure.gatewayPorts.https=8443"));
+}
+
+TEST(PlatformChecks, NameAMeshAndAPolicyEngineOnce) {
+    const auto checks = cli::webhookChecks(itemsOf(R"([
+        {"webhooks": [{"name": "namespace.sidecar-injector.istio.io"}, {"name": "object.sidecar-injector.istio.io"}]},
+        {"webhooks": [{"name": "validate.kyverno.svc-fail"}]}, {"webhooks": [{"name": "webhook.cert-manager.io"}]}])"));
+    ASSERT_EQ(checks.size(), 2U);
+    EXPECT_THAT(cli::text(checks),
+                AllOf(HasSubstr("sidecar.istio.io/inject"), HasSubstr("Kyverno")));
+}
+
+TEST(PlatformExamples, PassPlan) {
+    std::ostringstream page;
+    page << std::ifstream(PROJECT "/docs/platforms.md").rdbuf();
+    const std::string text = page.str();
+    const StubCluster cluster;
+    size_t count = 0;
+    for (size_t at = 0; (at = text.find("apiVersion:", at)) != std::string::npos; ++at, ++count) {
+        const auto manifest = text.substr(at, text.find("```", at) - at);
+        const auto planned = cluster.run({"plan", "-f", "-"}, manifest);
+        EXPECT_EQ(planned.exitCode, 0) << manifest << planned.err;
+        EXPECT_THAT(planned.out, HasSubstr("kind: StatefulSet"));
+    }
+    EXPECT_EQ(count, 5U);
+}
+
+e2e::RunResult checked(const char* spec, const std::vector<const char*>& trueConditions) {
+    Json object{{"apiVersion", "scalableapp.dev/v1alpha1"},
+                {"kind", "ScalableApp"},
+                {"metadata", {{"name", "shop"}, {"namespace", "ns"}}},
+                {"spec", *base::parseJson(spec)}};
+    for (const char* type : trueConditions) {
+        object["status"]["conditions"].push_back({{"type", type}, {"status", "True"}});
+    }
+    StubCluster cluster;
+    cluster.answer(kShopPath, {{200, object}});
+    return cluster.run({"check", "shop"});
+}
+
+TEST(ProductionChecks, AreAllGoodForAnApplicationThatFollowsTheChecklist) {
+    const auto done = checked(R"({"web": {"image": "registry.example:5000/shop:1",
+          "resources": {"limits": {"memory": "1Gi"}}},
+        "database": {"storage": {"maxSizeGiB": 100}, "tls": {"required": true},
+          "backup": {"encryptionSecretName": "p", "gcs": {"bucket": "b"}}}})",
+                              {"Ready", "BackupReady", "ArchiveHealthy", "RehearsalPassed"});
+    EXPECT_EQ(done.exitCode, 0) << done.err;
+    EXPECT_THAT(done.out, AllOf(HasSubstr("backups are outside"), Not(HasSubstr("\n    "))));
+}
+
+TEST(ProductionChecks, NameEachOpenItemAndFailWithoutACurrentBackup) {
+    const auto done = checked(R"({"web": {"image": "registry.example:5000/shop"},
+        "deletionPolicy": "Delete", "loadBalancer": {"exposure": "LoadBalancer"},
+        "database": {"backup": {}}})",
+                              {"Ready", "RestartPending"});
+    EXPECT_EQ(done.exitCode, 1);
+    for (const char* item :
+         {"! the image has no version", "! web pods have no memory limit", "! no certificate",
+          "`database.storage.maxSizeGiB`", "`database.tls.required`", "! backups are lost",
+          "✖ backups or WAL archive", "--from=cronjob/shop-rehearsal", "`deletionPolicy: Delete`",
+          "! servers run an earlier"}) {
+        EXPECT_THAT(done.out, HasSubstr(item));
+    }
+}
+
+}  // namespace
