@@ -3,14 +3,26 @@
 #   docker build -t scalableapp-operator:0.3.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
 #   docker build -t scalableapp-patroni:0.3.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
-# A newer Debian, or one from a registry of yours: --build-arg DEBIAN=debian:12
+# Options, each as --build-arg NAME=VALUE:
+#   DEBIAN    a newer Debian 12, or one from a registry of yours
+#   SNAPSHOT  URL of a dated snapshot of Debian's archive: every package comes from it, so the build is repeatable
+#   JOBS      compilers at a time. Default: one for each CPU and 1.2 GB of memory
+#   CXXFLAGS  further compiler flags
 ARG DEBIAN=debian:bookworm-20261123@sha256:1d04200c2ece1d4d75a2a6f8e11ebce7d86a2ae28b34bb2c9cbb3ee9f4953e75
-FROM ${DEBIAN} AS build
+FROM ${DEBIAN} AS base
+ARG SNAPSHOT
+COPY tests/setup/use-snapshot /usr/local/bin/
+RUN use-snapshot / "$SNAPSHOT"
+
+FROM base AS build
 WORKDIR /source
 COPY tests/setup tests/setup
 RUN tests/setup/install build
 COPY . .
-RUN cmake --preset release -DBUILD_TESTING=OFF && cmake --build --preset release
+ARG JOBS CXXFLAGS
+RUN cmake --preset release -DBUILD_TESTING=OFF && \
+    cmake --build --preset release --parallel "${JOBS:-$(tests/setup/compile-jobs)}" \
+        --target scalableapp-operator scalableapp-chaos scalableapp-probe scalableapp-ledger shop
 RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && \
     bundle() { \
         local folder=$1; shift; \
@@ -22,8 +34,8 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
         build/release/chaos/scalableapp-probe build/release/chaos/scalableapp-ledger && \
     bundle /shop build/release/examples/shop/shop
 
-FROM ${DEBIAN} AS patroni-build
-RUN apt-get update && apt-get install -y --no-install-recommends binutils gcc libc6-dev python3-pip
+FROM base AS patroni-build
+RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates gcc libc6-dev python3-pip
 COPY operator/patroni /source/operator/patroni
 COPY tests/cluster/images/debian.sh /source/tests/cluster/images/
 RUN /source/operator/patroni/build /image/patroni /image/var/lib/dpkg/status.d && \

@@ -1,4 +1,5 @@
-FROM python:3.13-slim
+ARG BASE=python:3.13-slim
+FROM ${BASE}
 RUN useradd --uid 1000 --create-home app
 WORKDIR /app
 COPY requirements.txt .

@@ -1,4 +1,5 @@
-FROM node:22-slim
+ARG BASE=node:22-slim
+FROM ${BASE}
 WORKDIR /app
 COPY package.json .
 RUN npm install --omit=dev

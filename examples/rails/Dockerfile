@@ -1,4 +1,5 @@
-FROM ruby:3.3
+ARG BASE=ruby:3.3
+FROM ${BASE}
 RUN useradd --uid 1000 --create-home rails
 WORKDIR /app
 COPY Gemfile .

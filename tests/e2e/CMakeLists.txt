@@ -52,7 +52,7 @@ file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
 sa_test(e2e_servers LABEL e2e SOURCES ${servers} servers/writer.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
 set_source_files_properties(
   servers/backup_test.cpp servers/sharding_test.cpp PROPERTIES COMPILE_DEFINITIONS
-  "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/s3-server\"")
+  "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/store-server\"")
 target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
@@ -104,3 +104,12 @@ add_dependencies(e2e_queue queue-client)
 sa_test(e2e_upgrade LABEL e2e SOURCES upgrade/upgrade_test.cpp servers/writer.cpp LINK e2e_support PROPERTIES TIMEOUT 3000 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_upgrade PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp"
                                                E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release")
+
+# Its first run compiles a release build inside buildah.
+sa_test(e2e_images LABEL e2e SOURCES images/images_test.cpp LINK e2e_support PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
+target_compile_definitions(e2e_images PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                                              E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build")
+
+sa_test(e2e_platforms LABEL e2e SOURCES platforms/late_policies_test.cpp platforms/traefik_test.cpp LINK e2e_support
+        PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE)
+target_compile_definitions(e2e_platforms PRIVATE E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik")

@@ -42,7 +42,8 @@ add_test(NAME lint.planted.install COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/che
 set_tests_properties(lint.planted.install PROPERTIES LABELS "unit;lint" TIMEOUT 120 SKIP_RETURN_CODE 77)
 
 add_test(NAME lint.planted.system-files COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/system-files-check)
-set_tests_properties(lint.planted.system-files PROPERTIES LABELS "unit;lint" TIMEOUT 120)
+add_test(NAME lint.build-helpers COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/build-helpers-check)
+set_tests_properties(lint.planted.system-files lint.build-helpers PROPERTIES LABELS "unit;lint" TIMEOUT 120)
 
 add_test(NAME lint.areas COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/lib/selection_test.py)
 set_tests_properties(lint.areas PROPERTIES LABELS "unit;lint" TIMEOUT 120)
