@@ -131,7 +131,8 @@ def copy_if_needed(ha: Any, member: Member) -> bool:
     if ha.cluster is None or ha.cluster.is_unlocked() or not needs_copy(ha, member):
         return False
     if ha.is_leader():
-        return not copy_from_peer(ha, member)
+        # Patroni learns the other region's address only in its next cycle, and a copy without it fails at once.
+        return bool(ha.get_remote_member().conn_url) and not copy_from_peer(ha, member)
     return bool(ha.cluster.leader.member.tags.get("region", {}).get("inSync")) and not ha.reinitialize(from_leader=True)
 
 
