@@ -2861,7 +2861,7 @@ spec:
                     minProperties: 0
                     x-kubernetes-validations:
                     - rule: "!(has(self.s3) && has(self.gcs)) && !(has(self.azure) && (has(self.s3) || has(self.gcs)))"
-                      message: "set only one of `s3`, `gcs` and `azure`"
+                      message: "only one of `s3`, `gcs` and `azure` may be set: remove the others"
                     - rule: "!(has(self.s3) || has(self.gcs) || has(self.azure)) || has(self.encryptionSecretName)"
                       message: "a bucket needs `encryptionSecretName`: create a Secret with the key `passphrase`, and keep a copy outside the cluster, because no backup can be restored without it"
                     properties:
@@ -6270,7 +6270,7 @@ spec:
                           type: string
                           maxLength: 63
                         bundleVersion:
-                          description: Version of the image scalableapp-patroni that it runs. Absent before 0.3.0.
+                          description: Version of the image scalableapp-patroni that it runs. Absent before 0.3.
                           type: string
                           maxLength: 64
                         login:

@@ -246,7 +246,7 @@ spec:
                           role: {description: "Role of the member.", type: string, enum: [Primary, SynchronousStandby, Standby, StandbyLeader]}
                           state: {description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby.", type: string, maxLength: 64}
                           zone: {description: "Zone of the member, if pods have a zone label.", type: string, maxLength: 63}
-                          bundleVersion: {description: "Version of the image scalableapp-patroni that it runs. Absent before 0.3.0.", type: string, maxLength: 64}
+                          bundleVersion: {description: "Version of the image scalableapp-patroni that it runs. Absent before 0.3.", type: string, maxLength: 64}
                           login: {description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted.", type: string, maxLength: 64}
                           timeline: {<<: *count, description: "PostgreSQL timeline of the member."}
                           lagMiB: {<<: *count, description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."}
