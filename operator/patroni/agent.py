@@ -5,8 +5,7 @@ import threading
 import time
 from typing import Any
 
-import login_check
-import standby
+from . import login_check, standby
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
 LOGIN_EVERY_SECONDS = 10

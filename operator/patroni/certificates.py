@@ -6,7 +6,7 @@ import ssl
 import subprocess
 import time
 
-import paths
+from . import paths
 
 COMMON_NAME = "scalableapp"
 VALID_DAYS = 90

@@ -14,9 +14,7 @@ from typing import Any
 
 import psycopg2
 
-import data_directory
-import paths
-import sql
+from . import data_directory, paths, sql
 
 RECORD = "collation.json"
 CHECK_EVERY_SECONDS = 300

@@ -2,9 +2,7 @@
 first primary, before anybody else can log in. A restored cluster has them already, and gets this application's passwords."""
 import os
 
-import data_directory
-import logins
-import sql
+from scalableapp import data_directory, logins, sql
 
 
 def ensure_user(cursor, name, purpose, rights=""):

@@ -4,9 +4,9 @@ from typing import Any
 
 import psycopg2
 
-import sql
-from mover import Problem, access, catalog, source
-from shards import records
+from . import sql
+from .mover import Problem, access, catalog, source
+from .shards import records
 
 APPLICATION = "app"  # its database and its role
 TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}

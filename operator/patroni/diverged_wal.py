@@ -10,7 +10,7 @@ import struct
 import subprocess
 from typing import Any, NamedTuple
 
-import data_directory
+from . import data_directory
 
 TAG = "divergedWal"
 SUMMARY = "summary.json"

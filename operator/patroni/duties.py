@@ -15,17 +15,13 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-import certificates
-import collation
-import declared_objects
-import login_check
-import logins
-from backup import archiver, restore
-from mover import importer
-from pooler import member as poolers
-from shards import coordinator, load
-from shards import member as shard_member
-from upgrade import kept
+from . import certificates, collation, declared_objects, login_check, logins
+from .backup import archiver, restore
+from .mover import importer
+from .pooler import member as poolers
+from .shards import coordinator, load
+from .shards import member as shard_member
+from .upgrade import kept
 
 SETTINGS_KEY = "scalableapp"
 CERTIFICATES_EVERY_SECONDS = 10

@@ -12,8 +12,7 @@ import sys
 import threading
 import time
 
-import http_api
-import paths
+from . import http_api, paths
 
 PORT, OWN_PORT = 9187, 9188
 TIMEOUT_SECONDS = 20

@@ -10,7 +10,7 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
-import paths
+from . import paths
 
 PORT = 8008
 MOST_BODY_BYTES = 4096

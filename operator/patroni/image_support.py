@@ -7,7 +7,7 @@ import shutil
 import subprocess
 from typing import Any
 
-import certificates
+from . import certificates
 
 
 @functools.cache

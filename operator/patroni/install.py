@@ -13,6 +13,6 @@ for part in ("bin", "lib"):
     shutil.copytree(os.path.join(here, part), target, symlinks=True, copy_function=shutil.copy,
                     ignore=shutil.ignore_patterns("prometheus-*-exporter"))
 if os.path.isdir("/etc/scalableapp/restore-ca"):
-    from backup import restore
+    from scalableapp.backup import restore
 
     restore.sign_certificate()

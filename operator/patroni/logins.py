@@ -15,8 +15,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-import paths
-import sql
+from . import paths, sql
 
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}

@@ -8,15 +8,7 @@ import sys
 import time
 from typing import Any
 
-import data_directory
-import diverged_wal
-import first_member
-import handover
-import missed_reload
-import paths
-import programs
-import release
-import time_zone
+from scalableapp import data_directory, diverged_wal, first_member, handover, missed_reload, paths, programs, release, time_zone
 
 # The operator blames the image for the exit code that shells give for a missing command.
 NOT_FOUND = 127
@@ -76,7 +68,7 @@ def complete_initdb(bootstrap: Any) -> None:
 
 def own_certificates(names: list[str]) -> Any:
     """None if a patch has removed the CA's volume, or an earlier operator made the pod."""
-    import certificates
+    from scalableapp import certificates
 
     if not os.path.exists(certificates.CA):
         return None
@@ -92,8 +84,8 @@ def join_regions(volume: str, data: str, checks: Any) -> Any:
     """None without `geo.regions`, whose optional Secret is mounted as a folder in every region."""
     if not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
         return None
-    from regions import hooks
-    from regions.member import Member
+    from scalableapp.regions import hooks
+    from scalableapp.regions.member import Member
 
     member = Member(volume, checks)
     hooks.install(member, data)
@@ -102,14 +94,9 @@ def join_regions(volume: str, data: str, checks: Any) -> Any:
 
 def prepare(file):
     # Not at the top: each start of PostgreSQL imports this file again.
-    import agent
-    import collation
-    import duties
-    import image_support
-    import logins
-    import server_log
-    from backup import restore
-    from pooler import member as poolers
+    from scalableapp import agent, collation, duties, image_support, logins, server_log
+    from scalableapp.backup import restore
+    from scalableapp.pooler import member as poolers
     from patroni.api import RestApiHandler
     from patroni.dcs.kubernetes import Kubernetes
     from patroni.ha import Ha
@@ -117,7 +104,7 @@ def prepare(file):
     from patroni.postgresql.bootstrap import Bootstrap
     from patroni.postgresql.config import ConfigHandler
     from patroni.postgresql.rewind import Rewind
-    from upgrade import kept
+    from scalableapp.upgrade import kept
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)

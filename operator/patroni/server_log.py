@@ -1,5 +1,5 @@
-"""python3 -m server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL only counts
-those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs."""
+"""python3 -m scalableapp.server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL
+only counts those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs."""
 import collections
 import contextlib
 import json
@@ -9,7 +9,7 @@ import signal
 import subprocess
 import sys
 
-import paths
+from . import paths
 
 ERROR_FILE = "scalableapp-replication-error"  # beside the server's socket, where the mover reads it by SQL
 LINE = re.compile(r"\[(\d+)\] ([A-Z]+):  (.*)")
@@ -69,7 +69,7 @@ def install() -> None:
     """The standard error of every later child leads through this program. Python's own does not."""
     own = os.dup(2)
     reading, writing = os.pipe()
-    subprocess.Popen([os.path.join(paths.BIN, "python3"), "-I", "-m", "server_log"], stdin=reading, start_new_session=True)
+    subprocess.Popen([os.path.join(paths.BIN, "python3"), "-I", "-m", "scalableapp.server_log"], stdin=reading, start_new_session=True)
     os.dup2(writing, 2)
     os.close(reading)
     os.close(writing)

@@ -6,7 +6,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions, sql
 
-import paths
+from . import paths
 
 # The application owns its database, so its settings and objects must not affect these sessions. Their changes are repeated after
 # a failover, and need not wait for a standby.

@@ -72,7 +72,7 @@ class Backups(Lab):
         pod = self.pod(f"restore-{time.monotonic_ns()}", "restore-")
         for mount, secret in secrets.items():
             pod.mount(mount, secret)
-        if not pod.evaluate("from backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)",
+        if not pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)",
                             {"source": {**self.source, **source}, "targetTime": target, "for": "ns/new"}, pod.data):
             self.assertFalse(os.path.exists(pod.data))
             return pod.read("last-words")
@@ -86,7 +86,7 @@ class Backups(Lab):
     def rehearse(self, query: str) -> Any:
         pod = self.pod(f"rehearsal-{time.monotonic_ns()}")
         pod.mount("restore-ca", self.authority)
-        pod.evaluate("from backup import restore\nrestore.sign_certificate()")
+        pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()")
         for name in ("ca", "restore-ca"):
             shutil.rmtree(pod.path("mounts/" + name))
         code = pod.run(*pod.module("backup.rehearsal", {"repository": self.repository, "dataDirectory": pod.data, "query": query}))

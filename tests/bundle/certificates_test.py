@@ -5,7 +5,8 @@ import unittest
 from lab import Lab, Pod, sh
 
 REFRESHES = """
-import os, time, certificates, paths
+import os, time
+from scalableapp import certificates, paths
 own, now, result = certificates.Certificates(["pg"]), time.time(), []
 for days, secret in values:
     for key, text in secret.items():
@@ -15,7 +16,7 @@ for days, secret in values:
 """
 
 PARAMETERS = """
-import image_support
+from scalableapp import image_support
 class Handler:
     def get_server_parameters(self, config):
         return config
@@ -36,7 +37,7 @@ class Certificates(Lab):
         os.remove(pooler.path("mounts/ca/ca.key"))
         sidecar.environment["SCALABLEAPP_WORK"] = pooler.path("work")
         sidecar.start(self.python, "-I", "-m", "pooler.signer", "pooler")
-        pem = pooler.evaluate("import certificates\ncertificates.Certificates([], has_sidecar=True).refresh(0)\n"
+        pem = pooler.evaluate("from scalableapp import certificates\ncertificates.Certificates([], has_sidecar=True).refresh(0)\n"
                               "result = open(certificates.FOR_CLIENTS).read()")
         verify = ("openssl", "verify", "-CAfile", pooler.path("mounts/ca/ca.crt"), "-verify_hostname", "pooler", "-purpose")
         sh(*verify, "sslserver", input=pem)

@@ -52,7 +52,7 @@ class CloudBackups(Backups):
         self.assertEqual(self.ask("now")["type"], "Incremental")
         self.assertEqual(self.restore(before_delete), "1,2")
         newest = self.ask("full")["name"]
-        self.backup.evaluate("from backup import pgbackrest\npgbackrest.Configuration('repository').run('expire', values[0])",
+        self.backup.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('repository').run('expire', values[0])",
                              "--set=" + first)
         self.assertEqual([one["name"] for one in self.ask("list")["backups"]], [newest])
         self.insert(4)
@@ -149,7 +149,7 @@ class Identities(Lab):
         pod.mount("encryption", PASSPHRASE)
         pod.environment.update(environment)
         # `help` checks every option of the file, and opens no connection.
-        return pod.evaluate("from backup import pgbackrest, stores\noptions = stores.bucket_options(values[0])\n"
+        return pod.evaluate("from scalableapp.backup import pgbackrest, stores\noptions = stores.bucket_options(values[0])\n"
                             "configuration = pgbackrest.Configuration('test')\nconfiguration.write(options)\n"
                             "result = {**options, **stores.credentials_in(options), 'help': configuration.run('help', 'info')}",
                             {kind: {"endpoint": "", "bucket": "b", "region": region, "path": "p", "secretName": ""},

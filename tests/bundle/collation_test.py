@@ -6,7 +6,7 @@ from typing import Any
 
 from lab import POSTGRES, Lab, Pod, sh
 
-LEAD = "import collation\nkeeper = collation.Keeper(values[0])\nkeeper.lead(1)\nresult = keeper.tags()"
+LEAD = "from scalableapp import collation\nkeeper = collation.Keeper(values[0])\nkeeper.lead(1)\nresult = keeper.tags()"
 
 
 class Collation(Lab):
@@ -21,7 +21,7 @@ class Collation(Lab):
 
     def refusal_after(self, **versions: str) -> Any:
         self.pod.write("pgdata/collation.json", json.dumps({**self.record, **versions}))
-        return self.pod.evaluate("import collation\nresult = collation.refusal(values[0])", self.pod.data)
+        return self.pod.evaluate("from scalableapp import collation\nresult = collation.refusal(values[0])", self.pod.data)
 
     def index_files(self) -> dict[str, str]:
         rows = self.pod.sql("SELECT relname, relfilenode FROM pg_class WHERE relname ~ '^names_'")
@@ -67,7 +67,7 @@ class Upgrade(Lab):
                 "CREATE TABLE names (plain text UNIQUE, other text COLLATE of_libc UNIQUE)", database="postgres")
         pod.stop_postgres()
         old, pod.data = pod.data, pod.path("upgraded")
-        pod.evaluate("from upgrade import convert\nconvert.convert(*values)", old, pod.data,
+        pod.evaluate("from scalableapp.upgrade import convert\nconvert.convert(*values)", old, pod.data,
                      {"programs": POSTGRES, "system": "Debian 11", "libraries": {"libc": "glibc 2.31"}}, "--copy")
         pod.write("upgraded/pg_hba.conf", "local all all trust\n")
         pod.start_postgres()

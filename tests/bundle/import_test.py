@@ -10,7 +10,7 @@ from lab import HOSTS, USER, Lab, Pod, eventually
 URI = "postgresql://shop:p%3Aw%5Cd@source/shop"
 FOLLOW = """
 import os
-from mover import importer, move
+from scalableapp.mover import importer, move
 move.CATCH_UP_SECONDS = 3 if values[2] == 'impatient' else 60
 if values[2] == 'killed':
     move.Move._copy_sequences = lambda *_: print('null', flush=True) or os._exit(0)

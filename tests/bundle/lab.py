@@ -98,7 +98,7 @@ class Pod:
         options = [f"listen_addresses={self.address}", f"unix_socket_directories={self.folder}", "fsync=off", *settings]
         command = ["postgres", "-D", self.data, *("--" + option for option in options)]
         # As a member starts it, except that a test's output gets only the errors' first lines.
-        logged = 'exec "$@" 2> >("$0" -I -m server_log 2>&1 | grep --line-buffered -E "(ERROR|FATAL|PANIC):" >&2)'
+        logged = 'exec "$@" 2> >("$0" -I -m scalableapp.server_log 2>&1 | grep --line-buffered -E "(ERROR|FATAL|PANIC):" >&2)'
         self.server = self.start("bash", "-c", logged, self.lab.python, *command)
         eventually("PostgreSQL accepts connections", lambda: self.run("pg_isready", "-h", self.folder, "-U", "postgres").returncode == 0)
 

@@ -3,10 +3,9 @@ import json
 import sys
 import time
 
-import certificates
-import http_api
+from scalableapp import certificates, http_api
 import psycopg2
-from backup import archiver
+from scalableapp.backup import archiver
 
 certificates.Certificates(["pg-0.pg"]).refresh(time.time())
 archiver.STALLED_SECONDS, archiver.CHECK_EVERY_SECONDS = 3, 1

@@ -11,7 +11,7 @@ import time
 from typing import Any
 
 import psycopg2
-from shards import coordinator, member
+from scalableapp.shards import coordinator, member
 
 
 def settings() -> dict[str, Any]:
@@ -21,7 +21,7 @@ def settings() -> dict[str, Any]:
 
 def replace(path: str, dies: bool) -> None:
     owner_path, _, name = path.rpartition(".")
-    owner = pkgutil.resolve_name(owner_path)
+    owner = pkgutil.resolve_name("scalableapp." + owner_path)
     function = getattr(owner, name)
 
     def replacement(*arguments: Any, **options: Any) -> None:

@@ -9,7 +9,7 @@ class Objects(Lab):
     def ensure(self, **changes: Any) -> Any:
         self.wanted = {"extensions": ["earthdistance"], "preloaded": [], "databases": [{"name": "billing", "extensions": ["uuid-ossp"]}],
                        "roles": [{"name": "user", "access": "ReadOnly"}], "owner": "100% shop", **changes}
-        return self.primary.evaluate("import declared_objects\nresult = declared_objects.ensure(*values)", self.wanted)
+        return self.primary.evaluate("from scalableapp import declared_objects\nresult = declared_objects.ensure(*values)", self.wanted)
 
     def test_they_are_created_once_and_never_dropped(self) -> None:
         self.primary = Pod(self, "pg", HOSTS["pg"])
@@ -24,7 +24,7 @@ class Objects(Lab):
         self.assertEqual(self.ensure(), {"needPassword": ["billing", "user"]})
         sql("ALTER DATABASE app RESET ALL", database="postgres")
         for role in ("billing", "user"):
-            self.primary.evaluate("import declared_objects\ndeclared_objects.set_password(*values)", self.wanted, role, "of-" + role)
+            self.primary.evaluate("from scalableapp import declared_objects\ndeclared_objects.set_password(*values)", self.wanted, role, "of-" + role)
         self.assertEqual(self.ensure(), {})
         self.assertEqual(self.ensure(owner="a restored copy"), {"needPassword": ["billing", "user"]})
         login = self.primary.run("psql", "postgresql://billing:of-billing@pg/billing", "-Atc", "SELECT uuid_nil() IS NOT NULL")

@@ -32,7 +32,7 @@ class TwoPoolers(Lab):
         eventually("the poolers are ready", lambda: all(get(pod.address, "/ready") == {} for pod in self.poolers))
 
     def follow_logins(self) -> None:
-        self.primary.evaluate("import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
+        self.primary.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
 
 
 class Freshness(TwoPoolers):
@@ -56,7 +56,7 @@ class Freshness(TwoPoolers):
             eventually("it is in force", lambda: self.primary.run("psql", URL, "-Atc", "SHOW " + setting).stdout == "7MB\n", 30)
 
     def test_a_query_is_cancelled_through_the_other_pod(self) -> None:
-        eventually("they know each other", lambda: all(pod.evaluate("from pooler import pgbouncer\nresult = pgbouncer.show('PEERS')")
+        eventually("they know each other", lambda: all(pod.evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.show('PEERS')")
                                                        for pod in self.poolers))
         turns = itertools.cycle(pod.address for pod in self.poolers)
         service = self.enterContext(socket.create_server((HOSTS["source"], 5432)))
@@ -119,7 +119,7 @@ class Pooler(Lab):
         self.primary.create_database()
         self.primary.sql("CREATE TABLE orders (n int)", user="app")
         self.pooler = Pod(self, "pooler", HOSTS["pooler"])
-        self.primary.evaluate("import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
+        self.primary.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
         self.pooler.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
         self.process = self.pooler.start("prlimit", "--nofile=256:", *self.pooler.module("pooler.main", {
             "mode": "Transaction", "maxClientConnections": 1000, "poolSize": 20, "tlsRequired": True, "writeHost": "pg", "readHost": "pg",
@@ -127,7 +127,7 @@ class Pooler(Lab):
         eventually("the pooler is ready", lambda: get("pooler", "/ready") == {})
 
     def post(self, path: str) -> Any:
-        return self.primary.evaluate("import http_api\nresult = http_api.call('pooler', values[0], {}, timeout=20)", path)
+        return self.primary.evaluate("from scalableapp import http_api\nresult = http_api.call('pooler', values[0], {}, timeout=20)", path)
 
     def psql(self, url: str) -> "subprocess.CompletedProcess[str]":
         return self.primary.run("psql", url, "-Atc", "SELECT current_database()")

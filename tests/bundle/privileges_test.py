@@ -83,7 +83,7 @@ class OnAMember(Lab):
 
     def set_password(self, password: str) -> None:
         self.primary.mount("database", {"rotation": "", "username": "app", "password": password})
-        self.primary.evaluate("import logins\nlogins.bring_in_line(logins.read('database'), True)")
+        self.primary.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.read('database'), True)")
 
     def logs_in(self, login: str) -> bool:
         return self.primary.run("psql", f"postgresql://{login}@pg/app", "-c", "SELECT").returncode == 0
@@ -92,7 +92,7 @@ class OnAMember(Lab):
         self.primary.sql(PROMOTE, "CREATE FUNCTION watch() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN PERFORM public.promote(); END'",
                          user="app")
         self.primary.sql("CREATE EVENT TRIGGER watch ON ddl_command_end EXECUTE FUNCTION watch()")
-        found = self.primary.evaluate("import declared_objects\nresult = declared_objects.ensure(*values)", {
+        found = self.primary.evaluate("from scalableapp import declared_objects\nresult = declared_objects.ensure(*values)", {
             "extensions": ["citext"], "preloaded": [], "databases": [], "roles": [{"name": "reports", "access": "ReadOnly"}], "owner": ""})
         self.assertIn("an event trigger would run public.watch() as a superuser", str(found))
         self.assertEqual(self.primary.sql("SELECT count(*) FROM pg_default_acl"), "3")
@@ -102,12 +102,12 @@ class OnAMember(Lab):
         self.primary.sql(PROMOTE, "CREATE TABLE scalableapp_releases AS SELECT 'forged' AS name",
                          "CREATE TRIGGER t BEFORE INSERT ON scalableapp_releases FOR EACH ROW EXECUTE FUNCTION fired()",
                          database="postgres", user="app")
-        self.assertEqual(self.primary.evaluate("from regions import releases\nresult = [releases.is_migrated('forged')]\n"
+        self.assertEqual(self.primary.evaluate("from scalableapp.regions import releases\nresult = [releases.is_migrated('forged')]\n"
                                                "releases.record('one')\nresult.append(releases.is_migrated('one'))"), [False, True])
 
     def test_a_chosen_verifier_does_not_outlive_a_rotation(self) -> None:
         self.set_password("leaked")
-        self.primary.evaluate("from mover import access\naccess.local('app', 'app')")
+        self.primary.evaluate("from scalableapp.mover import access\naccess.local('app', 'app')")
         verifier = self.primary.sql("SELECT rolpassword FROM pg_authid WHERE rolname = 'app'").replace("$4096:", f"${2**32 + 4096}:")
         self.primary.sql(f"ALTER ROLE app PASSWORD '{verifier}'", "ALTER ROLE \"app-mover\" PASSWORD 'chosen'")
         self.set_password("new")
@@ -117,7 +117,7 @@ class OnAMember(Lab):
         self.primary.sql(PROMOTE, "CREATE TABLE folded (n int GENERATED ALWAYS AS (public.one()) STORED)", user="app")
         self.primary.stop_postgres()
         with self.assertRaisesRegex(AssertionError, r"pg_upgrade would run public.one\(\) in app as a superuser"):
-            self.primary.evaluate("import os, shutil\nfrom upgrade import convert\n"
+            self.primary.evaluate("import os, shutil\nfrom scalableapp.upgrade import convert\n"
                                   "convert.describe(values[0], os.path.dirname(shutil.which('postgres')))", self.primary.data)
         self.primary.start_postgres()
 

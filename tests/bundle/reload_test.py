@@ -4,7 +4,7 @@ import unittest
 from lab import HOSTS, Lab, Pod
 
 CHANGE = """
-import missed_reload
+from scalableapp import missed_reload
 from patroni.postgresql import Postgresql
 from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.misc import PostgresqlState
@@ -63,7 +63,7 @@ class Reload(Lab):
         pod = Pod(self, "pg", HOSTS["pg"])
         pod.create_database()
         pod.sql("ALTER SYSTEM SET work_mem = '9MB'", "ALTER SYSTEM SET TimeZone = 'UTC'", "ALTER SYSTEM SET jit = off")
-        self.assertEqual(pod.evaluate("import duties\nresult = duties.overridden(*values)", pod.data,
+        self.assertEqual(pod.evaluate("from scalableapp import duties\nresult = duties.overridden(*values)", pod.data,
                                       {"work_mem": "5MB", "timezone": "UTC", "wal_level": "replica"}), ["timezone", "work_mem"])
 
 

@@ -5,9 +5,9 @@ from lab import Lab, Pod, sh
 
 REWINDS = r"""
 from types import SimpleNamespace as Values
-import diverged_wal
+from scalableapp import diverged_wal
 from patroni.dcs import RemoteMember
-from regions import hooks
+from scalableapp.regions import hooks
 
 
 class Rewind:

@@ -98,7 +98,7 @@ class Refusals(ShardLab):
         self.assertEqual(self.through_pooler("billing", "UPDATE invoices SET n = n + 1 RETURNING n", login="billing:of-billing"), "8")
         self.assertIn("login rejected", self.through_pooler("shard_1", "SELECT", login="billing:of-billing"))
         self.assertIn("login rejected", self.through_pooler("billing", "SELECT"))
-        self.first.evaluate("import declared_objects\ndeclared_objects.ensure(values[0])", {
+        self.first.evaluate("from scalableapp import declared_objects\ndeclared_objects.ensure(values[0])", {
             "extensions": [], "preloaded": [], "roles": [], "owner": "", "databases": [{"name": "billing", "extensions": []}]})
         self.assertEqual(self.first.sql("SELECT count(*) FROM pg_database WHERE datname ~ 'billing'"), "0")
 

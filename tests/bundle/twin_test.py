@@ -28,7 +28,7 @@ POOLED = "postgresql://app:of-clients@pooler/"
 RECEIPTS = Feature("receipts", "CREATE TABLE receipts (n int PRIMARY KEY, customer int NOT NULL)", ())
 IMPORTER = """
 import json, sys
-from mover import importer
+from scalableapp.mover import importer
 importer.POLL_SECONDS = importer.RETRY_SECONDS = importer.RETRY_COPY_SECONDS = 0
 one = importer.Importer()
 for request in sys.stdin:

@@ -5,9 +5,8 @@ import os
 import time
 from typing import Any
 
-import paths
-import sql
-from backup import backlog, pgbackrest, stores
+from .. import paths, sql
+from . import backlog, pgbackrest, stores
 
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.

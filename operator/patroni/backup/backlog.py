@@ -7,8 +7,7 @@ import os
 import shutil
 import time
 
-import data_directory
-import sql
+from .. import data_directory, sql
 
 SEGMENT_BYTES = 16 << 20
 LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # a healthy archive is never that far behind

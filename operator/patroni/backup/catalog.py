@@ -7,8 +7,8 @@ import re
 import time
 from typing import Any
 
-from backup import pgbackrest
-from diverged_wal import position_of
+from ..diverged_wal import position_of
+from . import pgbackrest
 
 SEGMENT_BYTES = 16 << 20
 SEGMENTS_PER_LOG = 256

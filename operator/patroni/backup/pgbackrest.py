@@ -4,8 +4,7 @@ import re
 import signal
 import subprocess
 
-import certificates
-import paths
+from .. import certificates, paths
 
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 STANZA = "app"

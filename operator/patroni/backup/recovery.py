@@ -13,10 +13,9 @@ from typing import Any
 
 import psycopg2
 
-import paths
-import programs
-from backup import catalog, pgbackrest
-from diverged_wal import position_of
+from .. import paths, programs
+from ..diverged_wal import position_of
+from . import catalog, pgbackrest
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
 # Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.

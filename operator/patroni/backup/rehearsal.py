@@ -8,9 +8,8 @@ from typing import Any
 
 import psycopg2
 
-import paths
-import programs
-from backup import pgbackrest, recovery, restore, stores
+from .. import paths, programs
+from . import pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
 

@@ -9,9 +9,8 @@ import threading
 import time
 from typing import Any
 
-import certificates
-import http_api
-from backup import catalog, pgbackrest, stores
+from .. import certificates, http_api
+from . import catalog, pgbackrest, stores
 
 LIST_EVERY_SECONDS = 300
 FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday

@@ -5,8 +5,7 @@ import sys
 import time
 from typing import Any
 
-import http_api
-import network
+from .. import http_api, network
 
 LONGEST_WAIT_FOR_START_SECONDS = 300
 

@@ -8,11 +8,8 @@ import shutil
 import time
 from typing import Any
 
-import certificates
-import data_directory
-import network
-import paths
-from backup import catalog, pgbackrest, recovery, stores
+from .. import certificates, data_directory, network, paths
+from . import catalog, pgbackrest, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message

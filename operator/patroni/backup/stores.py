@@ -5,9 +5,9 @@ import os
 import re
 from typing import Any
 
-import paths
-from backup import pgbackrest
-from backup.pgbackrest import Options, Problem
+from .. import paths
+from . import pgbackrest
+from .pgbackrest import Options, Problem
 
 KINDS = ("s3", "gcs", "azure")
 PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")

@@ -7,10 +7,8 @@ import contextlib
 import dataclasses
 from typing import Any
 
-import logins
-import paths
-import sql
-from mover import source
+from .. import logins, paths, sql
+from . import source
 
 # The application's settings for its database must not affect these sessions.
 NEUTRAL = {"role": "none", "default_transaction_read_only": "off", "idle_in_transaction_session_timeout": "0",

@@ -4,8 +4,8 @@ from typing import Any
 
 from psycopg2 import errors
 
-import sql
-from mover import Unfit, some, source
+from .. import sql
+from . import Unfit, some, source
 
 IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
 # Without what belongs to PostgreSQL, to an extension or to a session.

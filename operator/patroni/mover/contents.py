@@ -8,9 +8,8 @@ from typing import Any
 
 import psycopg2
 
-import paths
-import sql
-from mover import Problem, Unfit, access, catalog, some
+from .. import paths, sql
+from . import Problem, Unfit, access, catalog, some
 
 # pg_cron would run its jobs in the copy too.
 OF_EXTENSIONS = f"""

@@ -13,10 +13,8 @@ from typing import Any
 
 import psycopg2
 
-import declared_objects
-import paths
-import sql
-from mover import Problem, Unfit, access, contents, move, replication, schema, some, source
+from .. import declared_objects, paths, sql
+from . import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
 SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "CuttingOver"}

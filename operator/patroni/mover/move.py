@@ -9,8 +9,8 @@ from typing import Any
 import psycopg2
 from psycopg2 import extras
 
-import sql
-from mover import Problem, access, catalog, contents, replication, schema, some, source, trial
+from .. import sql
+from . import Problem, access, catalog, contents, replication, schema, some, source, trial
 
 CATCH_UP_SECONDS = 30  # while the source is closed
 MOST_LAG_BYTES = 64 << 20  # at which the source may be closed

@@ -3,9 +3,8 @@ import dataclasses
 import json
 from typing import Any
 
-import server_log
-import sql
-from mover import access, source, trial
+from .. import server_log, sql
+from . import access, source, trial
 
 
 def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str) -> None:

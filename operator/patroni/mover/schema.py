@@ -13,9 +13,8 @@ import tempfile
 from collections.abc import Iterator
 from typing import Any
 
-import paths
-import sql
-from mover import Problem, Unfit, access, catalog, some, source
+from .. import paths, sql
+from . import Problem, Unfit, access, catalog, some, source
 
 # Lines of `pg_restore --list`, such as "2; 3079 16385 EXTENSION - citext".
 KIND = r"\d+; \d+ \d+ "

@@ -7,9 +7,8 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors, extensions
 
-import paths
-import sql
-from mover import Problem, Unfit, some
+from .. import paths, sql
+from . import Problem, Unfit, some
 
 # They monitor managed servers, write no application data, and cannot be disconnected.
 PROVIDERS_USERS = ["rdsadmin", "cloudsqladmin", "cloudsqlagent", "azuresu", "azure_superuser"]

@@ -7,9 +7,8 @@ from typing import Any
 
 import psycopg2
 
-import server_log
-import sql
-from mover import Problem, Unfit, access, catalog, contents
+from .. import server_log, sql
+from . import Problem, Unfit, access, catalog, contents
 
 DATABASE = "scalableapp-trial"
 LOCK = 0x545249414C  # "TRIAL"

@@ -8,9 +8,8 @@ import logging
 import time
 from typing import Any
 
-import logins
-import paths
-from pooler import jdbc, pgbouncer
+from .. import logins, paths
+from . import jdbc, pgbouncer
 
 POLL_SECONDS = 1
 ANSWER_SECONDS = 2

@@ -6,7 +6,7 @@ import time
 
 import psycopg2
 
-from pooler import pgbouncer
+from . import pgbouncer
 
 logger = logging.getLogger("pooler")
 

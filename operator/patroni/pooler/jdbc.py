@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from pooler import pgbouncer
+from . import pgbouncer
 
 APPLICATION_NAME = "PostgreSQL JDBC Driver"
 ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # at each poll, to meet a busy client between two transactions

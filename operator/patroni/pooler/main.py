@@ -10,12 +10,9 @@ import threading
 import time
 from typing import Any
 
-import certificates
-import http_api
-import logins
-import paths
-from pooler import freshness, holds, moves, pause, peers, pgbouncer, routes
-from shards import number_of
+from .. import certificates, http_api, logins, paths
+from ..shards import number_of
+from . import freshness, holds, moves, pause, peers, pgbouncer, routes
 
 REFRESH_EVERY_SECONDS = 3
 

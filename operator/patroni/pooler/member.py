@@ -8,9 +8,8 @@ import urllib.parse
 from collections.abc import Callable, Iterator
 from typing import Any
 
-import first_member
-import http_api
-from pooler import pause
+from .. import first_member, http_api
+from . import pause
 
 logger = logging.getLogger(__name__)
 

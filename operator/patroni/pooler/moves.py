@@ -3,10 +3,10 @@ import threading
 import time
 from typing import Any
 
-from pooler import pause
-from pooler.holds import Holds
-from pooler.routes import Routes
-from shards import records
+from ..shards import records
+from . import pause
+from .holds import Holds
+from .routes import Routes
 
 DRAIN_SECONDS = 0.7  # for open transactions; the mover tries again later if one is longer
 LEASE_SECONDS = 5

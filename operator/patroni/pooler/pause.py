@@ -4,9 +4,9 @@ import threading
 import time
 from typing import Any
 
-from pooler import pgbouncer
-from pooler.holds import Holds
-from pooler.routes import Routes
+from . import pgbouncer
+from .holds import Holds
+from .routes import Routes
 
 DRAIN_SECONDS = 5  # for open transactions; a longer one is cut off by the change
 LONGEST_PAUSE_SECONDS = 30

@@ -7,7 +7,7 @@ import time
 import zlib
 from collections.abc import Callable
 
-import paths
+from .. import paths
 
 HIGHEST_ID = 16383
 POLL_SECONDS = 5

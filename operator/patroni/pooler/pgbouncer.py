@@ -11,11 +11,8 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions
 
-import certificates
-import logins
-import paths
-import shards
-from pooler import peers
+from .. import certificates, logins, paths, shards
+from . import peers
 
 PORT = 5432
 MOUNT = "pooler"

@@ -11,9 +11,9 @@ from typing import Any
 
 import psycopg2
 
-from pooler import pgbouncer
-from shards import number_of, records
-from shards.records import Record
+from ..shards import number_of, records
+from ..shards.records import Record
+from . import pgbouncer
 
 POLL_SECONDS = 1
 UNSHARDED_POLL_SECONDS = 30  # the mover also says when the shards get their names

@@ -4,8 +4,7 @@ import os
 import sys
 import time
 
-import certificates
-import paths
+from .. import certificates, paths
 
 CHECK_EVERY_SECONDS = 10
 

@@ -4,7 +4,7 @@ import dataclasses
 from dataclasses import replace
 from typing import NamedTuple
 
-from regions.state import Claim, Mode, Server, Wish, bytes_past_fork
+from .state import Claim, Mode, Server, Wish, bytes_past_fork
 
 IN_SYNC_SECONDS = 20  # longer than a failover inside a region
 HANDOVER_LAG_SECONDS = 5  # writes stop until the standby has caught up

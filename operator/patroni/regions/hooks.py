@@ -8,14 +8,10 @@ from typing import Any
 
 import psycopg2
 
-import agent
-import data_directory
-import diverged_wal
-import paths
-import standby
-from regions import decision, servers, state
-from regions.member import Member
-from regions.state import Mode
+from .. import agent, data_directory, diverged_wal, paths, standby
+from . import decision, servers, state
+from .member import Member
+from .state import Mode
 
 logger = logging.getLogger(__name__)
 

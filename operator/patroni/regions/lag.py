@@ -5,8 +5,8 @@ import math
 import time
 from typing import Any
 
-from regions import state
-from regions.decision import IN_SYNC_SECONDS, Problem
+from . import state
+from .decision import IN_SYNC_SECONDS, Problem
 
 MOST_SAMPLES = 3600
 

@@ -9,8 +9,7 @@ from typing import Any
 
 import psycopg2
 
-import login_check
-import sql
+from .. import login_check, sql
 
 EVERY_SECONDS = 0.05
 

@@ -11,12 +11,10 @@ from typing import Any
 
 import psycopg2
 
-import agent
-import programs
-import sql
-from regions import decision, lag, releases, servers, state
-from regions.decision import Problem, View
-from regions.state import Mode
+from .. import agent, programs, sql
+from . import decision, lag, releases, servers, state
+from .decision import Problem, View
+from .state import Mode
 
 LEADER_SECONDS, HANDOVER_SECONDS, STANDBY_SECONDS = 1, 0.2, 5
 NOTE_EVERY_SECONDS = 5

@@ -1,5 +1,5 @@
 """Which releases have been migrated. The row is written after the migration, so a standby that sees it has replayed the schema."""
-import sql
+from .. import sql
 
 
 def is_migrated(release: str) -> bool:

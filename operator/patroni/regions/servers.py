@@ -10,9 +10,9 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors, extensions
 
-import diverged_wal
-from regions import state
-from regions.decision import Problem
+from .. import diverged_wal
+from . import state
+from .decision import Problem
 
 SECONDS = 3
 # With channel binding, the shared password also proves the server's identity. The regions share no CA and renew no certificate.

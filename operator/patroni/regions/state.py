@@ -4,7 +4,7 @@ import enum
 import json
 from typing import Any
 
-import diverged_wal
+from .. import diverged_wal
 
 # A PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
 CLAIM = "scalableapp.region"

@@ -3,10 +3,10 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-import sql
-from mover import Problem, catalog, some
-from shards import sequences, tables
-from shards.tables import Table
+from .. import sql
+from ..mover import Problem, catalog, some
+from . import sequences, tables
+from .tables import Table
 
 TEXTS = ("text", "character varying")
 WRITES = r"insert\s+into|merge\s+into|update|delete\s+from"

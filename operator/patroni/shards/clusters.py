@@ -6,10 +6,10 @@ from typing import Any
 
 import psycopg2
 
-import sql
-from mover import Problem, access, source
-from shards import owner_of, records
-from shards.records import Record
+from .. import sql
+from ..mover import Problem, access, source
+from . import owner_of, records
+from .records import Record
 
 LOCK = 0x5348415244  # "SHARD"
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import psycopg2
 
-from mover import Problem, Unfit, schema, some, source
-from shards import number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
-from shards.clusters import Clusters
-from shards.records import Record
+from ..mover import Problem, Unfit, schema, some, source
+from . import number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
+from .clusters import Clusters
+from .records import Record
 
 IN_APP, NOWHERE = -1, -2  # in place of a cluster's number
 POLL_SECONDS = 2

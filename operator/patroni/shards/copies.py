@@ -3,11 +3,11 @@ import dataclasses
 
 import psycopg2
 
-import sql
-from mover import Problem, access, replication, source
-from shards import MOVE, number_of, owner_of, records, split
-from shards.clusters import Cluster
-from shards.records import Record
+from .. import sql
+from ..mover import Problem, access, replication, source
+from . import MOVE, number_of, owner_of, records, split
+from .clusters import Cluster
+from .records import Record
 
 
 def create(target: Cluster, name: str, epoch: int, origin: int) -> Record:

@@ -1,11 +1,10 @@
 """What keeps a row out of the wrong database: a check of the key in each shard, and triggers on the copies that have to stay empty."""
 from typing import Any
 
-import logins
-import sql
-from mover import catalog
-from shards import APPLICATION, sequences, tables
-from shards.tables import Table
+from .. import logins, sql
+from ..mover import catalog
+from . import APPLICATION, sequences, tables
+from .tables import Table
 
 SCHEMA = "scalableapp"
 KEY_CHECK = "scalableapp_shard"

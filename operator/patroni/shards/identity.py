@@ -2,10 +2,10 @@
 application's own updates. Most primary keys do not."""
 from typing import Any
 
-import sql
-from mover import catalog
-from shards import tables
-from shards.tables import Table
+from .. import sql
+from ..mover import catalog
+from . import tables
+from .tables import Table
 
 INDEX = "scalableapp_identity_"  # and the table's OID
 KEY_COLUMNS = "(indkey::int2[])[0:indnkeyatts - 1]"

@@ -3,10 +3,10 @@ import contextlib
 import time
 from typing import Any
 
-import sql
-from mover import Problem
-from shards import APPLICATION, records, tables
-from shards.clusters import Clusters
+from .. import sql
+from ..mover import Problem
+from . import APPLICATION, records, tables
+from .clusters import Clusters
 
 EVERY_SECONDS = 15
 # A tag is an annotation and a change of it a status write, so small changes are not reported.

@@ -6,11 +6,9 @@ import time
 
 from psycopg2 import errors
 
-import logins
-import paths
-import sql
-from mover import access
-from shards import MOVE
+from .. import logins, paths, sql
+from ..mover import access
+from . import MOVE
 
 FREE_BYTES = "scalableapp-free-bytes"  # a file beside the server's socket, which the mover reads by SQL
 EVERY_SECONDS = 10

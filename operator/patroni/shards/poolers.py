@@ -4,8 +4,8 @@ import contextlib
 from collections.abc import Callable, Iterator
 from typing import Any
 
-import http_api
-from mover import Problem
+from .. import http_api
+from ..mover import Problem
 
 Finder = Callable[[], dict[str, bool]]  # the poolers' addresses, each with whether it is ready
 

@@ -9,7 +9,7 @@ import dataclasses
 from collections.abc import Iterable
 from typing import Any
 
-from shards import APPLICATION, number_of
+from . import APPLICATION, number_of
 
 NEW, UNSPLIT, COPYING, ACTIVE, FENCED = "new", "unsplit", "copying", "active", "fenced"
 COMPARED, KEPT, RELEASED = "compared", "kept", "released"

@@ -1,9 +1,9 @@
 """The last part of `shards check`: the steps of a split, in a throw-away database with the first rows of each table."""
 from typing import Any
 
-from mover import Unfit, contents, schema, source, trial
-from shards import APPLICATION, MOVE, copies, identity, split, tables
-from shards.clusters import Cluster
+from ..mover import Unfit, contents, schema, source, trial
+from . import APPLICATION, MOVE, copies, identity, split, tables
+from .clusters import Cluster
 
 
 def objections(first: Cluster, origin: Any, wanted: dict[str, Any], count: int) -> list[str]:

@@ -2,11 +2,11 @@
 import logging
 import re
 
-import sql
-from mover import Problem
-from shards import APPLICATION, copies, number_of, records, split
-from shards.clusters import Cluster, Clusters
-from shards.records import Record
+from .. import sql
+from ..mover import Problem
+from . import APPLICATION, copies, number_of, records, split
+from .clusters import Cluster, Clusters
+from .records import Record
 
 HAS_DATA = (records.UNSPLIT, records.ACTIVE, records.FENCED, records.COMPARED, records.KEPT)
 DISCARDED = "0/0"  # in place of the position that has to be archived first

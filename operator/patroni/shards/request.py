@@ -8,11 +8,10 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions
 
-import logins
-import sql
-from mover import Problem, source
-from shards import APPLICATION, check, number_of, records, rehearsal, repair
-from shards.clusters import Clusters
+from .. import logins, sql
+from ..mover import Problem, source
+from . import APPLICATION, check, number_of, records, rehearsal, repair
+from .clusters import Clusters
 
 MOST_ROWS = 10000  # of each shard
 QUERY_SECONDS = 60

@@ -7,9 +7,9 @@ import collections
 import dataclasses
 from typing import Any
 
-import sql
-from mover import catalog
-from shards.tables import Table
+from .. import sql
+from ..mover import catalog
+from .tables import Table
 
 RANGE = 1 << 44  # those of 256 shards stay below 2^53, which JavaScript can count to
 HEADROOM = 1000  # values that a shard may issue between the look at all of them and its own change

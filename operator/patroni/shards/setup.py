@@ -3,12 +3,11 @@ import hashlib
 import json
 from typing import Any
 
-import logins
-import sql
-from mover import Problem, catalog
-from shards import APPLICATION, copies, number_of, pooler_user, records, shard_name
-from shards.clusters import Cluster, Clusters
-from shards.records import Record
+from .. import logins, sql
+from ..mover import Problem, catalog
+from . import APPLICATION, copies, number_of, pooler_user, records, shard_name
+from .clusters import Cluster, Clusters
+from .records import Record
 
 
 def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:

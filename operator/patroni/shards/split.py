@@ -5,12 +5,12 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-import sql
-from mover import Problem, Unfit, catalog
-from shards import APPLICATION, check, guards, identity, number_of, records, sequences, tables
-from shards.clusters import Cluster
-from shards.guards import SCHEMA
-from shards.tables import Table
+from .. import sql
+from ..mover import Problem, Unfit, catalog
+from . import APPLICATION, check, guards, identity, number_of, records, sequences, tables
+from .clusters import Cluster
+from .guards import SCHEMA
+from .tables import Table
 
 WRITERS_SECONDS = 1
 

@@ -7,8 +7,8 @@ from typing import Any
 
 from psycopg2 import errors
 
-import sql
-from mover import Problem, catalog
+from .. import sql
+from ..mover import Problem, catalog
 
 # Without them a framework would run all its migrations again in each shard.
 BOOKKEEPING = ["django_migrations", "django_content_type", "auth_permission", "schema_migrations", "ar_internal_metadata",

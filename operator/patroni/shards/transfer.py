@@ -9,11 +9,11 @@ from typing import Any
 
 from psycopg2 import errors
 
-import sql
-from mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
-from shards import MOVE, copies, identity, member, number_of, poolers, records, split
-from shards.clusters import Cluster, Clusters
-from shards.records import Record
+from .. import sql
+from ..mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
+from . import MOVE, copies, identity, member, number_of, poolers, records, split
+from .clusters import Cluster, Clusters
+from .records import Record
 
 SWITCH_SECONDS = 3  # from the pause to the commit; the poolers wait longer
 MOST_ERRORS = 5

@@ -6,10 +6,10 @@ from typing import Any
 
 import psycopg2
 
-import sql
-from mover import Problem, catalog, some, source
-from shards import APPLICATION, guards, number_of, records, sequences, shard_name, split, tables
-from shards.clusters import Clusters
+from .. import sql
+from ..mover import Problem, catalog, some, source
+from . import APPLICATION, guards, number_of, records, sequences, shard_name, split, tables
+from .clusters import Clusters
 
 EVERY_SECONDS = 60
 RETRY_SECONDS = 5

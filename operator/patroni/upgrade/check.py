@@ -7,10 +7,9 @@ from typing import Any
 
 import psycopg2
 
-import data_directory
-import network
-from backup import request
-from upgrade import convert, job, old_programs
+from .. import data_directory, network
+from ..backup import request
+from . import convert, job, old_programs
 
 USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has to stay free
 

@@ -10,13 +10,10 @@ import subprocess
 from collections.abc import Iterator
 from typing import Any
 
-import collation
-import data_directory
-import paths
-import sql
-from backup import recovery, restore
-from mover import catalog, some
-from upgrade import job, old_programs
+from .. import collation, data_directory, paths, sql
+from ..backup import recovery, restore
+from ..mover import catalog, some
+from . import job, old_programs
 
 # The new server needs them to load the schema.
 CARRIED_SETTINGS = ("shared_preload_libraries", "max_locks_per_transaction", "max_prepared_transactions", "wal_level",

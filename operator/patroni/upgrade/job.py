@@ -8,8 +8,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-import paths
-import programs
+from .. import paths, programs
 
 UNCHANGED = 3  # the exit code that tells the operator that the database is as it was, and that a retry is useless
 MEMBER_SETTINGS = os.environ.get("SCALABLEAPP_MEMBER_SETTINGS", "/etc/patroni/patroni.yml")

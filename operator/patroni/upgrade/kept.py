@@ -7,8 +7,7 @@ import shutil
 from collections.abc import Callable
 from typing import Any
 
-import data_directory
-import sql
+from .. import data_directory, sql
 
 # On Patroni's NAME-config: the system identifiers of the clusters that an upgrade or a way back has replaced.
 REPLACED = "scalableapp.dev/replaced-systems"

@@ -9,8 +9,8 @@ import shutil
 import subprocess
 from typing import Any
 
-import collation
-from upgrade import job
+from .. import collation
+from . import job
 
 OLD = os.environ.get("SCALABLEAPP_OLD", "/old")
 LIBRARIES = os.path.join(OLD, "libraries")

@@ -7,9 +7,8 @@ from typing import Any
 
 import psycopg2
 
-import data_directory
-import first_member
-from upgrade import convert, job, kept, old_programs
+from .. import data_directory, first_member
+from . import convert, job, kept, old_programs
 
 MOST_ATTEMPTS = 3
 

@@ -2,7 +2,7 @@ sa_test(database_test SOURCES backup_test.cpp causes_test.cpp database_test.cpp 
                               import_test.cpp placement_test.cpp regions_test.cpp settings_test.cpp sharding_test.cpp switchover_test.cpp upgrade_test.cpp
                               platforms_test.cpp retention_test.cpp warnings_test.cpp LINK sa_plan)
 add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
-         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/operator/patroni)
+         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/tests/bundle)
 set_tests_properties(unit.DatabaseMembers.OneOfThemMakesTheFirstData PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/leave_test.py)
 add_test(NAME unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/time_zone_test.py)
@@ -19,4 +19,4 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.SaveTheirWalPastAFork unit.DatabaseMembers.CheckTheirLoginAndTheirProgress
                      unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
                      unit.DatabaseMembers.KnowTheWalOfABackup
-                     PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/operator/patroni)
+                     PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)

@@ -6,9 +6,7 @@ from unittest import mock
 
 sys.modules["psycopg2"] = mock.MagicMock()  # only the bundle has it; the e2e tests cover the queries
 
-import agent  # noqa: E402
-import login_check  # noqa: E402
-import standby  # noqa: E402
+from scalableapp import agent, login_check, standby  # noqa: E402
 
 MIB = 1 << 20
 

@@ -1,8 +1,8 @@
 """Which WAL belongs to a backup."""
 import unittest
 
-from backup import catalog
-from diverged_wal import position_of
+from scalableapp.backup import catalog
+from scalableapp.diverged_wal import position_of
 
 
 def backup_at(timeline: int, number: int) -> catalog.Backup:

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-import data_directory
+from scalableapp import data_directory
 
 IDENTIFIER = 7460000000000000001
 

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from typing import Any
 
-import diverged_wal
+from scalableapp import diverged_wal
 
 os.environ["PATH"] = os.pathsep.join([*glob.glob("/usr/lib/postgresql/*/bin"), os.environ["PATH"]])
 SEGMENT = 1 << 20

@@ -1,11 +1,11 @@
-"""first_member_test.py FOLDER_OF_PATRONI: who makes the first member of a database, when an API server is slow or a member ends."""
+"""first_member_test.py tests/bundle: who makes the first member of a database, when an API server is slow or a member ends."""
 import io
 import sys
 import unittest
 import urllib.error
 
 sys.path.insert(0, sys.argv.pop())
-import first_member  # noqa: E402
+from scalableapp import first_member  # noqa: E402
 
 SETTINGS = {"scope": "shop-pg-rw", "kubernetes": {"namespace": "shop"}}
 

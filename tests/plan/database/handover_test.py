@@ -3,7 +3,7 @@ import unittest
 from types import SimpleNamespace
 from typing import Any
 
-import handover
+from scalableapp import handover
 
 LAST_LSN = 1000
 

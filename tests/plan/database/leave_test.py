@@ -3,7 +3,7 @@ import json
 import unittest
 from unittest import mock
 
-import leave
+from scalableapp import leave
 
 
 class Patroni:

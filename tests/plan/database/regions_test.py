@@ -6,10 +6,10 @@ import unittest
 from dataclasses import replace
 from typing import Any
 
-from diverged_wal import OPEN_END
-from regions import lag, state
-from regions.decision import Problem, Step, View, decide, may_initialize, promotion_refusal
-from regions.state import Claim, Mode, Server, Wish
+from scalableapp.diverged_wal import OPEN_END
+from scalableapp.regions import lag, state
+from scalableapp.regions.decision import Problem, Step, View, decide, may_initialize, promotion_refusal
+from scalableapp.regions.state import Claim, Mode, Server, Wish
 
 SILENT = Problem("PeerUnreachable", "")
 

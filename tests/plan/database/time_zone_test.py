@@ -4,7 +4,7 @@ import os
 import tempfile
 import unittest
 
-import time_zone
+from scalableapp import time_zone
 
 os.environ["PATH"] = os.pathsep.join([*glob.glob("/usr/lib/postgresql/*/bin"), os.environ["PATH"]])
 

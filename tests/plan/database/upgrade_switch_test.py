@@ -11,7 +11,7 @@ from unittest import mock
 
 sys.modules["psycopg2"] = mock.MagicMock(Error=ArithmeticError)  # only the bundle has it; the e2e tests run pg_upgrade
 
-from upgrade import job, kept, switch  # noqa: E402
+from scalableapp.upgrade import job, kept, switch  # noqa: E402
 
 
 def make(data: str, major: str, rows: str) -> None:

@@ -1,0 +1,1 @@
+"""The bundle's Python code. `build` installs this folder as the package `scalableapp`."""
