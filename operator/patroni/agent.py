@@ -6,6 +6,7 @@ import time
 from typing import Any
 
 from . import login_check, standby
+from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
 LOGIN_EVERY_SECONDS = 10
@@ -93,13 +94,11 @@ class Agent:
 def install(ha_class: Any, api_class: Any) -> Agent:
     """ha_class, api_class: Patroni's."""
     agent = Agent()
-    initialize, run_cycle = ha_class.__init__, ha_class.run_cycle
 
-    def initialize_and_start(ha: Any, patroni: Any) -> None:
-        initialize(ha, patroni)
+    def start(ha: Any) -> None:
         threading.Thread(target=agent.run, args=(ha,), name="agent", daemon=True).start()
 
-    def run_cycle_and_observe(ha: Any) -> Any:
+    def run_cycle_and_observe(run_cycle: Method, ha: Any) -> Any:
         outcome = run_cycle(ha)
         try:
             agent.after_cycle(ha, outcome)
@@ -112,6 +111,7 @@ def install(ha_class: Any, api_class: Any) -> Agent:
         ready = status.get("state") == "running" and (status.get("role") == "primary" or agent.progress.serves)
         request._write_status_code_only(200 if ready else 503)
 
-    ha_class.__init__, ha_class.run_cycle = initialize_and_start, run_cycle_and_observe
-    api_class.do_GET_health = readiness  # the path of the readiness probe
+    after_start(ha_class, start)
+    patch(ha_class, "run_cycle", run_cycle_and_observe)
+    add_route(api_class, "do_GET_health", readiness)  # the path of the readiness probe
     return agent

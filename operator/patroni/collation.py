@@ -15,6 +15,7 @@ from typing import Any
 import psycopg2
 
 from . import data_directory, paths, sql
+from .patching import Method, patch
 
 RECORD = "collation.json"
 CHECK_EVERY_SECONDS = 300
@@ -93,16 +94,14 @@ def refusal(data: str) -> str | None:
 
 def guard(postgresql_class: Any, data: str) -> None:
     """postgresql_class: Patroni's. At each start of the server, because a clone or a restore brings the record later."""
-    start = postgresql_class.start
-
-    def checked_start(*arguments: Any, **options: Any) -> Any:
+    def checked_start(start: Method, *arguments: Any, **options: Any) -> Any:
         if message := refusal(data):
             logger.critical("%s", message)
             paths.report_at_exit(message)
             os._exit(1)  # Patroni calls this in a thread, and would only try again
         return start(*arguments, **options)
 
-    postgresql_class.start = checked_start
+    patch(postgresql_class, "start", checked_start)
 
 
 def databases(cursor: Any) -> list[str]:

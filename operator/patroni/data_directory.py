@@ -1,7 +1,6 @@
 """Makes a data directory usable after a kill or a power loss. Patroni does not recover from a copy, a rewind or a removal that
 was cut off, and PostgreSQL does not start on a torn lock file."""
 import contextlib
-import functools
 import glob
 import os
 import shutil
@@ -9,6 +8,8 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from typing import Any
+
+from .patching import Method, patch
 
 # In the data directory, from the end of the bootstrap on. A copy of it proves nothing, because it may arrive before other files.
 COMPLETE = "complete"
@@ -127,20 +128,15 @@ def changing(data: str) -> Iterator[None]:
 
 def guard(bootstrap: Any, rewind: Any, postgresql: Any, data: str) -> None:
     """bootstrap, rewind, postgresql: Patroni's classes."""
-    def marked(method: Callable[..., Any]) -> Callable[..., Any]:
-        @functools.wraps(method)
-        def call(*arguments: Any) -> Any:
-            with changing(data):
-                return method(*arguments)
-        return call
+    def marked(method: Method, *arguments: Any) -> Any:
+        with changing(data):
+            return method(*arguments)
 
-    copy = marked(bootstrap.basebackup)
-
-    def basebackup(self: Any, url: str, environment: dict[str, str], options: Any) -> Any:
+    def basebackup(copy: Method, self: Any, url: str, environment: dict[str, str], options: Any) -> Any:
         shutil.rmtree(data + DISCARDED, ignore_errors=True)
         # The server's timeout of 5 s is for failover. A copy to a slow disk pauses for longer.
-        return copy(self, url, {**environment, "PGOPTIONS": "-c wal_sender_timeout=5min"}, options)
+        return marked(copy, self, url, {**environment, "PGOPTIONS": "-c wal_sender_timeout=5min"}, options)
 
-    bootstrap.basebackup = basebackup
-    rewind.pg_rewind = marked(rewind.pg_rewind)
-    postgresql.remove_data_directory = marked(postgresql.remove_data_directory)
+    patch(bootstrap, "basebackup", basebackup)
+    patch(rewind, "pg_rewind", marked)
+    patch(postgresql, "remove_data_directory", marked)

@@ -11,6 +11,7 @@ import subprocess
 from typing import Any, NamedTuple
 
 from . import data_directory
+from .patching import Method, patch
 
 TAG = "divergedWal"
 SUMMARY = "summary.json"
@@ -170,10 +171,9 @@ def remote_history(postgresql: Any, address: dict[str, Any]) -> History:
 
 def guard(rewind_class: Any, data: str, root: str) -> None:
     """rewind_class: Patroni's. If the new primary cannot be asked, the exception makes Patroni try again later."""
-    pg_rewind = rewind_class.pg_rewind
     wal = os.path.join(data, "pg_wal")
 
-    def save_and_rewind(rewind: Any, address: dict[str, Any]) -> Any:
+    def save_and_rewind(pg_rewind: Method, rewind: Any, address: dict[str, Any]) -> Any:
         control = rewind._postgresql.controldata()
         timeline = max(int(control[field]) for field in ("Latest checkpoint's TimeLineID", "Min recovery ending loc's timeline"))
         remote = remote_history(rewind._postgresql, address)
@@ -183,4 +183,4 @@ def guard(rewind_class: Any, data: str, root: str) -> None:
             logger.exception("could not save the WAL past the fork")
         return pg_rewind(rewind, address)
 
-    rewind_class.pg_rewind = save_and_rewind
+    patch(rewind_class, "pg_rewind", save_and_rewind)

@@ -18,6 +18,7 @@ from psycopg2 import errors
 from . import certificates, collation, declared_objects, login_check, logins
 from .backup import archiver, restore
 from .mover import importer
+from .patching import add_route, after_start
 from .pooler import member as poolers
 from .shards import coordinator, load
 from .shards import member as shard_member
@@ -179,15 +180,12 @@ class Duties:
 
     def install(self, ha_class: Any, api_class: Any) -> None:
         """ha_class, api_class: Patroni's. Duties that can take minutes have threads of their own."""
-        initialize = ha_class.__init__
-
-        def initialize_and_start(ha: Any, patroni: Any) -> None:
-            initialize(ha, patroni)
+        def start(ha: Any) -> None:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
                            (self.keep_collation,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
-        ha_class.__init__ = initialize_and_start
-        api_class.do_POST_password = lambda request: self.set_password(request)
+        after_start(ha_class, start)
+        add_route(api_class, "do_POST_password", self.set_password)

@@ -9,6 +9,8 @@ import urllib.error
 import urllib.request
 from typing import Any
 
+from .patching import patch
+
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/"
 NOTE = "initialize"  # empty until there is a system identifier
 MAKER = "scalableapp.dev/initialized-by"
@@ -48,16 +50,14 @@ def take_back_own(settings, name):
         take_back(settings)
 
 
-def sign_notes(store, settings, name):
+def sign_notes(store: Any, settings: dict[str, Any], name: str) -> None:
     """store: Patroni's class for Kubernetes."""
-    write, initialize = store.patch_or_create_config, store.initialize
-
-    def write_signed(self, annotations, *rest, **options):
+    def write_signed(write, self, annotations, *rest, **options):
         if annotations.get(NOTE) == "":
             annotations = {**annotations, MAKER: name}
         return write(self, annotations, *rest, **options)
 
-    def initialize_or_take_back(self, create_new=True, sysid=""):
+    def initialize_or_take_back(initialize, self, create_new=True, sysid=""):
         if initialize(self, create_new, sysid):
             return True
         while sysid == "":
@@ -69,4 +69,5 @@ def sign_notes(store, settings, name):
                 time.sleep(1)
         return False
 
-    store.patch_or_create_config, store.initialize = write_signed, initialize_or_take_back
+    patch(store, "patch_or_create_config", write_signed)
+    patch(store, "initialize", initialize_or_take_back)

@@ -4,6 +4,8 @@ that have all of its WAL. If there is none, the cluster waits for this member to
 import logging
 from typing import Any
 
+from .patching import Method, after_start, patch
+
 logger = logging.getLogger(__name__)
 
 
@@ -33,13 +35,8 @@ def keep_complete_successors(ha: Any, last_lsn: int) -> None:
 
 def guard(ha_class: Any) -> None:
     """ha_class: Patroni's. An error is logged and does not keep the server from stopping."""
-    initialize, shutdown = ha_class.__init__, ha_class.shutdown
-
-    def guarded_initialize(ha: Any, patroni: Any) -> None:
-        initialize(ha, patroni)
-        release = ha.dcs.delete_leader
-
-        def guarded_release(leader: Any, last_lsn: int | None = None) -> Any:
+    def guard_release(ha: Any) -> None:
+        def guarded_release(release: Method, leader: Any, last_lsn: int | None = None) -> Any:
             try:
                 if last_lsn and is_asynchronous(ha):  # Patroni passes a position only after a clean stop
                     keep_complete_successors(ha, last_lsn)
@@ -47,9 +44,9 @@ def guard(ha_class: Any) -> None:
                 logger.exception("could not check the standbys")
             return release(leader, last_lsn)
 
-        ha.dcs.delete_leader = guarded_release
+        patch(ha.dcs, "delete_leader", guarded_release)
 
-    def guarded_shutdown(ha: Any) -> None:
+    def guarded_shutdown(shutdown: Method, ha: Any) -> None:
         # Nobody renews the leader lock from here on, so it may expire before the standbys are checked.
         try:
             if ha.is_leader() and is_asynchronous(ha):
@@ -58,4 +55,5 @@ def guard(ha_class: Any) -> None:
             logger.exception("could not record that no standby may take over yet")
         shutdown(ha)
 
-    ha_class.__init__, ha_class.shutdown = guarded_initialize, guarded_shutdown
+    after_start(ha_class, guard_release)
+    patch(ha_class, "shutdown", guarded_shutdown)

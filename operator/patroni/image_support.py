@@ -8,6 +8,7 @@ import subprocess
 from typing import Any
 
 from . import certificates
+from .patching import Method, patch
 
 
 @functools.cache
@@ -36,9 +37,9 @@ def libraries_of_image(data: str) -> list[str]:
 
 def guard(config_handler: Any, data: str, with_tls: bool) -> None:
     """config_handler: Patroni's class."""
-    asked_for, exists = config_handler.get_server_parameters, functools.cache(has_library)
+    exists = functools.cache(has_library)
 
-    def supported(self: Any, config: Any) -> Any:
+    def supported(asked_for: Method, self: Any, config: Any) -> Any:
         parameters = asked_for(self, config)
         if libraries := parameters.get("shared_preload_libraries"):
             names = [*libraries_of_image(data), *filter(exists, libraries.split(","))]
@@ -47,4 +48,4 @@ def guard(config_handler: Any, data: str, with_tls: bool) -> None:
             parameters.update(ssl="on", ssl_cert_file=certificates.FOR_CLIENTS, ssl_key_file=certificates.FOR_CLIENTS)
         return parameters
 
-    config_handler.get_server_parameters = supported
+    patch(config_handler, "get_server_parameters", supported)

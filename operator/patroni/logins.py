@@ -16,6 +16,7 @@ import psycopg2
 from psycopg2 import errors
 
 from . import paths, sql
+from .patching import Method, patch
 
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
@@ -134,9 +135,7 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
 def guard(postgresql: Any) -> None:
     """postgresql: Patroni's class. It promotes only a member whose timeline it knows, and asks for that as the replication user.
     Data that has another password for that user would never get the primary that brings it in line."""
-    ask = postgresql.get_replica_timeline
-
-    def timeline(server: Any) -> Any:
+    def timeline(ask: Method, server: Any) -> Any:
         if (found := ask(server)) is not None:
             return found
         with contextlib.suppress(psycopg2.Error), sql.superuser() as cursor:
@@ -146,7 +145,7 @@ def guard(postgresql: Any) -> None:
                 return None if matches(verifier, os.environ["REPLICATION_PASSWORD"]) else recorded
         return None
 
-    postgresql.get_replica_timeline = timeline
+    patch(postgresql, "get_replica_timeline", timeline)
 
 
 class Follower:

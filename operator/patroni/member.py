@@ -2,19 +2,14 @@
 termination message, which the operator shows to people."""
 import json
 import os
-import shutil
-import subprocess
 import sys
 import time
 from typing import Any
 
-from scalableapp import data_directory, diverged_wal, first_member, handover, missed_reload, paths, programs, release, time_zone
+from scalableapp import data_directory, first_member, paths, programs
 
 # The operator blames the image for the exit code that shells give for a missing command.
 NOT_FOUND = 127
-# PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
-LEAST_FREE_BYTES = 32 << 20
-DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
 def refuse(message, exit_code=1):
@@ -32,40 +27,6 @@ def check_version(data):
                "from there, another version needs `database.upgradeTo`")
 
 
-def publish_tags(ha, volume, tags, checks, duties, region):
-    """ha: Patroni's class. Its tags reach the operator, which cannot see how full a volume is."""
-    configured = ha.get_effective_tags
-
-    def with_ours(self):
-        full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(self), **tags, **checks.tags(), **duties.tags(), **({"region": region.tag} if region and region.tag else {}),
-                **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)), **({"diskFull": True} if full else {})}
-
-    ha.get_effective_tags = with_ours
-
-
-def options_of_newer_versions(options: list[Any], usage: str) -> list[Any]:
-    """usage: initdb's help. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error. The builtin
-    locale sorts the same in every image."""
-    is_default = {"locale": "C.UTF-8"} in options and not any("locale-provider" in option for option in options)
-    return [*([{"set": "huge_pages=off"}] if "--set" in usage else []),
-            *([{"locale-provider": "builtin"}, {"builtin-locale": "C.UTF-8"}] if is_default and "--builtin-locale" in usage else [])]
-
-
-def complete_initdb(bootstrap: Any) -> None:
-    """bootstrap: Patroni's class."""
-    initdb = bootstrap._initdb
-
-    def with_our_options(self: Any, options: list[Any]) -> Any:
-        usage = subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
-        if initdb(self, [*options, *options_of_newer_versions(options, usage)]):
-            return True
-        paths.report_at_exit("initdb failed: check that the image has the locale of `database.locale`; the pod's log has the cause")
-        return False
-
-    bootstrap._initdb = with_our_options
-
-
 def own_certificates(names: list[str]) -> Any:
     """None if a patch has removed the CA's volume, or an earlier operator made the pod."""
     from scalableapp import certificates
@@ -80,36 +41,14 @@ def own_certificates(names: list[str]) -> Any:
     return own
 
 
-def join_regions(volume: str, data: str, checks: Any) -> Any:
-    """None without `geo.regions`, whose optional Secret is mounted as a folder in every region."""
-    if not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
-        return None
-    from scalableapp.regions import hooks
-    from scalableapp.regions.member import Member
-
-    member = Member(volume, checks)
-    hooks.install(member, data)
-    return member
-
-
 def prepare(file):
     # Not at the top: each start of PostgreSQL imports this file again.
-    from scalableapp import agent, collation, duties, image_support, logins, server_log
-    from scalableapp.backup import restore
-    from scalableapp.pooler import member as poolers
-    from patroni.api import RestApiHandler
-    from patroni.dcs.kubernetes import Kubernetes
-    from patroni.ha import Ha
-    from patroni.postgresql import Postgresql
-    from patroni.postgresql.bootstrap import Bootstrap
-    from patroni.postgresql.config import ConfigHandler
-    from patroni.postgresql.rewind import Rewind
+    from scalableapp import server_log, wiring
     from scalableapp.upgrade import kept
 
     with open(file, encoding="utf-8") as text:
         settings = json.load(text)
     data = settings["postgresql"]["data_dir"]
-    volume = os.path.dirname(data)
     if missing := programs.find():
         refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
     data_directory.repair(data, lambda: first_member.read_notes(settings).get(first_member.NOTE))
@@ -119,28 +58,7 @@ def prepare(file):
         check_version(data)
     else:
         first_member.take_back_own(settings, os.environ["PATRONI_NAME"])
-    first_member.sign_notes(Kubernetes, settings, os.environ["PATRONI_NAME"])
-    data_directory.guard(Bootstrap, Rewind, Postgresql, data)
-    diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))
-    handover.guard(Ha)
-    missed_reload.guard(Ha, ConfigHandler)
-    logins.guard(Postgresql)
-    complete_initdb(Bootstrap)
-    tags = {"bundle": release.VERSION}
-    time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
-    ours = settings.get("scalableapp", {})
-    if not ours.get("reindex"):
-        collation.guard(Postgresql, data)
-    if "restore" in ours:
-        restore.install(Bootstrap, ours["restore"], data)
-    own = own_certificates(ours.get("tlsNames", ["localhost"]))
-    serves_tls = own is not None and image_support.has_tls()
-    image_support.guard(ConfigHandler, data, serves_tls)
-    poolers.install(RestApiHandler, settings["kubernetes"]["namespace"], duties.settings_of)
-    own_duties = duties.Duties(data, own, serves_tls, settings["kubernetes"]["namespace"])
-    own_duties.install(Ha, RestApiHandler)
-    checks = agent.install(Ha, RestApiHandler)
-    publish_tags(Ha, volume, tags, checks, own_duties, join_regions(volume, data, checks))
+    wiring.install(settings, own_certificates(settings.get("scalableapp", {}).get("tlsNames", ["localhost"])))
     server_log.install()
 
 

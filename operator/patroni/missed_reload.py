@@ -3,6 +3,8 @@ a query. A change that arrives while the server starts would otherwise wait for 
 import logging
 from typing import Any
 
+from .patching import Method, patch
+
 logger = logging.getLogger(__name__)
 
 
@@ -12,10 +14,9 @@ def can_reload(postgresql: Any) -> bool:
 
 def guard(ha_class: Any, config_handler: Any) -> None:
     """Both are Patroni's classes."""
-    run_cycle, reload_config = ha_class.run_cycle, config_handler.reload_config
     missed = None
 
-    def guarded_reload(handler: Any, config: Any, sighup: bool = False) -> None:
+    def guarded_reload(reload_config: Method, handler: Any, config: Any, sighup: bool = False) -> None:
         nonlocal missed
         running = can_reload(handler._postgresql)
         # With sighup, Patroni writes the files even if the configuration equals the last one that it was given.
@@ -24,7 +25,7 @@ def guard(ha_class: Any, config_handler: Any) -> None:
         if running or str(handler._postgresql.state) == "stopped":  # a start writes the files
             missed = None
 
-    def guarded_cycle(ha: Any) -> Any:
+    def guarded_cycle(run_cycle: Method, ha: Any) -> Any:
         result = run_cycle(ha)
         if missed is not None and can_reload(ha.state_handler):
             try:
@@ -33,4 +34,5 @@ def guard(ha_class: Any, config_handler: Any) -> None:
                 logger.exception("could not apply the changed configuration")
         return result
 
-    ha_class.run_cycle, config_handler.reload_config = guarded_cycle, guarded_reload
+    patch(ha_class, "run_cycle", guarded_cycle)
+    patch(config_handler, "reload_config", guarded_reload)

@@ -5,6 +5,8 @@ import os
 import subprocess
 from typing import Any
 
+from .patching import Method, patch
+
 TAG = "unknownTimeZone"
 
 
@@ -23,9 +25,7 @@ def is_unknown(name: str) -> bool:
 
 def guard(config_handler: Any, config_file: str, tags: dict[str, Any]) -> None:
     """config_handler: Patroni's class. The server keeps the time zone that it has, and the tag tells the operator."""
-    asked_for = config_handler.get_server_parameters
-
-    def with_known_zone(self: Any, config: Any) -> Any:
+    def with_known_zone(asked_for: Method, self: Any, config: Any) -> Any:
         parameters = asked_for(self, config)
         name = parameters.get("timezone")
         if name is None or not is_unknown(name):
@@ -38,4 +38,4 @@ def guard(config_handler: Any, config_file: str, tags: dict[str, Any]) -> None:
             parameters["timezone"] = present.stdout.strip()
         return parameters
 
-    config_handler.get_server_parameters = with_known_zone
+    patch(config_handler, "get_server_parameters", with_known_zone)

@@ -26,6 +26,7 @@ foreach(class InAMove InASplit EachChange Rules)
 endforeach()
 bundle_test(Shards.InASplit.On18 shard_schemas CLASSES InASplit ENVIRONMENT POSTGRESQL=18)
 
+bundle_test(Patches patches)
 bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
 

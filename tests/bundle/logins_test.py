@@ -13,7 +13,8 @@ class Logins(Lab):
 
     def follow(self, is_primary: bool = True, **secret: str) -> bool:
         self.primary.mount("database", {"rotation": "", **secret})
-        return bool(self.primary.evaluate("from scalableapp import logins\nresult = logins.bring_in_line(logins.read('database'), *values)", is_primary))
+        return bool(self.primary.evaluate("from scalableapp import logins\n"
+                                          "result = logins.bring_in_line(logins.read('database'), *values)", is_primary))
 
     def query(self, login: str, query: str = "SELECT current_user", host: str = "pg") -> str:
         return self.primary.run("psql", f"postgresql://{login}@{host}/app", "-Atqc", query).stdout.strip()

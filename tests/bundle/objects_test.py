@@ -24,7 +24,8 @@ class Objects(Lab):
         self.assertEqual(self.ensure(), {"needPassword": ["billing", "user"]})
         sql("ALTER DATABASE app RESET ALL", database="postgres")
         for role in ("billing", "user"):
-            self.primary.evaluate("from scalableapp import declared_objects\ndeclared_objects.set_password(*values)", self.wanted, role, "of-" + role)
+            self.primary.evaluate("from scalableapp import declared_objects\ndeclared_objects.set_password(*values)",
+                                  self.wanted, role, "of-" + role)
         self.assertEqual(self.ensure(), {})
         self.assertEqual(self.ensure(owner="a restored copy"), {"needPassword": ["billing", "user"]})
         login = self.primary.run("psql", "postgresql://billing:of-billing@pg/billing", "-Atc", "SELECT uuid_nil() IS NOT NULL")

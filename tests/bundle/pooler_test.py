@@ -56,7 +56,8 @@ class Freshness(TwoPoolers):
             eventually("it is in force", lambda: self.primary.run("psql", URL, "-Atc", "SHOW " + setting).stdout == "7MB\n", 30)
 
     def test_a_query_is_cancelled_through_the_other_pod(self) -> None:
-        eventually("they know each other", lambda: all(pod.evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.show('PEERS')")
+        eventually("they know each other", lambda: all(pod.evaluate("from scalableapp.pooler import pgbouncer\n"
+                                                                    "result = pgbouncer.show('PEERS')")
                                                        for pod in self.poolers))
         turns = itertools.cycle(pod.address for pod in self.poolers)
         service = self.enterContext(socket.create_server((HOSTS["source"], 5432)))

@@ -34,7 +34,8 @@ class ShardLab(Lab):
         self.first = self.clusters[0]
         for pod in self.clusters:
             pod.create_database(*SERVER)
-            pod.evaluate("from scalableapp import logins\nfrom scalableapp.shards import member\nlogins.bring_in_line(logins.Binding('', {}, ''), True)\n"
+            pod.evaluate("from scalableapp import logins\nfrom scalableapp.shards import member\n"
+                         "logins.bring_in_line(logins.Binding('', {}, ''), True)\n"
                          "member.Member(values[0]).follow(True, True)", pod.data)
         self.poolers = {name: Pod(self, name, HOSTS[name]) for name in POOLERS[:self.pooler_count]}
         self.pooler_processes = {name: self.start_pooler(name) for name in self.poolers}

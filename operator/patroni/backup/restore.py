@@ -9,6 +9,7 @@ import time
 from typing import Any
 
 from .. import certificates, data_directory, network, paths
+from ..patching import Method, patch
 from . import catalog, pgbackrest, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
@@ -110,17 +111,17 @@ def try_restore(settings: dict[str, Any], data: str) -> bool:
 
 def install(bootstrap: Any, settings: dict[str, Any], data: str) -> None:
     """bootstrap: Patroni's class. It goes on as after initdb: it starts the server and sets this application's passwords."""
-    def instead_of_initdb(self: Any, _: Any) -> bool:
+    def instead_of_initdb(_initdb: Method, self: Any, _: Any) -> bool:
         if not try_restore(settings, data):
             return False
         self._postgresql.configure_server_parameters()
         return True
 
-    def without_certificate(self: Any, *arguments: Any) -> Any:
+    def without_certificate(clone: Method, self: Any, *arguments: Any) -> Any:
         remove_certificate()
         return clone(self, *arguments)
 
     if os.path.exists(os.path.join(data, "PG_VERSION")):
         remove_certificate()
-    clone = bootstrap.clone
-    bootstrap._initdb, bootstrap.clone = instead_of_initdb, without_certificate
+    patch(bootstrap, "_initdb", instead_of_initdb)
+    patch(bootstrap, "clone", without_certificate)

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from .. import first_member, http_api
+from ..patching import Method, add_route, patch
 from . import pause
 
 logger = logging.getLogger(__name__)
@@ -57,8 +58,8 @@ def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[st
     """api_class: Patroni's."""
     changing = threading.Lock()
 
-    def with_pause(handler: Callable[[Any], None], applies: Callable[[Any], bool]) -> Callable[[Any], None]:
-        def handle(request: Any) -> None:
+    def with_pause(applies: Callable[[Any], bool]) -> Callable[[Method, Any], None]:
+        def handle(handler: Method, request: Any) -> None:
             ha = request.server.patroni.ha
             selector = settings_of(ha).get("poolers")
             if not selector or not applies(ha):
@@ -81,7 +82,7 @@ def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[st
     def reconnected(request: Any) -> None:
         request.write_response(200, "done")
 
-    api_class.do_POST_switchover = with_pause(api_class.do_POST_switchover, has_successor)
-    api_class.do_POST_restart = with_pause(api_class.do_POST_restart, lambda ha: bool(ha.state_handler.pending_restart_reason))
+    patch(api_class, "do_POST_switchover", with_pause(has_successor))
+    patch(api_class, "do_POST_restart", with_pause(lambda ha: bool(ha.state_handler.pending_restart_reason)))
     # A pause closes the poolers' connections, so that a standby which leaves has none.
-    api_class.do_POST_reconnect = with_pause(reconnected, lambda ha: True)
+    add_route(api_class, "do_POST_reconnect", lambda request: with_pause(lambda ha: True)(reconnected, request))

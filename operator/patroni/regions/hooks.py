@@ -9,6 +9,7 @@ from typing import Any
 import psycopg2
 
 from .. import agent, data_directory, diverged_wal, paths, standby
+from ..patching import Method, add_route, after_start, patch
 from . import decision, servers, state
 from .member import Member
 from .state import Mode
@@ -29,23 +30,20 @@ def is_other_region(source: Any) -> bool:
 
 
 def secure_link(remote_class: Any, config_class: Any) -> None:
-    address, conninfo = remote_class.conn_kwargs, config_class.primary_conninfo_params
-
-    def with_tls(source: Any, auth: Any = None) -> dict[str, Any]:
+    def with_tls(address: Method, source: Any, auth: Any = None) -> dict[str, Any]:
         found = address(source, auth)
         return {**found, **servers.TO_PEER} if found and is_other_region(source) else dict(found)
 
-    def with_own_name(config: Any, source: Any) -> Any:
+    def with_own_name(conninfo: Method, config: Any, source: Any) -> Any:
         found = conninfo(config, source)
         return {**found, "application_name": state.SLOT} if found and is_other_region(source) else found
 
-    remote_class.conn_kwargs, config_class.primary_conninfo_params = with_tls, with_own_name
+    patch(remote_class, "conn_kwargs", with_tls)
+    patch(config_class, "primary_conninfo_params", with_own_name)
 
 
 def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
-    check = rewind_class._check_timeline_and_lsn
-
-    def check_if_allowed(rewind: Any, source: Any) -> None:
+    def check_if_allowed(check: Method, rewind: Any, source: Any) -> None:
         """Returning without a result makes Patroni ask again in its next cycle."""
         if is_other_region(source):
             view = member.view
@@ -63,17 +61,15 @@ def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
                 return  # it may have commits that exist nowhere else, and their WAL could not be saved
         check(rewind, source)
 
-    rewind_class._check_timeline_and_lsn = check_if_allowed
+    patch(rewind_class, "_check_timeline_and_lsn", check_if_allowed)
 
 
 def keep_lock_in_handover(ha_class: Any) -> None:
     """Without a WAL archive, Patroni would pass the lock to a standby, whose WAL may end before the primary's."""
-    is_possible = ha_class.is_failover_possible
-
-    def unless_handing_over(ha: Any, *arguments: Any, **options: Any) -> bool:
+    def unless_handing_over(is_possible: Method, ha: Any, *arguments: Any, **options: Any) -> bool:
         return ha._async_executor.scheduled_action != "demoting to a standby cluster" and bool(is_possible(ha, *arguments, **options))
 
-    ha_class.is_failover_possible = unless_handing_over
+    patch(ha_class, "is_failover_possible", unless_handing_over)
 
 
 def copy_from_peer(ha: Any, member: Member) -> Any:
@@ -90,9 +86,7 @@ def copy_from_peer(ha: Any, member: Member) -> Any:
 
 
 def guard_bootstrap(ha_class: Any, member: Member) -> None:
-    bootstrap = ha_class.bootstrap
-
-    def bootstrap_if_allowed(ha: Any) -> Any:
+    def bootstrap_if_allowed(bootstrap: Method, ha: Any) -> Any:
         if state.wish_in(ha.patroni.config.dynamic_configuration) is None or not ha.cluster.is_unlocked():
             return bootstrap(ha)
         view, step = member.view, member.step
@@ -105,7 +99,7 @@ def guard_bootstrap(ha_class: Any, member: Member) -> None:
             return bootstrap(ha)
         return step.problem.message if step.problem else "waiting for the other region"
 
-    ha_class.bootstrap = bootstrap_if_allowed
+    patch(ha_class, "bootstrap", bootstrap_if_allowed)
 
 
 def needs_copy(ha: Any, member: Member) -> bool:
@@ -161,37 +155,29 @@ def serve_routes(api_class: Any, member: Member) -> None:
     def fenced(request: Any) -> None:
         request._write_status_code_only(200 if member.tag.get("state") == "Fenced" else 503)
 
-    api_class.do_GET_fenced = fenced
-    api_class.do_GET_writes = lambda request: answer(request, (Mode.WRITES,))
-    api_class.do_GET_reads = lambda request: answer(request, (Mode.WRITES, Mode.FOLLOWS))
+    add_route(api_class, "do_GET_fenced", fenced)
+    add_route(api_class, "do_GET_writes", lambda request: answer(request, (Mode.WRITES,)))
+    add_route(api_class, "do_GET_reads", lambda request: answer(request, (Mode.WRITES, Mode.FOLLOWS)))
 
 
-def install(member: Member, data: str) -> None:
-    from patroni.api import RestApiHandler
-    from patroni.dcs import RemoteMember
-    from patroni.ha import Ha
-    from patroni.postgresql import Postgresql
-    from patroni.postgresql.config import ConfigHandler
-    from patroni.postgresql.rewind import Rewind
+def fence(postgresql_class: Any, ha_class: Any, member: Member) -> None:
+    """Patroni promotes a server only if `_pre_promote` returns True."""
+    own_ha: Any = None
 
-    use_shared_passwords()
-    secure_link(RemoteMember, ConfigHandler)
-    guard_rewind(Rewind, member, data)
-    guard_bootstrap(Ha, member)
-    keep_lock_in_handover(Ha)
-    serve_routes(RestApiHandler, member)
-    initialize = Ha.__init__
+    def remember(ha: Any) -> None:
+        nonlocal own_ha
+        own_ha = ha
 
-    def initialize_and_start(ha: Any, patroni: Any) -> None:
-        def pre_promote(_: Any) -> bool:
-            try:
-                return member.may_promote(ha)
-            except Exception:
-                logger.exception("could not check whether this region may write")
-                return False
+    def pre_promote(_script: Method, _server: Any) -> bool:
+        try:
+            return member.may_promote(own_ha)
+        except Exception:
+            logger.exception("could not check whether this region may write")
+            return False
 
-        initialize(ha, patroni)
-        Postgresql._pre_promote = pre_promote
-        threading.Thread(target=run, args=(ha, member), name="regions", daemon=True).start()
+    after_start(ha_class, remember)
+    patch(postgresql_class, "_pre_promote", pre_promote)
 
-    Ha.__init__ = initialize_and_start
+
+def start(ha_class: Any, member: Member) -> None:
+    after_start(ha_class, lambda ha: threading.Thread(target=run, args=(ha, member), name="regions", daemon=True).start())

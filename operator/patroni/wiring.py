@@ -1,0 +1,92 @@
+"""Installs every change to Patroni. Of two patches of one method, the later one is entered first."""
+import os
+import shutil
+import subprocess
+from typing import Any
+
+from patroni.api import RestApiHandler
+from patroni.dcs import RemoteMember
+from patroni.dcs.kubernetes import Kubernetes
+from patroni.ha import Ha
+from patroni.postgresql import Postgresql
+from patroni.postgresql.bootstrap import Bootstrap
+from patroni.postgresql.config import ConfigHandler
+from patroni.postgresql.rewind import Rewind
+
+from . import (agent, certificates, collation, data_directory, diverged_wal, duties, first_member, handover, image_support, logins,
+               missed_reload, paths, release, time_zone)
+from .backup import restore
+from .patching import Method, patch
+from .pooler import member as poolers
+from .regions import hooks
+from .regions.member import Member
+
+# PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
+LEAST_FREE_BYTES = 32 << 20
+DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
+
+
+def publish_tags(volume: str, tags: dict[str, Any], checks: agent.Agent, own_duties: duties.Duties, region: Member | None) -> None:
+    """Patroni's tags reach the operator, which cannot see how full a volume is."""
+    def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
+        full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
+        return {**configured(ha), **tags, **checks.tags(), **own_duties.tags(), **({"region": region.tag} if region and region.tag else {}),
+                **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)), **({"diskFull": True} if full else {})}
+
+    patch(Ha, "get_effective_tags", with_ours)
+
+
+def options_of_newer_versions(options: list[Any], usage: str) -> list[Any]:
+    """usage: initdb's help. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error. The builtin
+    locale sorts the same in every image."""
+    is_default = {"locale": "C.UTF-8"} in options and not any("locale-provider" in option for option in options)
+    return [*([{"set": "huge_pages=off"}] if "--set" in usage else []),
+            *([{"locale-provider": "builtin"}, {"builtin-locale": "C.UTF-8"}] if is_default and "--builtin-locale" in usage else [])]
+
+
+def initdb_with_our_options(initdb: Method, bootstrap: Any, options: list[Any]) -> bool:
+    usage = subprocess.run(["initdb", "--help"], capture_output=True, text=True, check=False).stdout
+    if initdb(bootstrap, [*options, *options_of_newer_versions(options, usage)]):
+        return True
+    paths.report_at_exit("initdb failed: check that the image has the locale of `database.locale`; the pod's log has the cause")
+    return False
+
+
+def install(config: dict[str, Any], own: certificates.Certificates | None) -> None:
+    """config: the content of patroni.yml."""
+    data, namespace = config["postgresql"]["data_dir"], config["kubernetes"]["namespace"]
+    volume = os.path.dirname(data)
+    ours = config.get("scalableapp", {})
+    tags = {"bundle": release.VERSION}
+    serves_tls = own is not None and image_support.has_tls()
+
+    first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
+    data_directory.guard(Bootstrap, Rewind, Postgresql, data)
+    diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
+    handover.guard(Ha)
+    missed_reload.guard(Ha, ConfigHandler)
+    logins.guard(Postgresql)
+    patch(Bootstrap, "_initdb", initdb_with_our_options)
+    time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
+    if not ours.get("reindex"):
+        collation.guard(Postgresql, data)
+    if "restore" in ours:
+        restore.install(Bootstrap, ours["restore"], data)  # replaces initdb, so it follows the other patch of that method
+    image_support.guard(ConfigHandler, data, serves_tls)
+    poolers.install(RestApiHandler, namespace, duties.settings_of)
+    own_duties = duties.Duties(data, own, serves_tls, namespace)
+    own_duties.install(Ha, RestApiHandler)
+    checks = agent.install(Ha, RestApiHandler)
+
+    region = None
+    if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # with `geo.regions`, its optional Secret is a folder in every region
+        region = Member(volume, checks)
+        hooks.use_shared_passwords()
+        hooks.secure_link(RemoteMember, ConfigHandler)
+        hooks.guard_rewind(Rewind, region, data)
+        hooks.guard_bootstrap(Ha, region)
+        hooks.keep_lock_in_handover(Ha)
+        hooks.serve_routes(RestApiHandler, region)
+        hooks.fence(Postgresql, Ha, region)
+        hooks.start(Ha, region)
+    publish_tags(volume, tags, checks, own_duties, region)

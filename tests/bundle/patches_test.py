@@ -1,0 +1,97 @@
+"""Every change to Patroni fits the Patroni of the bundle, and a method that it lacks stops the member."""
+import os
+import unittest
+from typing import Any
+
+from lab import Lab, Pod
+
+INSTALL = """
+import os
+from types import SimpleNamespace as Values
+from scalableapp import patching, wiring
+
+classes = {value for name, module in list(sys.modules.items()) if name.split(".")[0] == "patroni"
+           for value in vars(module).values() if isinstance(value, type) and value.__module__.startswith("patroni.")}
+before = {owner: dict(vars(owner)) for owner in classes}
+if values[1]:
+    owner, name = values[1].split(".")
+    for base in getattr(wiring, owner).__mro__[:-1]:
+        if name in vars(base):
+            delattr(base, name)
+try:
+    wiring.install(values[0], None)
+    server = wiring.Postgresql.__new__(wiring.Postgresql)
+    server.cancellable = None
+    ha = wiring.Ha(Values(postgresql=server, dcs=wiring.Kubernetes.__new__(wiring.Kubernetes), watchdog=None))
+    result = {"installed": [f"{getattr(owner, '__name__', type(owner).__name__)}.{name}" for owner, name in patching.installed],
+              "changed": [f"{owner.__name__}.{name}" for owner in classes for name, value in vars(owner).items()
+                          if before[owner].get(name) is not value]}
+    asked = []
+    wiring.Member.may_promote = lambda _, given: asked.append(given is ha) or False
+    result["fence"] = [server._pre_promote(), asked, "_pre_promote" in wiring.Postgresql.promote.__code__.co_names]
+except patching.PatchError as error:
+    result = str(error)
+"""
+ROUTES = {"RestApiHandler.do_" + name
+          for name in ("GET_fenced", "GET_health", "GET_reads", "GET_writes", "POST_password", "POST_reconnect")}
+
+
+class Patches(Lab):
+    def setUp(self) -> None:
+        super().setUp()
+        self.pod = Pod(self, "pg")
+        self.pod.environment["PATRONI_NAME"] = "pg-0"
+        self.pod.mount("regions", {"replication": "shared"})
+
+    def install(self, without: str = "") -> Any:
+        """With every optional patch."""
+        restore = {"for": "1", "targetTime": "", "source": {}}
+        return self.pod.evaluate(INSTALL, {"scope": "pg", "kubernetes": {"namespace": "shop"}, "postgresql": {"data_dir": self.pod.data},
+                                           "scalableapp": {"restore": restore}}, without)
+
+    def test_all_are_installed_and_nothing_else_changes_patroni(self) -> None:
+        found = self.install()
+        self.assertLess({"Postgresql._pre_promote", "Bootstrap.clone", "Postgresql.start", *ROUTES}, set(found["changed"]))
+        self.assertEqual(set(found["installed"]), {*found["changed"], "Kubernetes.delete_leader"})  # the last is patched on the object
+
+    def test_a_promotion_asks_the_region(self) -> None:
+        self.assertEqual(self.install()["fence"], [False, [True], True])
+
+    def test_each_missing_method_fails(self) -> None:
+        for name in sorted(set(self.install()["installed"]) - ROUTES - {"Ha.__init__"}):
+            with self.subTest(name):
+                self.assertEqual(self.install(without=name), f"cannot patch {name}: Patroni has no such method")
+
+    def test_a_route_does_not_replace_one_of_patroni(self) -> None:
+        with self.assertRaisesRegex(AssertionError, "cannot add RestApiHandler.do_GET_liveness"):
+            self.pod.evaluate("from scalableapp import patching, wiring\n"
+                              "patching.add_route(wiring.RestApiHandler, 'do_GET_liveness', print)")
+
+    def test_the_lock_may_be_as_short_as_ten_seconds(self) -> None:
+        self.assertEqual(self.pod.evaluate("from patroni.config import Config\n"
+                                           "result = {'ttl': 10, 'loop_wait': 1, 'retry_timeout': 3}\n"
+                                           "Config.__new__(Config)._validate_and_adjust_timeouts(result)")["ttl"], 10)
+
+
+class Programs(Lab):
+    def test_the_package_adds_only_the_names_that_pods_and_the_plugin_use(self) -> None:
+        found = Pod(self, "pg").evaluate("import importlib.util\nresult = [name for name in values if importlib.util.find_spec(name)]",
+                                         "sql", "paths", "agent", "mover", "backup.catalog", "scalableapp.sql", "backup.request")
+        self.assertEqual(found, ["scalableapp.sql", "backup.request"])
+
+    def test_a_released_name_runs_the_program(self) -> None:
+        pod = Pod(self, "pg")
+        for name in ("exporter", "backup.rehearsal", "backup.repository", "backup.request", "pooler.main", "regions.ledger",
+                     "shards.request", "upgrade.check", "upgrade.old_programs", "upgrade.switch"):
+            with self.subTest(name):  # without arguments, each fails in its own code
+                traceback = pod.run(self.python, "-I", "-m", name).stderr
+                self.assertRegex(traceback, f'scalableapp/{name.replace(".", "/")}.py", line .*, in <module>')
+
+    def test_the_plugins_script_finds_its_imports(self) -> None:
+        with open(os.path.join(os.path.dirname(__file__), "../../operator/cli/load/pgbouncer.py"), encoding="utf-8") as file:
+            done = Pod(self, "pooler").run(self.python, "-I", "-c", file.read(), "1", "0", "end")
+        self.assertIn("psycopg2.OperationalError", done.stderr)  # no PgBouncer runs here
+
+
+if __name__ == "__main__":
+    unittest.main()
