@@ -11,7 +11,7 @@ import time
 import unittest
 from typing import Any
 
-from lab import HOSTS, Lab, Pod, eventually, get
+from lab import HOSTS, Lab, Pod, eventually, get, sh
 
 URL = "postgresql://app:of-clients@pooler/app"
 
@@ -26,7 +26,8 @@ class TwoPoolers(Lab):
         self.poolers = [Pod(self, name, HOSTS[name]) for name in ("pooler", "pooler-2")]
         for pod in self.poolers:
             pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
-        self.processes = [pod.start(*pod.module("pooler.main", {
+        logged = ("bash", "-c", 'exec "$@" 2> >(tee log >&2)', "-")
+        self.processes = [pod.start(*logged, *pod.module("pooler.main", {
             "mode": "Transaction", "maxClientConnections": 100, "poolSize": 5, "tlsRequired": False, "writeHost": "pg", "readHost": "pg",
             "tlsNames": ["pooler"], "peersHost": "poolers"})) for pod in self.poolers]
         eventually("the poolers are ready", lambda: all(get(pod.address, "/ready") == {} for pod in self.poolers))
@@ -85,6 +86,38 @@ class Freshness(TwoPoolers):
             self.enterContext(socket.create_connection(("pooler", 8008), source_address=(HOSTS["source"], 0)))
         self.assertEqual(get("pooler", "/ready"), {})
         self.assertLess(len(os.listdir(f"/proc/{self.processes[0].pid}/task")), 50)
+
+
+class Failover(TwoPoolers):
+    """As kube-proxy does, a rule leads new connections to the next primary. The first one's node answers nothing."""
+
+    def test_a_query_on_a_lost_node_ends_when_another_primary_answers(self) -> None:
+        self.primary.sql("CREATE TABLE place AS SELECT 'first' AS name", user="app")
+        following = Pod(self, "next", HOSTS["pg-s1"])
+        following.create_database()
+        following.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
+        following.sql("CREATE TABLE place AS SELECT 'next' AS name", user="app")
+        idle = self.primary.session(URL, "SELECT 1;")
+        sleepers = [self.primary.start("psql", URL, "-Atqc", f"SELECT pg_sleep({seconds})") for seconds in (600, 4, 4, 4)]
+        # Slow queries are no reason to close anything, and they leave idle server connections.
+        self.assertEqual([one.wait(60) for one in sleepers[1:]], [0] * 3)
+        self.assertIsNone(sleepers[0].poll())
+
+        self.addCleanup(sh, "nft", "flush", "ruleset")
+        sh("nft", "-f", "-", input=f"""table ip node {{
+            chain services {{ type nat hook output priority -100; }}
+            chain power {{ type filter hook input priority 0; ip daddr {HOSTS["pg"]} tcp dport 5432 drop; }}
+            chain tracking {{ type filter hook output priority 0; ct state new accept; }}
+        }}""")
+        time.sleep(5)  # the lock expires
+        self.assertIsNone(sleepers[0].poll())
+        sh("nft", "add", "rule", "ip", "node", "services", "ip", "daddr", HOSTS["pg"], "tcp", "dport", "5432", "dnat", "to", HOSTS["pg-s1"])
+        switched = time.monotonic()
+        self.assertEqual(sleepers[0].wait(60), 2)
+        print(f"SCENE lost node: the query ended {time.monotonic() - switched:.1f} s after the Service changed", file=sys.stderr)
+        self.assertRegex(self.poolers[0].read("log"), "disconnected [1-9] clients of the former one")
+        eventually("queries reach the next primary", lambda: self.primary.run("psql", URL, "-Atc", "TABLE place").stdout == "next\n")
+        self.assertEqual(idle.communicate(b"TABLE place;\n", 60)[0], b"next\n")
 
 
 class Jdbc(TwoPoolers):

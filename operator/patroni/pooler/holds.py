@@ -28,6 +28,10 @@ class Holds:
             return all(pgbouncer.finishes(command.connection, deadline) for command in commands)
         return False
 
+    def has_any(self, names: list[str]) -> bool:
+        with self._lock:
+            return any(name in held for held in self._names.values() for name in names)
+
     def release(self, holder: str) -> None:
         with self._lock:
             own = self._names.pop(holder, [])

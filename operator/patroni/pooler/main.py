@@ -12,7 +12,7 @@ from typing import Any
 
 from .. import certificates, http_api, logins, paths
 from ..shards import number_of
-from . import freshness, holds, moves, pause, peers, pgbouncer, routes
+from . import failover, freshness, holds, moves, pause, peers, pgbouncer, routes
 
 REFRESH_EVERY_SECONDS = 3
 
@@ -71,6 +71,7 @@ def main() -> None:
     pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held)
     threading.Thread(target=shards.follow, daemon=True).start()
     threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
+    threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
     if "peersHost" in settings:
         threading.Thread(target=peers.follow, args=(settings["peersHost"], lambda found: configuration.apply(others=found)),
                          daemon=True).start()

@@ -1,0 +1,91 @@
+"""Closes the server connections to a former primary as soon as the write Service leads to another one. Nothing closes them when
+that primary's node is lost, and their clients would wait for the TCP timeout, which is longer than a failover."""
+import concurrent.futures
+import logging
+import time
+from typing import Any
+
+from .. import logins, paths
+from . import pgbouncer
+from .holds import Holds
+from .routes import Routes
+
+POLL_SECONDS = 1
+LOST_POLL_SECONDS = 0.2
+ANSWER_SECONDS = 1
+IDENTITY = "SELECT pg_postmaster_start_time()"
+
+logger = logging.getLogger("pooler")
+
+
+def servers_of(databases: list[str]) -> list[dict[str, Any]]:
+    """Those that have logged in."""
+    return [one for one in pgbouncer.show("SERVERS") if one["database"] in databases and one["state"] != "new"]
+
+
+def close(databases: list[str], dead: set[int]) -> None:
+    """dead: ids of server connections. A client that has none of them keeps its connection, which KILL would close."""
+    servers = servers_of(databases)
+    for database in databases:
+        are_dead = [one["id"] in dead for one in servers if one["database"] == database]
+        if all(are_dead):  # this also ends a login that still waits for the lost node
+            pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), ANSWER_SECONDS)
+        elif any(are_dead):
+            pgbouncer.reconnect(database, ANSWER_SECONDS)
+    in_use = {one["ptr"] for one in servers_of(databases) if one["id"] in dead}
+    waiting = [client["id"] for client in pgbouncer.show("CLIENTS") if client["link"] in in_use]
+    for client in waiting:
+        pgbouncer.admin(f"KILL_CLIENT {client}", ANSWER_SECONDS)
+    logger.warning("another primary answers for %s: disconnected %d clients of the former one", ", ".join(databases), len(waiting))
+
+
+class Primary:
+    """Of one cluster."""
+
+    def __init__(self, holds: Holds) -> None:
+        self._holds = holds
+        self._identity: Any = None
+        self._dead: set[int] | None = None  # the connections that were open when it stopped answering
+
+    def is_lost(self) -> bool:
+        return self._dead is not None
+
+    def check(self, host: str, databases: list[str]) -> None:
+        servers = servers_of(databases)
+        if not servers and not self.is_lost():
+            self._identity = None
+            return
+        identity = None
+        if not self.is_lost():  # through PgBouncer, which costs no further connection
+            identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, host=paths.WORK, user=logins.OWNER, dbname=servers[0]["database"])
+        if identity is None:
+            servers = servers_of(databases)
+            identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, host=host, application_name="scalableapp-pooler",
+                                           **pgbouncer.server_login())
+        if self._holds.has_any(databases):  # a planned change closes its own connections, and must cause no error
+            self._identity, self._dead = None, None
+        elif identity is not None:
+            if self._dead is not None and identity != self._identity:
+                close(databases, self._dead)
+            self._identity, self._dead = identity, None
+        elif self._identity is not None and not self.is_lost():
+            self._dead = {one["id"] for one in servers}
+
+
+def follow(routes: Routes, holds: Holds) -> None:
+    primaries: dict[int, Primary] = {}
+
+    def check(cluster: int) -> None:
+        databases = routes.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
+        primaries.setdefault(cluster, Primary(holds)).check(routes.hosts_of(cluster)["write"], databases)
+
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        while True:
+            time.sleep(LOST_POLL_SECONDS if any(one.is_lost() for one in primaries.values()) else POLL_SECONDS)
+            clusters = {0, *(record.cluster for record in routes.located.values())}
+            for gone in primaries.keys() - clusters:
+                del primaries[gone]
+            try:
+                list(pool.map(check, clusters))
+            except Exception:
+                logger.exception("cannot look for a lost primary")
