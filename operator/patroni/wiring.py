@@ -6,7 +6,7 @@ from typing import Any
 
 from patroni.api import RestApiHandler
 from patroni.dcs import RemoteMember
-from patroni.dcs.kubernetes import Kubernetes
+from patroni.dcs.kubernetes import Kubernetes, ObjectCache
 from patroni.ha import Ha
 from patroni.postgresql import Postgresql
 from patroni.postgresql.bootstrap import Bootstrap
@@ -14,7 +14,7 @@ from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
 
 from . import (agent, certificates, collation, data_directory, diverged_wal, duties, first_member, handover, image_support, logins,
-               missed_reload, paths, release, time_zone)
+               missed_reload, paths, quiet_lock, release, time_zone)
 from .backup import restore
 from .patching import Method, patch
 from .pooler import member as poolers
@@ -61,6 +61,7 @@ def install(config: dict[str, Any], own: certificates.Certificates | None) -> No
     serves_tls = own is not None and image_support.has_tls()
 
     first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
+    quiet_lock.install(Kubernetes, ObjectCache)
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
     handover.guard(Ha)

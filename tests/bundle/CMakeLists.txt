@@ -8,7 +8,7 @@ function(bundle_test name file)
                                                            ENVIRONMENT "${arg_ENVIRONMENT}")
 endfunction()
 
-foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.Stalled Backup.InABucket Pooler Pooler.Freshness Pooler.Jdbc
+foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.Stalled Backup.InABucket Pooler Pooler.Freshness Pooler.Failover Pooler.Jdbc
              Collation Objects Certificates Logins Reload Rewind Import Import.Guards Shards.Moves Shards.Crashes Shards.Refusals Shards.Faults)
   string(REGEX MATCH "^[A-Za-z]+" file ${test})
   string(TOLOWER ${file} file)
@@ -27,6 +27,7 @@ endforeach()
 bundle_test(Shards.InASplit.On18 shard_schemas CLASSES InASplit ENVIRONMENT POSTGRESQL=18)
 
 bundle_test(Patches patches)
+bundle_test(Lock lock ENVIRONMENT API_SERVER=$<TARGET_FILE:test-apiserver>)
 bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
 

@@ -32,6 +32,21 @@ TEST_F(Database, KeepsEveryAcknowledgedWriteWhateverGoes) {
     ASSERT_TRUE(eventually(60s, "the first writes are acknowledged",
                            [&] { return acknowledged().numbers.size() > 20; }));
 
+    // Every kube-proxy reacts to a changed EndpointSlice.
+    const auto lock = [&] { return field("endpoints", "shop-pg-rw", "/metadata/resourceVersion"); };
+    const auto slices = [&] {
+        return kubectl({"get", "endpointslices", "-l", "kubernetes.io/service-name=shop-pg-rw",
+                        "-o", "jsonpath={.items[*].metadata.resourceVersion}"})
+            .out;
+    };
+    const auto mirrored = slices();
+    EXPECT_NE(mirrored, "");
+    for (int renewal = 0; renewal < 5; ++renewal) {
+        const auto version = lock();
+        ASSERT_TRUE(eventually(30s, "the lock is renewed", [&] { return lock() != version; }));
+    }
+    EXPECT_EQ(slices(), mirrored);
+
     auto lost = primary();
     auto log = std::async(std::launch::async, [&] { return kubectl({"logs", "-f", lost}).out; });
     ASSERT_TRUE(eventually(30s, "the primary is evicted, as by a drain", [&] {

@@ -1,0 +1,85 @@
+"""Renews the leader lock without changing an EndpointSlice. The lock is the Endpoints object of the write Service. Kubernetes
+mirrors its annotations to an EndpointSlice, and every kube-proxy of the cluster reacts to each change of that.
+
+The mirroring controller leaves out kubectl's last-applied annotation, so the values that change at each renewal go there. It is
+still the same object and the same conditional write. A member of release 0.2 would see no renewal and take the lock for expired,
+so the leader uses that annotation only while every member's pod has published a protocol number."""
+import json
+from typing import Any
+
+from .patching import Method, patch
+
+UNMIRRORED = "kubectl.kubernetes.io/last-applied-configuration"
+RENEWAL = "scalableapp.dev/renewal"  # the key in its JSON
+CHANGING = ("renewTime", "optime", "slots")
+# Only in this process: `renewTime` as the API server has it, before a renewal replaced it in the cached object.
+STORED_TIME = "stored renewTime"
+FIRST_PROTOCOL = 1
+
+Annotations = dict[str, str | None]
+
+
+def renewal_in(annotations: Annotations, stored_time: str | None) -> Annotations | None:
+    """None if there is none, or if the lock was renewed, taken or released in Patroni's own way since."""
+    try:
+        renewal = json.loads(annotations.get(UNMIRRORED) or "")[RENEWAL]
+        follows = (renewal["leader"], renewal["after"]) == (annotations["leader"], stored_time)
+        return {name: renewal[name] for name in CHANGING} if follows else None
+    except (ValueError, KeyError, TypeError):
+        return None
+
+
+def decode(annotations: Annotations) -> None:
+    """Makes them what Patroni would have stored."""
+    if "renewTime" not in annotations or STORED_TIME in annotations:
+        return
+    annotations[STORED_TIME] = annotations["renewTime"]
+    for name, value in (renewal_in(annotations, annotations[STORED_TIME]) or {}).items():
+        if value is None:
+            annotations.pop(name, None)
+        else:
+            annotations[name] = value
+
+
+def encode(change: Annotations, held: Annotations, may_be_quiet: bool) -> Annotations:
+    """What to send for Patroni's `change` to the decoded annotations `held`."""
+    latest = {name: change.get(name, held.get(name)) for name in CHANGING}
+    only_renews = "renewTime" in change and all(held.get(name) == value for name, value in change.items() if name not in CHANGING)
+    if may_be_quiet and only_renews and STORED_TIME in held:
+        return {UNMIRRORED: json.dumps({RENEWAL: {"leader": held["leader"], "after": held[STORED_TIME], **latest}})}
+    if UNMIRRORED not in held:
+        return change
+    return {**(latest if renewal_in(held, held.get(STORED_TIME)) else {}), **change, UNMIRRORED: None}
+
+
+def all_read_renewals(store: Any) -> bool:
+    """A pod that has not started yet has no tags, so the leader changes back before an older Patroni first reads the lock."""
+    return all(store.member(pod).tags.get("protocol", 0) >= FIRST_PROTOCOL for pod in store._pods.copy().values())
+
+
+def install(store_class: Any, cache_class: Any) -> None:
+    """store_class, cache_class: Patroni's Kubernetes and ObjectCache. Every object that Patroni reads passes through that cache."""
+    def decode_lock(cache: Any, stored: Any) -> None:
+        if stored.metadata.name == cache._dcs.leader_path:
+            decode(stored.metadata.annotations or {})
+
+    def list_decoded(list_all: Method, cache: Any) -> Any:
+        found = list_all(cache)
+        for stored in found.items:
+            decode_lock(cache, stored)
+        return found
+
+    def set_decoded(set_one: Method, cache: Any, name: str, stored: Any) -> Any:
+        decode_lock(cache, stored)
+        return set_one(cache, name, stored)
+
+    def write_encoded(write: Method, store: Any, name: str, change: Annotations, resource_version: str | None = None,
+                      *rest: Any, **options: Any) -> Any:
+        if name == store.leader_path and (lock := store._kinds.get(name)):
+            is_conditional = resource_version == lock.metadata.resource_version
+            change = encode(change, lock.metadata.annotations or {}, is_conditional and all_read_renewals(store))
+        return write(store, name, change, resource_version, *rest, **options)
+
+    patch(cache_class, "_list", list_decoded)
+    patch(cache_class, "set", set_decoded)
+    patch(store_class, "_patch_or_create", write_encoded)

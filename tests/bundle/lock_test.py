@@ -1,0 +1,140 @@
+"""The leader lock, with Patroni's own Kubernetes store against the API server in memory."""
+import json
+import os
+import subprocess
+import time
+import unittest
+import urllib.request
+from typing import Any
+
+from lab import Lab, Pod, eventually
+
+UNMIRRORED = "kubectl.kubernetes.io/last-applied-configuration"
+TTL = 4
+# A member that runs one expression for each line of its input. The API server in memory has no strategic merge patch, which for
+# these fields is the same as a merge patch. It also wants `watch=true` in lower case, and sends the events without chunks.
+MEMBER = """
+import json, sys, urllib3
+from patroni.dcs.kubernetes import Kubernetes, ObjectCache
+from patroni.postgresql.mpp import get_mpp
+
+name, release, ttl = sys.argv[1:]
+request = urllib3.PoolManager.request
+urllib3.PoolManager.request = lambda pool, *words, headers, fields=None, **options: request(
+    pool, *words, headers={key: value.replace("strategic-", "") for key, value in headers.items()},
+    fields=fields and {key: str(value).replace("True", "true") for key, value in fields.items()}, **options)
+urllib3.HTTPResponse.read_chunked = lambda response, **_: iter(response._fp.readline, b"")
+tags = {}
+if release != "0.2":
+    from scalableapp import quiet_lock
+    quiet_lock.install(Kubernetes, ObjectCache)
+    tags = {"protocol": 1}
+store = Kubernetes({"scope": "pg-rw", "name": name, "namespace": "default", "labels": {}, "use_endpoints": True, "retry_timeout": 3,
+                    "loop_wait": 1, "ttl": int(ttl), "pod_ip": "127.0.1.1", "context": CONTEXT}, get_mpp({}))
+store._should_create_config_service = False
+store.touch_member({"role": "replica", "state": "running", "tags": tags})
+for line in sys.stdin:
+    cluster = store.get_cluster()
+    print(json.dumps(eval(line)), flush=True)
+"""
+
+
+class Member:
+    def __init__(self, lab: "Lock", name: str, release: str) -> None:
+        self.process = lab.start(lab.python, "-I", "-c", MEMBER.replace("CONTEXT", repr(lab.context)), name, release, str(TTL),
+                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={"KUBECONFIG": lab.kubeconfig})
+        lab.addCleanup(self.process.communicate)
+
+    def ask(self, expression: str) -> Any:
+        assert self.process.stdin and self.process.stdout
+        self.process.stdin.write(expression.encode() + b"\n")
+        self.process.stdin.flush()
+        return json.loads(self.process.stdout.readline())
+
+    def leader(self) -> str:
+        return str(self.ask("cluster.leader and cluster.leader.name or ''"))
+
+    def renew(self, position: int) -> bool:
+        return bool(self.ask(f"store.update_leader(cluster, {position}, {{'slot': {position}}})"))
+
+
+class Lock(Lab):
+    def setUp(self) -> None:
+        super().setUp()
+        folder = Pod(self, "api")
+        self.kubeconfig = folder.path("kubeconfig")
+        self.start(os.environ["API_SERVER"], "--port-file", folder.path("port"), "--kubeconfig-file", self.kubeconfig)
+        self.url = f"http://127.0.0.1:{eventually('it listens', lambda: folder.read('port').strip())}/api/v1/namespaces/default/"
+        self.context = json.loads(folder.read("kubeconfig"))["current-context"]
+        for name in ("pg-0", "pg-1"):
+            self.add_pod(name)
+        self.first, self.second = Member(self, "pg-0", "0.3"), Member(self, "pg-1", "0.3")
+        eventually("both have tags", lambda: self.first.ask("[one.tags for one in cluster.members]") == [{"protocol": 1}] * 2)
+        self.assertTrue(self.first.ask("store.attempt_to_acquire_leader()"))
+        self.position = 100
+        self.assertTrue(self.first.renew(self.position))
+
+    def call(self, path: str, body: Any = None, method: str | None = None) -> Any:
+        kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(self.url + path, body and json.dumps(body).encode(), {"Content-Type": kind}, method=method)
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=10) as answer:
+            return json.load(answer)
+
+    def add_pod(self, name: str) -> None:
+        self.call("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"cluster-name": "pg-rw"}},
+                           "spec": {"containers": [{"name": "postgres", "image": "postgres"}]}})
+
+    def mirrored(self) -> Any:
+        """What Kubernetes copies to the EndpointSlice."""
+        lock = self.call("endpoints/pg-rw")
+        lock["metadata"]["annotations"].pop(UNMIRRORED, None)
+        return {**lock["metadata"]["annotations"], "labels": lock["metadata"]["labels"], "subsets": lock["subsets"]}
+
+    def keep_lock(self, leader: Member, name: str, *others: Member) -> None:
+        """For longer than its life, with a write at each renewal."""
+        for one in others:
+            eventually("it sees the leader", lambda: leader.renew(self.position) and one.leader() == name)
+        end = time.monotonic() + TTL + 1
+        while time.monotonic() < end:
+            self.position += 1
+            self.assertTrue(leader.renew(self.position))
+            self.assertEqual([one.leader() for one in others], [name] * len(others))
+            time.sleep(0.2)
+        for one in others:
+            eventually("it has the position", lambda: one.ask("cluster.status[:2]") == [self.position, {"slot": self.position}])
+
+    def test_renewals_change_nothing_that_is_mirrored_and_the_lock_still_expires(self) -> None:
+        before = self.mirrored()
+        self.keep_lock(self.first, "pg-0", self.second)
+        self.assertEqual(self.mirrored(), before)
+        late = Member(self, "pg-1", "0.3")
+        self.assertEqual(late.ask("cluster.status.last_lsn"), self.position)  # from a list, not from the watch
+        eventually("it has expired", lambda: self.second.leader() == "")
+        self.assertTrue(self.second.ask("store.attempt_to_acquire_leader()"))
+        self.assertFalse(self.first.renew(self.position + 1))
+        self.assertEqual((self.mirrored()["leader"], self.mirrored()["optime"]), ("pg-1", str(self.position)))
+
+    def test_a_member_of_an_earlier_release_sees_every_renewal_and_its_own_count(self) -> None:
+        self.keep_lock(self.first, "pg-0")
+        self.add_pod("pg-2")
+        earlier = Member(self, "pg-2", "0.2")
+        self.keep_lock(self.first, "pg-0", self.second, earlier)
+        self.assertNotIn(UNMIRRORED, self.call("endpoints/pg-rw")["metadata"]["annotations"])
+
+    def test_a_leader_that_restarts_with_an_earlier_release_keeps_the_lock(self) -> None:
+        self.assertTrue(self.first.renew(self.position + 1))
+        self.assertIn(UNMIRRORED, self.call("endpoints/pg-rw")["metadata"]["annotations"])
+        self.keep_lock(Member(self, "pg-0", "0.2"), "pg-0", self.second)
+
+    def test_a_release_leaves_the_last_position_and_an_upgrade_leaves_none(self) -> None:
+        self.assertTrue(self.first.renew(500))
+        renewed = self.call("endpoints/pg-rw")["metadata"]["annotations"]
+        self.assertTrue(self.first.ask("bool(store.delete_leader(cluster.leader))"))
+        self.assertEqual(self.call("endpoints/pg-rw")["metadata"]["annotations"]["optime"], "500")
+        cleared = {**renewed, **dict.fromkeys(("leader", "optime", "slots"))}  # as upgrade/switch.py does after a crash
+        self.call("endpoints/pg-rw", {"metadata": {"annotations": cleared}}, "PATCH")
+        eventually("no position is left", lambda: self.second.ask("[cluster.status.last_lsn, cluster.leader.name]") == [0, ""])
+
+
+if __name__ == "__main__":
+    unittest.main()
