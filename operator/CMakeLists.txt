@@ -89,7 +89,7 @@ target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${arc
                       -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
 # Writes what the API server and people are told of each field: crds/*.yaml and docs/fields.md. A test runs it with --check.
-add_executable(scalableapp-crds definitions/main.cpp definitions/definition.cpp definitions/page.cpp cli/yaml.cpp)
+add_executable(scalableapp-crds definitions/main.cpp definitions/definition.cpp definitions/page.cpp cli/common/yaml.cpp)
 target_include_directories(scalableapp-crds PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(scalableapp-crds PRIVATE sa_api yaml-cpp CLI11::CLI11)
 sa_batch(scalableapp-crds)  # as sa_cli, which shares a source with it

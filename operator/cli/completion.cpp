@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "cli/command.h"
+#include "cli/common/command.h"
 
 namespace cli {
 namespace {

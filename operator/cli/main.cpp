@@ -9,9 +9,9 @@
 #include "base/log.h"
 #include "base/text.h"
 #include "base/version.h"
-#include "cli/command.h"
+#include "cli/common/command.h"
+#include "cli/common/terminal.h"
 #include "cli/examples.h"
-#include "cli/terminal.h"
 #include "cli/verbs.h"
 
 namespace {

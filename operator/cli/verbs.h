@@ -1,5 +1,4 @@
-// Every verb of the plugin: its words, its flags and what it does. A new verb is one function in
-// verbs.cpp, and a line in examples.cpp.
+// Declares every verb of the plugin. README.md says how to add one.
 //
 //   CLI::App app(...);
 //   cli::CommandLine line;
@@ -10,23 +9,9 @@
 // Thread safety: from one thread. `line` has to outlive `app`.
 #pragma once
 
-#include <functional>
-#include <string>
-#include <vector>
-
-#include "cli/command.h"
-
-namespace CLI {
-class App;
-}
+#include "cli/common/command_line.h"
 
 namespace cli {
-
-struct CommandLine {
-    Globals globals;
-    std::vector<std::string> arguments;  // as typed, for verbs that pass words on
-    std::function<int()> action;         // set by the verb that was typed; answers the exit code
-};
 
 void declareVerbs(CLI::App& app, CommandLine& line);
 

@@ -10,7 +10,7 @@
 #include "api/chaos_schedule.h"
 #include "api/fields.h"
 #include "api/scalable_app.h"
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 #include "definitions/definition.h"
 #include "definitions/page.h"
 

@@ -1,5 +1,5 @@
 """Keeps PostgreSQL's passwords in line with the Secrets. The application has two users, which take turns in a rotation
-(operator/cli/remote/rotation.h). `app` owns everything, and `app_b` acts as it. So does the poolers' own user, which never
+(operator/cli/servers/rotation.h). `app` owns everything, and `app_b` acts as it. So does the poolers' own user, which never
 changes, because PgBouncer fails its clients when the session user under them does."""
 import base64
 import contextlib

@@ -8,7 +8,7 @@
 #include <functional>
 
 #include "base/json.h"
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 #include "support/files.h"
 
 namespace {

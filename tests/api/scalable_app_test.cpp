@@ -8,7 +8,7 @@
 #include <filesystem>
 
 #include "api/fields.h"
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 #include "support/files.h"
 
 namespace {

@@ -7,8 +7,8 @@
 #include "chaos/support/cases.h"
 #include "chaos/support/cluster.h"
 #include "chaos/support/samples.h"
-#include "cli/chaos_objects.h"
-#include "cli/chaos_run.h"
+#include "cli/chaos/chaos_objects.h"
+#include "cli/chaos/chaos_run.h"
 
 namespace {
 

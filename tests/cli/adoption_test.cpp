@@ -9,8 +9,8 @@
 #include <map>
 
 #include "api/scalable_app.h"
+#include "cli/common/yaml.h"
 #include "cli/stub_cluster.h"
-#include "cli/yaml.h"
 #include "plan/plan.h"
 
 namespace {

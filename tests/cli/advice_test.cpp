@@ -4,8 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "cli/common/yaml.h"
 #include "cli/stub_cluster.h"
-#include "cli/yaml.h"
 
 namespace advice_test {
 namespace {

@@ -1,5 +1,5 @@
 // What `kubectl apply` makes of a manifest and of what is there.
-#include "cli/as_applied.h"
+#include "cli/plan/as_applied.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "cli/remote/backup_commands.h"
-#include "cli/restore_command.h"
+#include "cli/database/backup_commands.h"
+#include "cli/database/restore_command.h"
 
 namespace {
 
@@ -41,7 +41,7 @@ TEST(Restore, ATimeThatCannotWorkIsRefusedWithOneThatDoes) {
 }
 
 TEST(BackupList, ShowsTheRangeItsGapsAndEachBackup) {
-    const auto text = cli::remote::backupListText(
+    const auto text = cli::backupListText(
         *base::parseJson(R"({"location": "s3://b", "earliest": "A", "latest": "D",
         "gaps": [{"from": "B", "to": "C", "missing": "0001"}],
         "backups": [{"name": "1F", "type": "Full", "finishedAt": "A", "databaseBytes": 1073741824, "storedBytes": 1536}]})"));
@@ -77,7 +77,7 @@ TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
 }
 
 TEST(BackupList, HasARangeForEachDatabase) {
-    EXPECT_THAT(cli::remote::backupListText(*base::parseJson(R"({"databases": [
+    EXPECT_THAT(cli::backupListText(*base::parseJson(R"({"databases": [
         {"number": 1, "majorVersion": 15, "earliest": "A", "latest": "B", "replaced": true},
         {"number": 2, "majorVersion": 17, "earliest": "C", "latest": "D"}]})")),
                 HasSubstr("A to B of database 1, PostgreSQL 15, which was replaced by another "

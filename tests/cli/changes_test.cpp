@@ -1,4 +1,4 @@
-#include "cli/changes.h"
+#include "cli/plan/changes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

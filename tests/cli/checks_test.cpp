@@ -1,5 +1,5 @@
 // What `check` makes of a cluster's answers.
-#include "cli/checks.h"
+#include "cli/check/checks.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

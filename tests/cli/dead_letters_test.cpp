@@ -1,4 +1,4 @@
-#include "cli/remote/dead_letters.h"
+#include "cli/queue/dead_letters.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,18 +11,18 @@ TEST(DeadLetters, AQueueIsFoundByAnyOfItsNames) {
     auto& queues = app.queue.emplace().queues;
     queues.push_back({.name = "orders", .brokerName = "team/Orders"});
     for (const char* name : {"", "orders", "team/Orders", "team/Orders.dead"}) {
-        EXPECT_EQ(cli::remote::chooseQueue(app, name).valueOr({}).name, "orders") << name;
+        EXPECT_EQ(cli::chooseQueue(app, name).valueOr({}).name, "orders") << name;
     }
     queues.push_back({.name = "mail"});
-    EXPECT_EQ(cli::remote::chooseQueue(app, "").error().message,
+    EXPECT_EQ(cli::chooseQueue(app, "").error().message,
               "shop has several queues: name one of orders, mail");
-    EXPECT_EQ(cli::remote::chooseQueue(app, "x").error().message,
+    EXPECT_EQ(cli::chooseQueue(app, "x").error().message,
               "shop has no queue \"x\": name one of orders, mail");
 }
 
 TEST(DeadLetters, RabbitMq4HasADeliveryLimitUnlessItIsLifted) {
     auto limited = [](const char* queue, const char* version) {
-        return cli::remote::hasDeliveryLimit(*base::parseJson(queue), version);
+        return cli::hasDeliveryLimit(*base::parseJson(queue), version);
     };
     EXPECT_TRUE(limited("{}", "4.3.6"));
     EXPECT_TRUE(limited("{}", ""));
@@ -36,7 +36,7 @@ TEST(DeadLetters, RabbitMq4HasADeliveryLimitUnlessItIsLifted) {
 
 TEST(DeadLetters, ABodyIsPrintedWithoutLoss) {
     auto shown = [](const std::string& body) {
-        const auto letter = cli::remote::deadLetterJson(base::Json::object(), body);
+        const auto letter = cli::deadLetterJson(base::Json::object(), body);
         return base::textAt(letter, "/bodyEncoding") + " " + base::textAt(letter, "/body");
     };
     EXPECT_EQ(shown("größe\n"), "text größe\n");
@@ -47,7 +47,7 @@ TEST(DeadLetters, ABodyIsPrintedWithoutLoss) {
 TEST(DeadLetters, TheTextSaysWhyAndWhenAMessageDied) {
     const auto properties = *base::parseJson(R"({"message_id": "m1",
         "headers": {"x-death": [{"reason": "rejected", "time": 86400}]}})");
-    EXPECT_EQ(cli::remote::deadLetterText(cli::remote::deadLetterJson(properties, "a\nb")),
+    EXPECT_EQ(cli::deadLetterText(cli::deadLetterJson(properties, "a\nb")),
               "rejected at 1970-01-02T00:00:00Z, 3 bytes, message_id m1\n  a\\nb\n");
 }
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "cli/export.h"
+#include "cli/export/export.h"
 
 namespace {
 

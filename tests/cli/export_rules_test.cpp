@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "cli/cdn_models.h"
-#include "cli/export.h"
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
+#include "cli/export/export.h"
 
 namespace {
 

@@ -1,6 +1,6 @@
 // What is exported: as the golden files have it, and made of nothing but what the provider's own
 // reference names (tests/cli/export_fields.json). UPDATE_GOLDEN=1 writes the golden files anew.
-#include "cli/export.h"
+#include "cli/export/export.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 #include <set>
 #include <sstream>
 
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 
 namespace {
 

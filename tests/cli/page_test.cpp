@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "cli/common/yaml.h"
 #include "cli/page/server.h"
 #include "cli/page/state.h"
-#include "cli/yaml.h"
 #include "e2e/support/process.h"
 
 namespace page_test {

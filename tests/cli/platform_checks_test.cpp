@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "cli/platform_checks.h"
+#include "cli/check/platform_checks.h"
 #include "cli/stub_cluster.h"
 
 namespace {

@@ -1,5 +1,5 @@
 // A purge is a token in the spec, and is over when the operator says so of that spec.
-#include "cli/purge_command.h"
+#include "cli/traffic/purge_command.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

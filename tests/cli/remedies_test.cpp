@@ -1,4 +1,4 @@
-#include "cli/remedies.h"
+#include "cli/status/remedies.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

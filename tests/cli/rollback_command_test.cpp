@@ -1,5 +1,5 @@
 // Which release runs again, and what of the spec that changes.
-#include "cli/rollback_command.h"
+#include "cli/release/rollback_command.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,16 +1,16 @@
-#include "cli/remote/rotation.h"
+#include "cli/servers/rotation.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "cli/import_command.h"
+#include "cli/database/import_command.h"
 #include "kube/encoding.h"
 
 namespace {
 
-using namespace cli::remote;
+using namespace cli;
 using base::Json;
 using testing::HasSubstr;
 using testing::Not;

@@ -1,5 +1,5 @@
 // What the plugin says about shards, and the test vectors of docs/sharding.md.
-#include "cli/shards_view.h"
+#include "cli/database/shards_view.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
-#include "cli/stale_secrets.h"
+#include "cli/status/stale_secrets.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "base/json.h"
-#include "cli/status_view.h"
+#include "cli/status/status_view.h"
 
 namespace {
 

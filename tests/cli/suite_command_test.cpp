@@ -6,8 +6,8 @@
 #include <csignal>
 #include <thread>
 
+#include "cli/common/yaml.h"
 #include "cli/stub_cluster.h"
-#include "cli/yaml.h"
 
 namespace suite_test {
 namespace {

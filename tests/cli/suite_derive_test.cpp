@@ -9,10 +9,10 @@
 #include "api/fields.h"
 #include "chaos/predict/predict.h"
 #include "chaos/schedule/cron.h"
-#include "cli/manifest.h"
-#include "cli/suite/derive.h"
-#include "cli/suite/manifests.h"
-#include "cli/yaml.h"
+#include "cli/chaos/suite/derive.h"
+#include "cli/chaos/suite/manifests.h"
+#include "cli/common/manifest.h"
+#include "cli/common/yaml.h"
 #include "plan/plan.h"
 
 namespace cli::suite {

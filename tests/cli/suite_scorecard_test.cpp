@@ -2,9 +2,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "cli/suite/formats.h"
-#include "cli/suite/scorecard.h"
-#include "cli/yaml.h"
+#include "cli/chaos/suite/formats.h"
+#include "cli/chaos/suite/scorecard.h"
+#include "cli/common/yaml.h"
 #include "e2e/support/process.h"
 
 namespace cli::suite {

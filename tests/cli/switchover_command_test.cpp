@@ -1,5 +1,5 @@
 // Who may hand over a database's writes, and to whom.
-#include "cli/switchover_command.h"
+#include "cli/database/switchover_command.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // The tree of owners, from the objects alone.
-#include "cli/tree_view.h"
+#include "cli/status/tree_view.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Draining a zone by its weight, and back to the weight it had.
-#include "cli/zone_command.h"
+#include "cli/traffic/zone_command.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "cli/export.h"
+#include "cli/export/export.h"
 #include "plan/plan.h"
 #include "support/spec_fields.h"
 

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 #include "plan/objects.h"
 #include "plan/pod/web_pods.h"
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cli/manifest.h"
+#include "cli/common/manifest.h"
 #include "plan/objects.h"
 
 namespace {

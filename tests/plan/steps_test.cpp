@@ -1,6 +1,6 @@
 // What `plan --diff` tells of a change as a whole, against a cluster that carries plans out: it has
 // to be what becomes of the cluster in the end.
-#include "cli/steps.h"
+#include "cli/plan/steps.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

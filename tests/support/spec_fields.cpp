@@ -9,7 +9,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "cli/yaml.h"
+#include "cli/common/yaml.h"
 
 namespace test {
 namespace {

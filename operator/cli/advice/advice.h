@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "cli/advice/checks.h"
-#include "cli/status_reader.h"
+#include "cli/status/status_reader.h"
 
 namespace cli::advice {
 

@@ -3,9 +3,9 @@
 #include <iostream>
 
 #include "cli/advice/advice.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/lookup.h"
 #include "cli/load/load_reader.h"
-#include "cli/lookup.h"
-#include "cli/remote/interrupt.h"
 
 namespace cli::advice {
 
@@ -20,13 +20,13 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
     if (!status) {
         return complainOfApp(key, status.error());
     }
-    remote::catchInterrupts();
+    catchInterrupts();
     const std::chrono::seconds time(flags.seconds);
     load::LoadReader loads(*session, globals, time);
     std::cerr << "measuring " << flags.name << " for " << flags.seconds << " s\n";
     loads.read(*status);  // starts the meters
-    if (!remote::sleepUnlessInterrupted(time)) {
-        return remote::exitCodeOfInterrupt();
+    if (!sleepUnlessInterrupted(time)) {
+        return exitCodeOfInterrupt();
     }
     status = reader.read();
     if (!status) {
@@ -35,8 +35,8 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
     auto load = loads.read(*status);
     constexpr int kMostExtraReads = 30;
     for (int i = 0; i < kMostExtraReads && load::awaitsReadings(load); ++i) {
-        if (!remote::sleepUnlessInterrupted(std::chrono::seconds(2))) {
-            return remote::exitCodeOfInterrupt();
+        if (!sleepUnlessInterrupted(std::chrono::seconds(2))) {
+            return exitCodeOfInterrupt();
         }
         load = loads.read(*status);
     }

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "cli/advice/checks.h"
-#include "cli/shards_view.h"
+#include "cli/database/shards_view.h"
 #include "plan/cache/sets.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/map.h"

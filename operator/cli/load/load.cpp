@@ -7,7 +7,7 @@
 
 #include "api/labels.h"
 #include "base/quantity.h"
-#include "cli/pod_state.h"
+#include "cli/common/pod_state.h"
 
 namespace cli::load {
 namespace {

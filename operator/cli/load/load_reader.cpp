@@ -14,9 +14,7 @@ constexpr std::chrono::seconds kBetweenNodeReadings{15};
 }  // namespace
 
 LoadReader::LoadReader(const Session& session, const Globals& globals, std::chrono::seconds window)
-    : client_(*session.client),
-      kubectl_(remote::Kubectl::find(globals, session)),
-      window_(window) {}
+    : client_(*session.client), kubectl_(Kubectl::find(globals, session)), window_(window) {}
 
 Load LoadReader::read(const AppStatus& status) {
     Load out;

@@ -10,10 +10,10 @@
 #include <memory>
 #include <string>
 
-#include "cli/command.h"
+#include "cli/common/command.h"
 #include "cli/load/load.h"
 #include "cli/load/meter.h"
-#include "cli/status_reader.h"
+#include "cli/status/status_reader.h"
 
 namespace cli::load {
 
@@ -32,7 +32,7 @@ class LoadReader {
     void readNodes(Usage& usage);
 
     kube::Client& client_;
-    base::Result<remote::Kubectl> kubectl_;
+    base::Result<Kubectl> kubectl_;
     std::chrono::seconds window_;
     std::map<std::string, std::unique_ptr<Meter>> meterByPodUid_;
     std::map<std::string, double> cpuShareOfNode_;

@@ -5,7 +5,7 @@
 
 #include "base/redact.h"
 #include "base/text.h"
-#include "cli/remote/tunnel.h"
+#include "cli/common/tunnel.h"
 #include "kube/encoding.h"
 #include "kube/transport.h"
 
@@ -29,7 +29,7 @@ bool pauseFor(std::chrono::milliseconds time, const std::stop_token& stop) {
 
 }  // namespace
 
-Meter::Meter(remote::Kubectl kubectl, std::string pod, Source source, std::chrono::seconds window)
+Meter::Meter(Kubectl kubectl, std::string pod, Source source, std::chrono::seconds window)
     : kubectl_(std::move(kubectl)),
       pod_(std::move(pod)),
       source_(std::move(source)),
@@ -58,7 +58,7 @@ void Meter::run(const std::stop_token& stop) {
 }
 
 void Meter::readEndpoint(const std::stop_token& stop) {
-    auto tunnel = remote::Tunnel::open(kubectl_, {pod_, source_.port}, 0, stop);
+    auto tunnel = Tunnel::open(kubectl_, {pod_, source_.port}, 0, stop);
     if (!tunnel) {
         return fail(tunnel.error().message);
     }
@@ -79,9 +79,9 @@ void Meter::readEndpoint(const std::stop_token& stop) {
 }
 
 void Meter::readCommand(const std::stop_token& stop) {
-    remote::Words arguments{"exec", pod_, "-c", source_.container, "--"};
+    Words arguments{"exec", pod_, "-c", source_.container, "--"};
     arguments.insert(arguments.end(), source_.command.begin(), source_.command.end());
-    const auto child = kubectl_.start(std::move(arguments), remote::Streams::Captured);
+    const auto child = kubectl_.start(std::move(arguments), Streams::Captured);
     std::string text;
     auto lastReading = std::chrono::steady_clock::now() + kTimeToStart;
     for (bool ended = false; !ended && pauseFor(std::chrono::milliseconds(50), stop);) {

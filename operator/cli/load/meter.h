@@ -10,14 +10,14 @@
 #include <string>
 #include <thread>
 
+#include "cli/common/kubectl.h"
 #include "cli/load/history.h"
-#include "cli/remote/kubectl.h"
 
 namespace cli::load {
 
 class Meter {
   public:
-    Meter(remote::Kubectl kubectl, std::string pod, Source source, std::chrono::seconds window);
+    Meter(Kubectl kubectl, std::string pod, Source source, std::chrono::seconds window);
 
     Summary summary() const;
     // Why the last attempt brought no reading. Empty if it did, or if it is the first and not over.
@@ -30,7 +30,7 @@ class Meter {
     void record(std::string_view text);
     void fail(std::string_view why);
 
-    const remote::Kubectl kubectl_;
+    const Kubectl kubectl_;
     const std::string pod_;
     const Source source_;
     mutable std::mutex mutex_;

@@ -5,9 +5,9 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "cli/common/pod_state.h"
+#include "cli/common/redis_login.h"
 #include "cli/load/embedded.h"
-#include "cli/pod_state.h"
-#include "cli/remote/redis_login.h"
 #include "kube/encoding.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
@@ -140,8 +140,7 @@ std::vector<std::string> shellScript(const std::string& script) {
 
 // The login replaces the arguments with those of redis-cli.
 std::string redisScript() {
-    return std::string("left=$1 pause=$2 end=$3; shift 3; ") + remote::kAsRedisApplication +
-           remote::kAsRedisAdmin +
+    return std::string("left=$1 pause=$2 end=$3; shift 3; ") + kAsRedisApplication + kAsRedisAdmin +
            R"(while [ $((left -= 1)) -ge 0 ]; do redis-cli "$@" info; printf %s "$end"; sleep "$pause"; done)";
 }
 

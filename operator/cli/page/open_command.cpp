@@ -4,11 +4,11 @@
 
 #include "api/labels.h"
 #include "chaos/kinds.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/lookup.h"
 #include "cli/load/load_reader.h"
-#include "cli/lookup.h"
 #include "cli/page/server.h"
 #include "cli/page/state.h"
-#include "cli/remote/interrupt.h"
 
 namespace cli::page {
 namespace {
@@ -79,7 +79,7 @@ int openCommand(const Globals& globals, const OpenFlags& flags) {
     if (!status) {
         return complainOfApp(key, status.error());
     }
-    remote::catchInterrupts();
+    catchInterrupts();
     load::LoadReader loads(*session, globals, kRateWindow);
     ActivityReader activities(*session->client);
     PageServer server;
@@ -102,7 +102,7 @@ int openCommand(const Globals& globals, const OpenFlags& flags) {
     std::cout << (globals.output == "text" ? "Open " + *url + " in a browser. Ctrl-C stops it.\n"
                                            : render({{"url", *url}}, globals.output))
               << std::flush;
-    while (remote::sleepUnlessInterrupted(kBetweenStates)) {
+    while (sleepUnlessInterrupted(kBetweenStates)) {
         status = reader.read();
         publish();
     }

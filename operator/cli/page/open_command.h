@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/command.h"
+#include "cli/common/command.h"
 
 namespace cli::page {
 

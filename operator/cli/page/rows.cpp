@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "cli/common/pod_state.h"
 #include "cli/page/figures.h"
-#include "cli/pod_state.h"
-#include "cli/remedies.h"
+#include "cli/status/remedies.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
 #include "plan/common/names.h"

@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/load/load.h"
-#include "cli/status_reader.h"
+#include "cli/status/status_reader.h"
 
 namespace cli::page {
 

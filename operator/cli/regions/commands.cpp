@@ -2,10 +2,10 @@
 
 #include <iostream>
 
+#include "cli/common/table.h"
+#include "cli/common/target.h"
 #include "cli/regions/secrets.h"
 #include "cli/regions/view.h"
-#include "cli/remote/target.h"
-#include "cli/table.h"
 #include "plan/database/names.h"
 #include "plan/pooler/binding.h"
 
@@ -17,7 +17,7 @@ using base::Json;
 base::Result<Json> secretsForPeer(const NamedApp& named, const api::ScalableApp& app,
                                   const std::string& peerNamespace) {
     auto read = [&](const std::string& name) {
-        return named.client.get(remote::secretType(), {app.namespace_, name}, {});
+        return named.client.get(secretType(), {app.namespace_, name}, {});
     };
     const auto shared = plan::regionsSecretName(app);
     std::vector<std::string> names{shared, plan::databaseBindingName(app)};

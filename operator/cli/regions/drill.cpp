@@ -5,12 +5,12 @@
 #include <limits>
 #include <thread>
 
-#include "cli/chaos_objects.h"
+#include "cli/chaos/chaos_objects.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/target.h"
 #include "cli/regions/commands.h"
 #include "cli/regions/drill_report.h"
 #include "cli/regions/view.h"
-#include "cli/remote/interrupt.h"
-#include "cli/remote/target.h"
 #include "plan/database/bundle.h"
 
 namespace cli::regions {
@@ -23,7 +23,7 @@ constexpr const char* kLedgerModule = "regions.ledger";
 // Reads the acknowledgements as they come, so that those of a region which is lost still count.
 class LedgerStream {
   public:
-    LedgerStream(std::unique_ptr<remote::Child> child, std::chrono::steady_clock::time_point start)
+    LedgerStream(std::unique_ptr<Child> child, std::chrono::steady_clock::time_point start)
         : child_(std::move(child)), reader_([this, start](const std::stop_token& stop) {
               while (!stop.stop_requested()) {
                   take(std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -38,8 +38,7 @@ class LedgerStream {
         const size_t wanted = count_ + kEnough;
         const auto deadline = std::chrono::steady_clock::now() + 60s;
         while (count_ < wanted && !child_->exitCode() &&
-               std::chrono::steady_clock::now() < deadline &&
-               remote::sleepUnlessInterrupted(50ms)) {
+               std::chrono::steady_clock::now() < deadline && sleepUnlessInterrupted(50ms)) {
         }
         return count_ >= wanted;
     }
@@ -69,7 +68,7 @@ class LedgerStream {
         }
     }
 
-    std::unique_ptr<remote::Child> child_;
+    std::unique_ptr<Child> child_;
     std::string pending_;
     std::map<int64_t, int64_t> times_;
     int64_t offset_ = std::numeric_limits<int64_t>::max();
@@ -79,13 +78,13 @@ class LedgerStream {
 
 struct DrillSite {
     std::string region;
-    remote::Target target;
+    Target target;
     std::string pod;
 };
 
 base::Result<DrillSite> siteOf(const Globals& globals, const NamedApp& named) {
     auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
-    auto kubectl = remote::Kubectl::find(globals, named.session);
+    auto kubectl = Kubectl::find(globals, named.session);
     if (!app || !kubectl) {
         return base::fail(app ? kubectl.error().message : app.error().message);
     }
@@ -135,17 +134,17 @@ class DrillRun {
 
   private:
     base::Result<base::Json> ask(size_t site, const char* verb) const {
-        return remote::askBundle(sites_.at(site)->target, sites_.at(site)->pod,
-                                 plan::kPostgresContainer, kLedgerModule, {verb, table_});
+        return askBundle(sites_.at(site)->target, sites_.at(site)->pod, plan::kPostgresContainer,
+                         kLedgerModule, {verb, table_});
     }
 
-    std::unique_ptr<remote::Child> writer(size_t site) const {
+    std::unique_ptr<Child> writer(size_t site) const {
         const auto longest = 2 * timeout_ + 180s;
         return sites_.at(site)->target.kubectl.start(
             {"exec", sites_.at(site)->pod, "-c", plan::kPostgresContainer, "--",
              plan::kBundlePython, "-I", "-m", kLedgerModule, "write", table_, std::to_string(site),
              std::to_string(longest.count())},
-            remote::Streams::Captured);
+            Streams::Captured);
     }
 
     void note(const std::string& what) {
@@ -204,18 +203,18 @@ int regionDrillCommand(const Globals& globals, const RegionFlags& flags) {
         if (!own || !peer) {
             return complain((own ? peer : own).error().message);
         }
-        remote::catchInterrupts();
+        catchInterrupts();
         const auto drill = DrillRun(pair, {ownLeads ? &*own : &*peer, ownLeads ? &*peer : &*own},
                                     std::chrono::seconds(flags.timeoutSeconds))
                                .run();
-        if (remote::interrupted()) {
+        if (interrupted()) {
             return complain(
                 "interrupted: see `region status` for the primary region; a table "
                 "scalableapp_drill_N may be left",
-                remote::exitCodeOfInterrupt());
+                exitCodeOfInterrupt());
         }
         if (!drill) {
-            return remote::failWith(drill.error());
+            return failWith(drill.error());
         }
         const auto report = drillReport(*drill);
         std::cout << reportAs(report, flags.format);

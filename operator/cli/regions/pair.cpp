@@ -1,7 +1,7 @@
 #include "cli/regions/pair.h"
 
+#include "cli/common/interrupt.h"
 #include "cli/regions/view.h"
-#include "cli/remote/interrupt.h"
 
 namespace cli::regions {
 
@@ -56,7 +56,7 @@ base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_po
             last = regionMessage(json);
         }
     } while (std::chrono::steady_clock::now() < deadline &&
-             remote::sleepUnlessInterrupted(std::chrono::milliseconds(250)));
+             sleepUnlessInterrupted(std::chrono::milliseconds(250)));
     return base::fail("still waiting for " + regionOf(app.json) + ": " + last);
 }
 

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "api/scalable_app.h"
-#include "cli/lookup.h"
+#include "cli/common/lookup.h"
 
 namespace cli::regions {
 

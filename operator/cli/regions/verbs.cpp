@@ -1,7 +1,7 @@
 #include "cli/regions/verbs.h"
 
-#include "cli/declare.h"
-#include "cli/output_option.h"
+#include "cli/common/declare.h"
+#include "cli/common/options.h"
 #include "cli/regions/commands.h"
 #include "cli/regions/drill.h"
 

@@ -1,7 +1,7 @@
 // The verbs below `region`.
 #pragma once
 
-#include "cli/verbs.h"
+#include "cli/common/command_line.h"
 
 namespace cli::regions {
 

@@ -5,7 +5,7 @@
 
 #include "api/condition.h"
 #include "base/text.h"
-#include "cli/table.h"
+#include "cli/common/table.h"
 #include "plan/database/regions/regions.h"
 
 namespace cli::regions {

@@ -29,7 +29,7 @@ class Table:
     key_type: str = ""  # empty: it has no such column
 
     def shard_of(self, count: int, row: str = "") -> str:
-        """SQL for the shard of a row. operator/cli/shards_view.h has the same in C++. A publication's filter may have no cast
+        """SQL for the shard of a row. operator/cli/database/shards_view.h has the same in C++. A publication's filter may have no cast
         through text, so the input and output functions are called by name."""
         key = row + self.quoted_key
         if self.key_type in INTEGERS:

@@ -1,0 +1,87 @@
+#include "cli/chaos/suite/command.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iostream>
+#include <thread>
+
+#include "base/text.h"
+#include "cli/chaos/suite/formats.h"
+#include "cli/chaos/suite/manifests.h"
+#include "cli/chaos/suite/observe.h"
+#include "cli/common/lookup.h"
+
+namespace cli::suite {
+namespace {
+
+constexpr size_t kMaxPathLength = 1024;
+
+bool isRequestPath(const std::string& path) {
+    return path.starts_with('/') && path.size() <= kMaxPathLength &&
+           std::ranges::all_of(path, [](char c) { return c > ' ' && c <= '~'; });
+}
+
+int printManifests(const api::ScalableApp& app, const std::vector<Experiment>& experiments,
+                   const std::string& format) {
+    auto items = base::Json::array();
+    for (const auto& experiment : experiments) {
+        if (experiment.skip) {
+            std::cerr << "skipped " << experiment.name << ": " << experiment.skip->message << '\n';
+        } else {
+            items.push_back(experimentManifest(app, experiment));
+            items.push_back(scheduleManifest(app, experiment));
+        }
+    }
+    if (items.empty()) {
+        return complain("nothing to print: every experiment is skipped", kFailed);
+    }
+    if (format == "json") {
+        std::cout << render({{"apiVersion", "v1"}, {"kind", "List"}, {"items", items}}, format);
+        return kOk;
+    }
+    for (const auto& item : items) {
+        std::cout << "---\n" << render(item, "yaml");
+    }
+    return kOk;
+}
+
+int suiteOfApp(const NamedApp& app, const Flags& flags) {
+    const ChaosCluster cluster{app.client, app.key.namespace_,
+                               [] { std::this_thread::sleep_for(std::chrono::seconds(1)); }};
+    const auto subject = readSubject(cluster, app.json);
+    if (!subject) {
+        return complain(subject.error().message, kFailed);
+    }
+    if (const auto fits = checkBurst(*subject, flags.options.load); !fits) {
+        return complain(fits.error().message);
+    }
+    const auto experiments = selectExperiments(derive(*subject, flags.options.load), flags.only);
+    if (!experiments) {
+        return complain("--only: " + experiments.error().message);
+    }
+    if (flags.print) {
+        return printManifests(subject->app, *experiments, flags.format);
+    }
+    const auto card = runSuite(cluster, app.json, *experiments, flags.options, std::cerr);
+    std::cout << scorecardAs(card, flags.format);
+    return verdictOf(card) == Outcome::Resilient ? kOk : kFailed;
+}
+
+}  // namespace
+
+int command(const Globals& globals, const Flags& flags) {
+    if (flags.print && (flags.format == "html" || flags.format == "junit")) {
+        return complain("--print prints manifests, which have no format " + flags.format +
+                        ": use -o yaml or -o json");
+    }
+    if (const auto& path = flags.options.load.path; !isRequestPath(path)) {
+        return complain("--path \"" + base::oneLine(path) +
+                        "\" is not a request path: begin it with '/', percent-encode spaces and "
+                        "special characters, and use at most " +
+                        std::to_string(kMaxPathLength) + " characters");
+    }
+    return withApp(globals, flags.name,
+                   [&](const NamedApp& app) { return suiteOfApp(app, flags); });
+}
+
+}  // namespace cli::suite

@@ -1,0 +1,60 @@
+// The experiments that an application's tiers call for, with the expectations that its spec implies.
+//
+//   auto all = suite::derive(subject, {});
+//   auto some = suite::selectExperiments(all, {"web-pod", "zone"});   // error: an unknown name
+//
+// Whether an experiment is skipped, and which zone it targets, depends on the status and on where
+// the pods run, so derive it again just before it starts.
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/json.h"
+#include "base/result.h"
+#include "cli/chaos/suite/subject.h"
+
+namespace cli::suite {
+
+inline constexpr const char* kSinglePointOfFailure = "SinglePointOfFailure";
+
+// A run needs 50 requests in its first ten seconds, and a load step adds at most 10,000 a second.
+inline constexpr int64_t kMinRate = 10;
+inline constexpr int64_t kMaxRate = 2500;
+
+struct Load {
+    std::string path = "/";
+    int64_t requestsPerSecond = 50;
+    // The application's workers process a burst, so there is none without a body from the user.
+    std::string burstBody = {};
+    std::string burstQueue = {};  // empty: the only queue that has workers
+    int64_t burstMessages = 100;
+};
+
+struct Skip {
+    std::string reason;  // CamelCase
+    std::string message;
+};
+
+struct Experiment {
+    std::string name;    // "web-pod"
+    std::string action;  // "kill one web pod"
+    base::Json spec;     // of a ChaosExperiment; null if it is skipped
+    std::optional<Skip> skip = {};
+    size_t position = 0;  // in the whole suite, also after a selection
+};
+
+// Pods first, then primaries, a node, a zone, the load step and the queue burst.
+std::vector<Experiment> derive(const Subject& subject, const Load& load);
+
+// Fails if the burst options do not fit the application.
+base::Status checkBurst(const Subject& subject, const Load& load);
+
+// Those that `names` lists, in the suite's order; all if it is empty.
+base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,
+                                                        const std::vector<std::string>& names);
+
+}  // namespace cli::suite

@@ -1,0 +1,269 @@
+#include "cli/chaos/suite/formats.h"
+
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "chaos/report/html.h"
+#include "chaos/report/report.h"
+#include "chaos/verdict/expectations.h"
+#include "cli/common/command.h"
+#include "cli/common/table.h"
+
+namespace cli::suite {
+namespace {
+
+namespace report = chaos::report;
+
+// A caption and its value. The value is empty where nothing was measured.
+using Figure = std::pair<std::string, std::string>;
+
+std::string secondsText(const std::optional<int64_t>& milliseconds) {
+    return milliseconds ? chaos::verdict::seconds(*milliseconds) : "";
+}
+
+std::string lossText(const Loss& loss) {
+    if (!loss.tested) {
+        return "";
+    }
+    return loss.count ? std::to_string(*loss.count) : "unknown";
+}
+
+std::vector<Figure> figuresOf(const Row& row) {
+    return {{"outage", secondsText(row.outageMilliseconds)},
+            {"longest write gap", secondsText(row.writeGapMilliseconds)},
+            {"writes lost", lossText(row.lostWrites)},
+            {"messages lost", lossText(row.lostMessages)}};
+}
+
+std::vector<Figure> figuresOf(const Totals& totals) {
+    return {{"total outage", secondsText(totals.outageMilliseconds)},
+            {"writes lost", lossText(totals.lostWrites)},
+            {"messages lost", lossText(totals.lostMessages)}};
+}
+
+std::string countsText(const Totals& totals) {
+    return std::to_string(totals.held) + " held, " + std::to_string(totals.broken) +
+           " did not hold, " + std::to_string(totals.inconclusive) + " inconclusive, " +
+           std::to_string(totals.skipped) + " skipped";
+}
+
+// What keeps the suite from passing, if no row shows it.
+std::string suiteProblem(const Scorecard& card) {
+    if (!card.stopped.empty()) {
+        return "The suite stopped early: " + card.stopped;
+    }
+    return totalsOf(card).skipped == std::ssize(card.rows) ? "No experiment ran." : "";
+}
+
+std::string joinedWith(const std::vector<std::string>& parts, const char* separator) {
+    std::string out;
+    for (const auto& part : parts) {
+        out += (out.empty() ? "" : separator) + part;
+    }
+    return out;
+}
+
+// "kill one web pod; run shop-suite-web-pod-1; targets: shop-web-x2x7k"
+std::string whatWasDone(const Row& row) {
+    return row.action + (row.run.empty() ? "" : "; run " + row.run) +
+           (row.targets.empty() ? "" : "; targets: " + joinedWith(row.targets, ", "));
+}
+
+std::string scorecardText(const Scorecard& card) {
+    const auto totals = totalsOf(card);
+    std::string out = "Chaos suite of " + card.app + " in " + card.namespace_ + ": " +
+                      nameOf(verdictOf(card)) + "\n  " + countsText(totals) + "\n";
+    for (const auto& [caption, value] : figuresOf(totals)) {
+        if (!value.empty()) {
+            out.append("  ").append(caption).append(": ").append(value).append("\n");
+        }
+    }
+    if (const auto problem = suiteProblem(card); !problem.empty()) {
+        out += "  " + base::oneLine(problem) + "\n";
+    }
+    std::vector<std::vector<std::string>> table{
+        {"EXPERIMENT", "RESULT", "OUTAGE", "WRITE GAP", "WRITES LOST", "MESSAGES LOST"}};
+    std::string details;
+    for (const auto& row : card.rows) {
+        std::vector<std::string> cells{row.name, nameOf(row.outcome)};
+        for (const auto& [caption, value] : figuresOf(row)) {
+            cells.push_back(value.empty() ? "-" : value);
+        }
+        table.push_back(std::move(cells));
+        details += "\n" + row.name + ": " + nameOf(row.outcome) + " (" + base::oneLine(row.reason) +
+                   ")\n  " + base::oneLine(whatWasDone(row)) + "\n";
+        for (const auto& detail : row.details) {
+            details += "  " + base::oneLine(detail) + "\n";
+        }
+    }
+    return out + "\n" + alignedTable(table) + details;
+}
+
+void putMilliseconds(const char* field, const std::optional<int64_t>& value, base::Json& out) {
+    if (value) {
+        out[field] = *value;
+    }
+}
+
+void putLoss(const char* field, const Loss& loss, base::Json& out) {
+    if (loss.tested) {
+        out[field] = loss.count ? base::Json(*loss.count) : base::Json();
+    }
+}
+
+base::Json rowDocument(const Row& row) {
+    base::Json out{{"name", row.name},
+                   {"action", row.action},
+                   {"result", nameOf(row.outcome)},
+                   {"reason", row.reason},
+                   {"details", row.details}};
+    if (!row.run.empty()) {
+        out["run"] = row.run;
+        out["targets"] = row.targets;
+    }
+    putMilliseconds("outageMilliseconds", row.outageMilliseconds, out);
+    putMilliseconds("writeGapMilliseconds", row.writeGapMilliseconds, out);
+    putLoss("lostWrites", row.lostWrites, out);
+    putLoss("lostMessages", row.lostMessages, out);
+    return out;
+}
+
+base::Json scorecardDocument(const Scorecard& card) {
+    const auto totals = totalsOf(card);
+    base::Json summary{{"held", totals.held},
+                       {"broken", totals.broken},
+                       {"inconclusive", totals.inconclusive},
+                       {"skipped", totals.skipped}};
+    putMilliseconds("outageMilliseconds", totals.outageMilliseconds, summary);
+    putLoss("lostWrites", totals.lostWrites, summary);
+    putLoss("lostMessages", totals.lostMessages, summary);
+    base::Json out{{"schema", "scalableapp.dev/chaos-scorecard/v1"},
+                   {"namespace", card.namespace_},
+                   {"app", card.app},
+                   {"startedAt", card.startedAt},
+                   {"verdict", nameOf(verdictOf(card))},
+                   {"totals", std::move(summary)},
+                   {"experiments", base::Json::array()}};
+    for (const auto& row : card.rows) {
+        out["experiments"].push_back(rowDocument(row));
+    }
+    if (!card.stopped.empty()) {
+        out["stopped"] = card.stopped;
+    }
+    return out;
+}
+
+std::string htmlRow(const Row& row) {
+    const char* style = row.outcome == Outcome::Resilient ? "yes"
+                        : row.outcome == Outcome::Skipped ? ""
+                                                          : "no";
+    std::string out = "<tr>" + report::cell(row.name) + report::cell(nameOf(row.outcome), style);
+    for (const auto& [caption, value] : figuresOf(row)) {
+        out += report::cell(value.empty() ? "-" : value, "n");
+    }
+    return out + report::cell(row.outcome == Outcome::Resilient ? "" : row.reason) + "</tr>\n";
+}
+
+std::string htmlDetails(const Row& row) {
+    std::string out = "<h2>" + report::escaped(row.name) + ": " + nameOf(row.outcome) +
+                      "</h2><p class=\"sub\">" + report::escaped(whatWasDone(row)) + "</p><ul>";
+    for (const auto& detail : row.details) {
+        out += "<li>" + report::escaped(detail) + "</li>";
+    }
+    return out + "</ul>\n";
+}
+
+std::string scorecardHtml(const Scorecard& card) {
+    const auto totals = totalsOf(card);
+    const std::string verdict = nameOf(verdictOf(card));
+    const auto title = "Chaos suite of " + card.app;
+    std::string body = "<header><span class=\"badge " + verdict + "\">" + verdict +
+                       "</span><div><h1>" + report::escaped(title) + "</h1><p class=\"sub\">" +
+                       report::escaped("namespace " + card.namespace_ + ", " + card.startedAt +
+                                       ": " + countsText(totals)) +
+                       "</p></div></header>\n";
+    if (const auto problem = suiteProblem(card); !problem.empty()) {
+        body += "<p><b>" + report::escaped(problem) + "</b></p>\n";
+    }
+    body += "<div class=\"tiles\">" +
+            report::tile(std::to_string(totals.held) + " of " + std::to_string(card.rows.size()),
+                         "experiments held");
+    for (const auto& [caption, value] : figuresOf(totals)) {
+        body += report::tile(value, caption);
+    }
+    body += "</div>\n<h2>Experiments</h2><table><tr><th>experiment</th><th>result</th>";
+    for (const auto& [caption, value] : figuresOf(Row{})) {
+        body += "<th class=\"n\">" + caption + "</th>";
+    }
+    body += "<th>reason</th></tr>\n";
+    std::string details;
+    for (const auto& row : card.rows) {
+        body += htmlRow(row);
+        details += htmlDetails(row);
+    }
+    return report::page(title + ": " + verdict, body + "</table>\n" + details);
+}
+
+std::string xmlAttribute(const char* name, const std::string& value) {
+    return std::string(" ") + name + "=\"" + report::escaped(value) + "\"";
+}
+
+std::string junitCase(const std::string& suite, const Row& row) {
+    std::string out =
+        "    <testcase" + xmlAttribute("classname", suite) + xmlAttribute("name", row.name) + ">\n";
+    if (row.outcome != Outcome::Resilient) {
+        const std::string element = row.outcome == Outcome::Skipped        ? "skipped"
+                                    : row.outcome == Outcome::Inconclusive ? "error"
+                                                                           : "failure";
+        out += "      <" + element +
+               xmlAttribute("message", row.reason + ": " + joinedWith(row.details, "; ")) + "/>\n";
+    }
+    std::vector<std::string> lines{whatWasDone(row)};
+    for (auto [caption, value] : figuresOf(row)) {
+        if (!value.empty()) {
+            lines.push_back(caption.append(": ").append(value));
+        }
+    }
+    lines.insert(lines.end(), row.details.begin(), row.details.end());
+    return out + "      <system-out>" + report::escaped(joinedWith(lines, "\n")) +
+           "</system-out>\n    </testcase>\n";
+}
+
+std::string scorecardJunit(Scorecard card) {
+    // A build server takes a file with only skipped cases for a pass.
+    if (const auto problem = suiteProblem(card); !problem.empty()) {
+        card.rows.push_back({.name = "suite",
+                             .action = "run the suite",
+                             .outcome = Outcome::Inconclusive,
+                             .reason = "Incomplete",
+                             .details = {problem}});
+    }
+    const auto totals = totalsOf(card);
+    const auto suite = card.namespace_ + "/" + card.app;
+    std::string out =
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"chaos\">\n  <testsuite" +
+        xmlAttribute("name", suite) + xmlAttribute("tests", std::to_string(card.rows.size())) +
+        xmlAttribute("failures", std::to_string(totals.broken)) +
+        xmlAttribute("errors", std::to_string(totals.inconclusive)) +
+        xmlAttribute("skipped", std::to_string(totals.skipped)) +
+        xmlAttribute("timestamp", card.startedAt.substr(0, card.startedAt.find('Z'))) + ">\n";
+    for (const auto& row : card.rows) {
+        out += junitCase(suite, row);
+    }
+    return out + "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace
+
+std::string scorecardAs(const Scorecard& card, const std::string& format) {
+    if (format == "html") {
+        return scorecardHtml(card);
+    }
+    if (format == "junit") {
+        return scorecardJunit(card);
+    }
+    return format == "text" ? scorecardText(card) : render(scorecardDocument(card), format);
+}
+
+}  // namespace cli::suite

@@ -1,0 +1,72 @@
+#include "cli/chaos/suite/manifests.h"
+
+#include <array>
+#include <cstdint>
+#include <cstdio>
+#include <string>
+#include <utility>
+
+#include "chaos/kinds.h"
+
+namespace cli::suite {
+namespace {
+
+// Its value is the application's name.
+constexpr const char* kSuiteLabel = "scalableapp.dev/chaos-suite";
+constexpr size_t kMaxNameLength = 40;
+constexpr size_t kFirstHour = 9;
+// Short enough for the application to qualify again an hour after the previous experiment.
+constexpr int64_t kCooldownSeconds = 1800;
+
+// FNV-1a, because std::hash may differ between builds of the plugin.
+std::string nameDigest(const std::string& text) {
+    uint32_t hash = 2166136261U;
+    for (const char c : text) {
+        hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
+    }
+    std::array<char, 9> hex{};
+    std::snprintf(hex.data(), hex.size(), "%08x", hash);
+    return hex.data();
+}
+
+// The digest keeps applications apart whose long names begin alike.
+std::string objectNameOf(const std::string& app, const std::string& experiment) {
+    const auto suffix = "-suite-" + experiment;
+    if (app.size() + suffix.size() <= kMaxNameLength) {
+        return app + suffix;
+    }
+    const auto tail = "-" + nameDigest(app) + suffix;
+    return app.substr(0, kMaxNameLength - tail.size()) + tail;
+}
+
+base::Json manifestOf(const kube::ResourceType& type, const api::ScalableApp& app,
+                      const Experiment& experiment, base::Json spec) {
+    return {{"apiVersion", type.apiVersion()},
+            {"kind", type.kind},
+            {"metadata",
+             {{"name", objectNameOf(app.name, experiment.name)},
+              {"namespace", app.namespace_},
+              {"labels", {{kSuiteLabel, app.name}}}}},
+            {"spec", std::move(spec)}};
+}
+
+}  // namespace
+
+base::Json experimentManifest(const api::ScalableApp& app, const Experiment& experiment) {
+    return manifestOf(chaos::kChaosExperiments, app, experiment, experiment.spec);
+}
+
+base::Json scheduleManifest(const api::ScalableApp& app, const Experiment& experiment) {
+    static constexpr std::array kDays{"MON", "TUE", "WED", "THU", "FRI"};
+    const auto hour = kFirstHour + experiment.position / kDays.size();
+    const auto cron =
+        "0 " + std::to_string(hour) + " * * " + kDays.at(experiment.position % kDays.size());
+    // Without a deadline, a missed run could start at night.
+    return manifestOf(chaos::kChaosSchedules, app, experiment,
+                      {{"schedule", cron},
+                       {"startingDeadlineSeconds", 600},
+                       {"cooldownSeconds", kCooldownSeconds},
+                       {"experiment", experiment.spec}});
+}
+
+}  // namespace cli::suite

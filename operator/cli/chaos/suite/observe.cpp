@@ -1,0 +1,113 @@
+#include "cli/chaos/suite/observe.h"
+
+#include <map>
+#include <ostream>
+#include <utility>
+#include <vector>
+
+#include "api/labels.h"
+#include "base/text.h"
+#include "chaos/kinds.h"
+#include "chaos/probes/pod.h"
+
+namespace cli::suite {
+namespace {
+
+// Empty if the application is fit for the next fault.
+std::string whyNotReady(const base::Json& object) {
+    const auto app = chaos::topology::parseApp(object);
+    if (!app.ready) {
+        return app.readyMessage.empty() ? "its Ready condition is not True" : app.readyMessage;
+    }
+    if (app.reconciling || base::intAt(object, "/status/observedGeneration") != app.generation) {
+        return "a change is being rolled out";
+    }
+    // An application is Ready as soon as it serves, even with a standby missing.
+    for (const auto& set : base::arrayAt(object, "/status/sets")) {
+        const auto ready = base::intAt(set, "/ready").value_or(0);
+        const auto size = base::intAt(set, "/size").value_or(0);
+        if (ready < size) {
+            return base::textAt(set, "/name") + " has " + std::to_string(ready) + " of " +
+                   std::to_string(size) + " members ready";
+        }
+    }
+    return "";
+}
+
+// Empty if the user may not list them, as is usual for nodes.
+base::Result<std::vector<base::Json>> listIfAllowed(kube::Client& client,
+                                                    const kube::ResourceType& type,
+                                                    const kube::ListOptions& options) {
+    std::vector<base::Json> out;
+    auto list = client.list(type, options, {});
+    if (list) {
+        for (const auto& item : list->items) {
+            out.push_back(item->json());
+        }
+    } else if (!list.error().is(kube::ErrorKind::Forbidden)) {
+        return base::fail("cannot list the objects of kind " + type.kind + ": " +
+                          list.error().str());
+    }
+    return out;
+}
+
+}  // namespace
+
+base::Result<base::Json> awaitReady(const ChaosCluster& cluster, const std::string& name,
+                                    int timeoutSeconds, std::ostream& progress) {
+    const kube::ObjectKey key{cluster.namespace_, name};
+    std::string problem;
+    for (int waited = 0;; ++waited) {
+        auto app = cluster.client.get(chaos::kScalableApps, key, {});
+        if (!app && !app.error().transient()) {
+            return base::fail("ScalableApp " + key.str() + ": " + app.error().str());
+        }
+        auto now = app ? whyNotReady((*app)->json()) : app.error().str();
+        if (now.empty()) {
+            return (*app)->json();
+        }
+        if (now != problem) {
+            problem = std::move(now);
+            progress << "waiting for " << name << " to be Ready: " << base::oneLine(problem)
+                     << std::endl;
+        }
+        if (waited >= timeoutSeconds) {
+            break;
+        }
+        cluster.pause();
+    }
+    return base::fail(name + " was not Ready within " + std::to_string(timeoutSeconds) + " s (" +
+                      problem + "): see kubectl scalableapp status " + name +
+                      ", or raise --ready-timeout");
+}
+
+base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json& app) {
+    const auto nodes = listIfAllowed(cluster.client, chaos::kNodes, {});
+    if (!nodes) {
+        return base::failWith(nodes.error());
+    }
+    kube::ListOptions options;
+    options.namespace_ = cluster.namespace_;
+    // A run's own pods carry the application's labels too.
+    options.labelSelector = std::string(api::kAppLabel) + "=" +
+                            base::textAt(app, "/metadata/name") + ",!" + chaos::probes::kRunLabel;
+    const auto objects = listIfAllowed(cluster.client, chaos::kPods, options);
+    if (!objects) {
+        return base::failWith(objects.error());
+    }
+    std::map<std::string, std::string> zoneOfNode;
+    for (const auto& object : *nodes) {
+        const auto node = chaos::topology::parseNode(object);
+        zoneOfNode[node.name] = node.zone;
+    }
+    std::vector<chaos::topology::Pod> pods;
+    for (const auto& object : *objects) {
+        auto pod = chaos::topology::parsePod(object, zoneOfNode);
+        if (!pod.ended && !pod.deletedAt) {
+            pods.push_back(std::move(pod));
+        }
+    }
+    return subjectOf(app, std::move(pods));
+}
+
+}  // namespace cli::suite

@@ -1,0 +1,133 @@
+#include "cli/chaos/suite/scorecard.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace cli::suite {
+namespace {
+
+// The reasons for which the controller declines a fault. Every other Inconclusive run, such as one
+// whose steady state did not hold, was allowed and proved nothing: that must fail the suite.
+bool isRefusal(std::string_view reason) {
+    static constexpr std::array kRefusals{
+        "NotAllowed",      "ProtectedNamespace", "FaultNotSupported", "TierNotSupported",
+        "NoPowerDriver",   "NoTarget",           "BlastRadius",       "BelowMinimum",
+        "NodeUnderFault",  "OthersAffected",     "OthersUnknown",     "NoDatabase",
+        "NoQueue",         "NoAutoscaler",       "AnotherRunActive",  "Contradiction",
+        "NothingExpected", "AbortTooEarly",      "TooManyWrites"};
+    return std::ranges::find(kRefusals, reason) != kRefusals.end();
+}
+
+Outcome outcomeOf(const base::Json& run) {
+    const auto verdict = base::textAt(run, "/status/verdict");
+    for (const auto outcome : {Outcome::Resilient, Outcome::Degraded, Outcome::Failed}) {
+        if (verdict == nameOf(outcome)) {
+            return outcome;
+        }
+    }
+    return isRefusal(base::textAt(run, "/status/reason")) ? Outcome::Skipped
+                                                          : Outcome::Inconclusive;
+}
+
+Loss lossOf(const base::Json& run, const std::string& ledger, const std::string& rate) {
+    const auto measured = "/status/measurements/" + ledger;
+    // A ledger that ran during the fault but left no measurements has an unknown count, not none.
+    const bool ran = base::at(run, "/status/intentAt") != nullptr &&
+                     base::at(run, "/spec/load/" + rate) != nullptr;
+    return {.tested = ran || base::at(run, measured) != nullptr,
+            .count = base::intAt(run, measured + "/lost")};
+}
+
+void addLoss(const Loss& loss, Loss& total) {
+    if (!loss.tested) {
+        return;
+    }
+    if (!total.tested) {
+        total = loss;
+    } else if (total.count && loss.count) {
+        *total.count += *loss.count;
+    } else {
+        total.count.reset();
+    }
+}
+
+}  // namespace
+
+const char* nameOf(Outcome outcome) {
+    static constexpr std::array kNames{"Resilient", "Degraded", "Failed", "Inconclusive",
+                                       "Skipped"};
+    return kNames.at(static_cast<size_t>(outcome));
+}
+
+Row skippedRow(const Experiment& experiment, const Skip& skip) {
+    return {.name = experiment.name,
+            .action = experiment.action,
+            .outcome = Outcome::Skipped,
+            .reason = skip.reason,
+            .details = {skip.message}};
+}
+
+Row rowOfRun(const Experiment& experiment, const base::Json& run) {
+    Row row{
+        .name = experiment.name,
+        .action = experiment.action,
+        .outcome = outcomeOf(run),
+        .reason = base::textAt(run, "/status/reason"),
+        .details = {},
+        .run = base::textAt(run, "/metadata/name"),
+        .outageMilliseconds = base::intAt(run, "/status/measurements/errors/lastedMilliseconds"),
+        .writeGapMilliseconds =
+            base::intAt(run, "/status/measurements/writes/longestGapMilliseconds"),
+        .lostWrites = lossOf(run, "writes", "writesPerSecond"),
+        .lostMessages = lossOf(run, "messages", "messagesPerSecond")};
+    for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
+        if (reason.is_string()) {
+            row.details.push_back(reason.get<std::string>());
+        }
+    }
+    for (const auto& target : base::arrayAt(run, "/status/targets")) {
+        row.targets.push_back(base::textAt(target, "/name"));
+    }
+    const auto before = base::intAt(run, "/status/scaling/before");
+    const auto peak = base::intAt(run, "/status/scaling/peak");
+    if (before && peak) {
+        row.details.push_back(*peak > *before
+                                  ? "the autoscaler went from " + std::to_string(*before) + " to " +
+                                        std::to_string(*peak) + " web pods"
+                                  : "the autoscaler added no pods: to exercise it, raise --rate or "
+                                    "choose a --path that takes more CPU");
+    }
+    return row;
+}
+
+Totals totalsOf(const Scorecard& card) {
+    Totals out;
+    for (const auto& row : card.rows) {
+        out.held += row.outcome == Outcome::Resilient ? 1 : 0;
+        out.broken += row.outcome == Outcome::Degraded || row.outcome == Outcome::Failed ? 1 : 0;
+        out.inconclusive += row.outcome == Outcome::Inconclusive ? 1 : 0;
+        out.skipped += row.outcome == Outcome::Skipped ? 1 : 0;
+        if (row.outageMilliseconds) {
+            out.outageMilliseconds = out.outageMilliseconds.value_or(0) + *row.outageMilliseconds;
+        }
+        addLoss(row.lostWrites, out.lostWrites);
+        addLoss(row.lostMessages, out.lostMessages);
+    }
+    return out;
+}
+
+Outcome verdictOf(const Scorecard& card) {
+    const auto has = [&](Outcome outcome) {
+        return std::ranges::find(card.rows, outcome, &Row::outcome) != card.rows.end();
+    };
+    for (const auto outcome : {Outcome::Failed, Outcome::Degraded, Outcome::Inconclusive}) {
+        if (has(outcome)) {
+            return outcome;
+        }
+    }
+    return has(Outcome::Resilient) && card.stopped.empty() ? Outcome::Resilient
+                                                           : Outcome::Inconclusive;
+}
+
+}  // namespace cli::suite

@@ -1,0 +1,71 @@
+// The results of a suite: one row for each experiment, and their totals.
+//
+//   card.rows.push_back(suite::rowOfRun(experiment, run));
+//   return suite::verdictOf(card) == suite::Outcome::Resilient ? kOk : kFailed;
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/json.h"
+#include "cli/chaos/suite/derive.h"
+
+namespace cli::suite {
+
+// The verdicts of a run, and Skipped where none started or the controller refused it.
+enum class Outcome { Resilient, Degraded, Failed, Inconclusive, Skipped };
+const char* nameOf(Outcome outcome);
+
+// Acknowledged records that were missing after the fault.
+struct Loss {
+    bool tested = false;
+    std::optional<int64_t> count = {};  // empty although tested: they could not be read back
+};
+
+struct Row {
+    std::string name;
+    std::string action;
+    Outcome outcome = Outcome::Skipped;
+    std::string reason;  // CamelCase
+    std::vector<std::string> details;
+    std::string run = {};  // the ChaosRun; empty if there is none
+    std::vector<std::string> targets = {};
+    std::optional<int64_t> outageMilliseconds = {};  // from the first failed request to the last
+    std::optional<int64_t> writeGapMilliseconds =
+        {};  // the longest between two acknowledged writes
+    Loss lostWrites = {};
+    Loss lostMessages = {};
+};
+
+struct Scorecard {
+    std::string namespace_;
+    std::string app;
+    std::string startedAt;
+    std::vector<Row> rows = {};
+    std::string stopped = {};  // why the suite ended early; empty if it did not
+};
+
+struct Totals {
+    int64_t held = 0;
+    int64_t broken = 0;  // Degraded or Failed
+    int64_t inconclusive = 0;
+    int64_t skipped = 0;
+    std::optional<int64_t> outageMilliseconds;
+    Loss lostWrites;
+    Loss lostMessages;
+};
+
+Row skippedRow(const Experiment& experiment, const Skip& skip);
+// `run`: the finished ChaosRun.
+Row rowOfRun(const Experiment& experiment, const base::Json& run);
+
+Totals totalsOf(const Scorecard& card);
+
+// The worst verdict of a run. Never Resilient if nothing ran or the suite ended early.
+Outcome verdictOf(const Scorecard& card);
+
+}  // namespace cli::suite

@@ -1,0 +1,241 @@
+#include "cli/check/check_command.h"
+
+#include <iostream>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "base/json.h"
+#include "chaos/kinds.h"
+#include "cli/check/checks.h"
+#include "cli/check/platform_checks.h"
+#include "cli/check/production_checks.h"
+#include "cli/common/lookup.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using Answer = kube::ApiResult<std::optional<base::Json>>;
+
+const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
+const kube::ResourceType kApiServices{"apiregistration.k8s.io", "v1", "apiservices", "APIService",
+                                      false};
+const kube::ResourceType kDefinitions{"apiextensions.k8s.io", "v1", "customresourcedefinitions",
+                                      "CustomResourceDefinition", false};
+const kube::ResourceType kReviews{"authorization.k8s.io", "v1", "selfsubjectaccessreviews",
+                                  "SelfSubjectAccessReview", false};
+constexpr const char* kGroup = "scalableapp.dev";
+
+// Asks and adds up. What nobody may see is said and left out; any other error ends the questions.
+class Questions {
+  public:
+    explicit Questions(kube::Client& client) : client_(client) {}
+
+    std::vector<Check> checks;
+    std::optional<kube::ApiError> error;
+
+    // `check` is made of what was asked for last.
+    void add(Check check) {
+        if (error) {
+            return;
+        }
+        auto hidden = std::exchange(hidden_, "");
+        if (hidden.empty()) {
+            checks.push_back(std::move(check));
+        } else if (told_.insert(hidden).second) {
+            checks.push_back({Verdict::Warning, "you may not read " + hidden,
+                              "a cluster administrator's `check` says more"});
+        }
+    }
+
+    bool hides() const { return !hidden_.empty(); }
+    void forgive() { hidden_.clear(); }
+
+    base::Json raw(const std::string& target) {
+        auto text = error ? kube::ApiResult<std::string>(base::failWith(*error))
+                          : client_.getRaw(target, {});
+        if (!text) {
+            error = text.error();
+            return {};
+        }
+        auto value = base::parseJson(*text);
+        return value ? *value : base::Json();
+    }
+
+    // Nothing: it is not there.
+    std::optional<base::Json> find(const kube::ResourceType& type, const std::string& name) {
+        auto object = error ? kube::ApiResult<kube::ObjectPtr>(base::failWith(*error))
+                            : client_.get(type, {"", name}, {});
+        if (object) {
+            return (*object)->json();
+        }
+        if (!object.error().is(kube::ErrorKind::NotFound)) {
+            fail(object.error(), type.plural);
+        }
+        return std::nullopt;
+    }
+
+    std::vector<base::Json> list(const kube::ResourceType& type, const std::string& selector,
+                                 const std::string& namespace_ = "") {
+        std::vector<base::Json> out;
+        auto found =
+            error ? kube::ApiResult<kube::ObjectList>(base::failWith(*error))
+                  : client_.list(type, {.namespace_ = namespace_, .labelSelector = selector}, {});
+        if (!found) {
+            fail(found.error(), type.plural);
+            return out;
+        }
+        for (const auto& item : found->items) {
+            out.push_back(item->json());
+        }
+        return out;
+    }
+
+    bool allowed(const std::string& group, const std::string& resource) {
+        auto review =
+            error ? kube::ApiResult<kube::ObjectPtr>(base::failWith(*error))
+                  : client_.create(
+                        kReviews,
+                        {{"apiVersion", kReviews.apiVersion()},
+                         {"kind", kReviews.kind},
+                         {"spec",
+                          {{"resourceAttributes",
+                            {{"group", group}, {"resource", resource}, {"verb", "create"}}}}}},
+                        {});
+        if (!review) {
+            error = review.error();
+            return false;
+        }
+        return base::boolAt((*review)->json(), "/status/allowed") == true;
+    }
+
+  private:
+    void fail(const kube::ApiError& what, const std::string& plural) {
+        if (!error && what.is(kube::ErrorKind::Forbidden)) {
+            hidden_ = plural;
+        } else {
+            error = what;
+        }
+    }
+
+    kube::Client& client_;
+    std::string hidden_;
+    std::set<std::string> told_;
+};
+
+const base::Json* orNull(const std::optional<base::Json>& value) {
+    return value ? &*value : nullptr;
+}
+
+void askForInstallation(Questions& ask) {
+    ask.add(rightsCheck(ask.allowed("apiextensions.k8s.io", "customresourcedefinitions") &&
+                        ask.allowed("rbac.authorization.k8s.io", "clusterroles")));
+}
+
+// These only add advice, so a list that is absent or may not be read is left out.
+void askForPlatform(kube::Client& client, Questions& ask) {
+    const auto list = [&](const char* group, const char* plural, const char* kind,
+                          std::vector<base::Json>& out) {
+        const auto found = client.list({group, "v1", plural, kind, false}, {}, {});
+        for (size_t i = 0; found && i < found->items.size(); ++i) {
+            out.push_back(found->items[i]->json());
+        }
+        return found.ok();
+    };
+    if (ask.error) {
+        return;
+    }
+    if (std::vector<base::Json> classes;
+        list("storage.k8s.io", "storageclasses", "StorageClass", classes)) {
+        ask.add(storageCheck(classes));
+    }
+    std::vector<base::Json> classes;
+    list("networking.k8s.io", "ingressclasses", "IngressClass", classes);
+    list("gateway.networking.k8s.io", "gatewayclasses", "GatewayClass", classes);
+    std::vector<base::Json> webhooks;
+    const char* admission = "admissionregistration.k8s.io";
+    list(admission, "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", webhooks);
+    list(admission, "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", webhooks);
+    for (const auto& checks : {controllerChecks(classes), webhookChecks(webhooks)}) {
+        ask.checks.insert(ask.checks.end(), checks.begin(), checks.end());
+    }
+}
+
+void askForCluster(Questions& ask) {
+    ask.add(serverCheck(ask.raw("/version")));
+    ask.add(nodesCheck(ask.list(chaos::kNodes, "")));
+    ask.add(metricsCheck(orNull(ask.find(kApiServices, "v1beta1.metrics.k8s.io"))));
+}
+
+// Of all namespaces, or of one's own.
+std::vector<base::Json> appsSeen(Questions& ask, const std::string& namespace_) {
+    auto apps = ask.list(reconcile::scalableApps(), "");
+    if (ask.hides()) {
+        ask.forgive();
+        apps = ask.list(reconcile::scalableApps(), "", namespace_);
+    }
+    return apps;
+}
+
+void askForInstalled(Questions& ask, const std::string& namespace_) {
+    for (const char* plural : {"scalableapps", "chaosexperiments", "chaosruns", "chaosschedules"}) {
+        std::string name = std::string(plural) + "." + kGroup;
+        ask.add(definitionCheck(name, orNull(ask.find(kDefinitions, name))));
+    }
+    for (const char* component : {"operator", "chaos"}) {
+        ask.add(processCheck(
+            component, ask.list(kDeployments, std::string("app.kubernetes.io/name=scalableapp,"
+                                                          "app.kubernetes.io/component=") +
+                                                  component)));
+    }
+    if (allWell(ask.checks)) {
+        const auto apps = appsSeen(ask, namespace_);
+        ask.add(appsCheck(apps));
+        for (auto& warning : warningChecks(apps)) {
+            ask.add(std::move(warning));
+        }
+    }
+}
+
+void printChecks(const Globals& globals, const std::vector<Check>& checks) {
+    std::cout << (globals.output == "text" ? text(checks) : render(json(checks), globals.output));
+}
+
+int checkApplication(const Globals& globals, const NamedApp& named) {
+    const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
+    if (!app) {
+        return complain(app.error().message, kFailed);
+    }
+    const auto checks = productionChecks(*app);
+    printChecks(globals, checks);
+    return allWell(checks) ? kOk : kFailed;
+}
+
+}  // namespace
+
+int checkCommand(const Globals& globals, const CheckFlags& flags) {
+    if (!flags.name.empty()) {
+        return withApp(globals, flags.name,
+                       [&](const NamedApp& named) { return checkApplication(globals, named); });
+    }
+    auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    Questions ask(*session->client);
+    askForCluster(ask);
+    if (flags.pre) {
+        askForInstallation(ask);
+        askForPlatform(*session->client, ask);
+    } else {
+        askForInstalled(ask, session->namespace_);
+    }
+    printChecks(globals, ask.checks);
+    if (ask.error) {
+        return complain(ask.error->str(), kFailed);
+    }
+    return allWell(ask.checks) ? kOk : kFailed;
+}
+
+}  // namespace cli

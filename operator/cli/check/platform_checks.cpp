@@ -1,0 +1,105 @@
+#include "cli/check/platform_checks.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "base/json.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+struct KnownAddOn {
+    std::string_view kind;  // of the object that gives it away; empty: any
+    std::string_view part;  // of its controller's or webhook's name
+    const char* what;
+    const char* remedy;
+};
+
+constexpr const char* kHealthAndDrain =
+    "set `loadBalancer.healthPath` and `loadBalancer.drainSeconds`, and the annotations in "
+    "docs/platforms.md";
+
+constexpr std::array<KnownAddOn, 5> kKnownControllers{
+    {{"IngressClass", "/alb", "an AWS Application Load Balancer handles Ingresses",
+      kHealthAndDrain},
+     {"", "gke.io/", "Google Cloud Load Balancing handles requests from outside", kHealthAndDrain},
+     {"", "azure/application-gateway", "Azure Application Gateway handles Ingresses",
+      kHealthAndDrain},
+     {"IngressClass", "traefik.io/", "Traefik handles Ingresses",
+      "on k3s it holds port 80 of the nodes: use `loadBalancer.exposure: Ingress`, not "
+      "LoadBalancer"},
+     {"GatewayClass", "traefik.io/", "Traefik handles Gateways",
+      "listeners must use its own ports: --set "
+      "exposure.gatewayPorts.http=8000,exposure.gatewayPorts.https=8443"}}};
+
+constexpr const char* kAllowPods =
+    "its policies must allow the images and the pods that `kubectl scalableapp plan -f FILE` "
+    "prints";
+
+constexpr std::array<KnownAddOn, 4> kKnownWebhooks{
+    {{"", "sidecar-injector.istio.io", "Istio injects sidecars",
+      "give the database, cache and queue the label sidecar.istio.io/inject: \"false\" in "
+      "`overrides.labels` (docs/platforms.md)"},
+     {"", "linkerd-proxy-injector", "Linkerd injects sidecars",
+      "give the database, cache and queue the annotation linkerd.io/inject: disabled in "
+      "`overrides.annotations` (docs/platforms.md)"},
+     {"", "kyverno.svc", "Kyverno checks pods", kAllowPods},
+     {"", "gatekeeper.sh", "Gatekeeper checks pods", kAllowPods}}};
+
+template <size_t N, class Matches>
+std::vector<Check> checksOfKnown(const std::array<KnownAddOn, N>& known,
+                                 const std::vector<Json>& objects, const Matches& matches) {
+    std::vector<Check> out;
+    for (const auto& addOn : known) {
+        if (std::ranges::any_of(objects, [&](const Json& one) { return matches(one, addOn); })) {
+            out.push_back({Verdict::Warning, addOn.what, addOn.remedy});
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Check storageCheck(const std::vector<Json>& storageClasses) {
+    const auto found = std::ranges::find_if(storageClasses, [](const Json& one) {
+        return base::viewAt(one,
+                            "/metadata/annotations/storageclass.kubernetes.io~1is-default-class") ==
+               "true";
+    });
+    if (found == storageClasses.end()) {
+        return {Verdict::Warning, "no default StorageClass",
+                "databases and queues would stay Pending: set `storage.storageClassName` in each, "
+                "or: kubectl annotate storageclass NAME "
+                "storageclass.kubernetes.io/is-default-class=true"};
+    }
+    const bool grows = base::boolAt(*found, "/allowVolumeExpansion").value_or(false);
+    return {Verdict::Good,
+            "default StorageClass " + base::textAt(*found, "/metadata/name") +
+                (grows ? "" : ", whose volumes cannot grow"),
+            ""};
+}
+
+std::vector<Check> controllerChecks(const std::vector<Json>& classes) {
+    return checksOfKnown(kKnownControllers, classes, [](const Json& one, const KnownAddOn& addOn) {
+        const bool isOfIngress = base::at(one, "/spec/controller") != nullptr;
+        const auto name =
+            base::viewAt(one, isOfIngress ? "/spec/controller" : "/spec/controllerName");
+        return name.find(addOn.part) != std::string_view::npos &&
+               (addOn.kind.empty() || (addOn.kind == "IngressClass") == isOfIngress);
+    });
+}
+
+std::vector<Check> webhookChecks(const std::vector<Json>& configurations) {
+    return checksOfKnown(
+        kKnownWebhooks, configurations, [](const Json& one, const KnownAddOn& addOn) {
+            const auto& webhooks = base::arrayAt(one, "/webhooks");
+            return std::any_of(webhooks.begin(), webhooks.end(), [&](const Json& webhook) {
+                return base::viewAt(webhook, "/name").find(addOn.part) != std::string_view::npos;
+            });
+        });
+}
+
+}  // namespace cli

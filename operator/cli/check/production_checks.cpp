@@ -1,0 +1,111 @@
+#include "cli/check/production_checks.h"
+
+#include <string>
+#include <utility>
+
+namespace cli {
+namespace {
+
+using base::textAt;
+
+class Checklist {
+  public:
+    explicit Checklist(const api::ScalableApp& app) : app_(app) {}
+
+    std::vector<Check> all() && {
+        checkStatus();
+        checkWeb();
+        if (app_.database) {
+            checkDatabase(*app_.database);
+        }
+        if (app_.database || app_.cache || app_.queue) {
+            item(app_.deletionPolicy == api::DeletionPolicy::Retain,
+                 "data outlives the application", "deleting the application deletes its data",
+                 "remove `deletionPolicy: Delete`");
+        }
+        return std::move(checks_);
+    }
+
+  private:
+    void item(bool holds, const char* good, const std::string& bad, const std::string& remedy,
+              Verdict otherwise = Verdict::Warning) {
+        checks_.push_back(holds ? Check{Verdict::Good, good, ""} : Check{otherwise, bad, remedy});
+    }
+
+    bool isTrue(const char* type) const {
+        const auto* condition = api::findCondition(app_.conditions, type);
+        return condition != nullptr && condition->status == api::kTrue;
+    }
+
+    std::string command(const char* verb) const {
+        return std::string("kubectl scalableapp ") + verb + " " + app_.name + " -n " +
+               app_.namespace_;
+    }
+
+    void checkStatus() {
+        item(isTrue("Ready"), "Ready", "not Ready", command("status"), Verdict::Bad);
+        item(!isTrue("RestartPending"), "no restart is pending",
+             "servers run an earlier operator's pod template", command("status"));
+        const auto& points = base::arrayAt(app_.lastStatus, "/singlePointsOfFailure");
+        if (points.empty() && isTrue("Ready")) {
+            checks_.push_back({Verdict::Good, "no single point of failure", ""});
+        }
+        for (const auto& point : points) {
+            checks_.push_back({Verdict::Warning,
+                               textAt(point, "/tier") + ": " + textAt(point, "/what"),
+                               textAt(point, "/why")});
+        }
+        for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
+            checks_.push_back(
+                {Verdict::Warning, textAt(warning, "/reason"), textAt(warning, "/message")});
+        }
+    }
+
+    void checkWeb() {
+        const auto name = app_.web.image.substr(app_.web.image.rfind('/') + 1);
+        item(name.find(':') != std::string::npos && !name.ends_with(":latest"),
+             "the image has a version", "the image has no version",
+             "give `web.image` a tag for each release, or a digest: migrations and rollbacks go "
+             "by it");
+        item(app_.web.resources.limits.contains("memory"), "web pods have a memory limit",
+             "web pods have no memory limit", "set `web.resources.limits.memory`");
+        const auto exposure = app_.loadBalancer.exposure;
+        if (exposure != api::Exposure::ClusterIP) {
+            item(!app_.loadBalancer.tlsSecretName.empty(), "visitors get HTTPS",
+                 "no certificate is set",
+                 "unless the platform provides one, set `loadBalancer.tlsSecretName` with "
+                 "`exposure` Ingress or Gateway");
+        }
+    }
+
+    void checkDatabase(const api::Database& database) {
+        item(database.maxSizeGiB.has_value(), "the database's volumes may grow",
+             "the database's volumes have a fixed size", "set `database.storage.maxSizeGiB`");
+        item(database.tls && database.tls->required, "the database requires TLS",
+             "the database accepts clients without TLS", "set `database.tls.required`");
+        if (!database.backup) {
+            return;  // the status has it as a single point of failure
+        }
+        item(database.backup->bucket.has_value(), "backups are outside the cluster",
+             "backups are lost with the cluster",
+             "set `s3`, `gcs` or `azure` in `database.backup`");
+        item(isTrue("BackupReady") && isTrue("ArchiveHealthy"),
+             "backups and WAL archive are current", "backups or WAL archive are not current",
+             command("status"), Verdict::Bad);
+        item(isTrue("RehearsalPassed"), "the last restore rehearsal passed",
+             "no restore rehearsal has passed",
+             "kubectl -n " + app_.namespace_ + " create job rehearsal --from=cronjob/" + app_.name +
+                 "-rehearsal");
+    }
+
+    const api::ScalableApp& app_;
+    std::vector<Check> checks_;
+};
+
+}  // namespace
+
+std::vector<Check> productionChecks(const api::ScalableApp& app) {
+    return Checklist(app).all();
+}
+
+}  // namespace cli

@@ -1,0 +1,10 @@
+// Declares `check`.
+#pragma once
+
+#include "cli/common/command_line.h"
+
+namespace cli {
+
+void declareCheck(CLI::App& app, CommandLine& line);
+
+}  // namespace cli

@@ -1,0 +1,183 @@
+#include "cli/common/manifest.h"
+
+#include <algorithm>
+#include <climits>
+#include <cmath>
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+#include <iterator>
+#include <sstream>
+
+#include "cli/common/yaml.h"
+#include "kube/encoding.h"
+
+namespace cli {
+namespace {
+
+struct Text {
+    std::string name;
+    std::string content;
+};
+
+// As kubectl takes them from a folder: those of this folder, in the order of their names.
+std::vector<std::string> filesOf(const std::string& file) {
+    std::error_code ignored;
+    if (file == "-" || !std::filesystem::is_directory(file, ignored)) {
+        return {file};
+    }
+    std::vector<std::string> out;
+    for (std::filesystem::directory_iterator at(file, ignored), end; !ignored && at != end;
+         at.increment(ignored)) {
+        auto ending = at->path().extension();
+        if (ending == ".yaml" || ending == ".yml" || ending == ".json") {
+            out.push_back(at->path().string());
+        }
+    }
+    std::sort(out.begin(), out.end());
+    return out;
+}
+
+base::Result<Text> read(const std::string& file) {
+    if (file == "-") {
+        return Text{"standard input", std::string(std::istreambuf_iterator<char>(std::cin), {})};
+    }
+    auto content = kube::readFile(file);
+    if (!content) {
+        return base::fail("cannot read " + file + ": " + content.error().message);
+    }
+    return Text{file, std::move(*content)};
+}
+
+std::string kindOf(const base::Json& object) {
+    return base::stringAt(object, "/kind").value_or("");
+}
+
+bool isApp(const base::Json& object) {
+    return kindOf(object) == api::kKind &&
+           base::stringAt(object, "/apiVersion").value_or("").starts_with("scalableapp.dev/");
+}
+
+// The field that an error of the API layer names: in front, or in quotes where it is not known.
+std::string pathOf(const std::string& message) {
+    static const std::string kUnknown = "unknown field \"";
+    if (message.starts_with(kUnknown)) {
+        return message.substr(kUnknown.size(),
+                              message.find('"', kUnknown.size()) - kUnknown.size());
+    }
+    return message.substr(0, message.find(": "));
+}
+
+// `kubectl get -o yaml` gives a List: its items, each with the lines that it has.
+std::vector<YamlDocument> itemsOf(const YamlDocument& list) {
+    std::vector<YamlDocument> out;
+    const auto& items = base::arrayAt(list.value, "/items");
+    for (size_t i = 0; i < items.size(); ++i) {
+        std::string path = "items[" + std::to_string(i) + "]";
+        YamlDocument item{.value = items[i], .line = list.lineOf(path), .lines = {}};
+        for (auto at = list.lines.lower_bound(path + ".");
+             at != list.lines.end() && at->first.starts_with(path + "."); ++at) {
+            item.lines[at->first.substr(path.size() + 1)] = at->second;
+        }
+        int end =
+            i + 1 == items.size() ? INT_MAX : list.lineOf("items[" + std::to_string(i + 1) + "]");
+        item.doubts.insert(list.doubts.lower_bound(item.line), list.doubts.lower_bound(end));
+        out.push_back(std::move(item));
+    }
+    return out;
+}
+
+// What the API layer cannot know: how the value was written.
+std::string explained(const std::string& problem) {
+    static const std::string kQuantity = "must be a quantity";
+    size_t at = problem.find(": Invalid value: ");
+    size_t end = problem.find(": " + kQuantity);
+    if (at == std::string::npos || end == std::string::npos || problem[at + 17] == '"') {
+        return problem;
+    }
+    std::string number = problem.substr(at + 17, end - at - 17);
+    auto thousandths = std::llround(std::strtod(number.c_str(), nullptr) * 1000);
+    return problem.substr(0, end) + ": write " + std::to_string(thousandths) +
+           "m, or put it in quotes";
+}
+
+void addOne(Manifests& manifests, const std::string& name, const YamlDocument& document,
+            const std::string& namespace_) {
+    auto origin = [&](int line) { return name + ":" + std::to_string(line); };
+    if (!document.value.is_object()) {
+        manifests.errors.push_back(origin(document.line) +
+                                   ": not a Kubernetes object: it has to be a map with apiVersion "
+                                   "and kind");
+        return;
+    }
+    if (kindOf(document.value).ends_with("List") && document.value.contains("items")) {
+        for (const auto& item : itemsOf(document)) {
+            addOne(manifests, name, item, namespace_);
+        }
+        return;
+    }
+    if (!isApp(document.value)) {
+        manifests.skipped.push_back(
+            origin(document.line) + ": " +
+            (kindOf(document.value).empty() ? "no kind" : kindOf(document.value)));
+        return;
+    }
+    for (const auto& [line, what] : document.doubts) {
+        manifests.errors.push_back(origin(line) + ": " + what);
+    }
+    if (!document.doubts.empty()) {
+        return;
+    }
+    Manifest manifest{.origin = origin(document.line), .object = document.value, .app = {}};
+    auto& metadata = manifest.object["metadata"];
+    if (!namespace_.empty() && metadata.is_object() && !metadata.contains("namespace")) {
+        metadata["namespace"] = namespace_;
+    }
+    auto app = api::parseScalableApp(manifest.object);
+    if (!app) {
+        std::istringstream lines(app.error().message);
+        for (std::string line; std::getline(lines, line);) {
+            manifests.errors.push_back(origin(document.lineOf(pathOf(line))) + ": " +
+                                       explained(line));
+        }
+        return;
+    }
+    manifest.app = *app;
+    manifests.apps.push_back(std::move(manifest));
+}
+
+}  // namespace
+
+void addManifests(Manifests& manifests, const std::string& name, const std::string& text,
+                  const std::string& namespace_) {
+    auto documents = parseYaml(text);
+    if (!documents) {
+        manifests.errors.push_back(name + ": " + documents.error().message);
+        return;
+    }
+    for (const auto& document : *documents) {
+        addOne(manifests, name, document, namespace_);
+    }
+}
+
+Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_) {
+    Manifests manifests;
+    for (const auto& given : files) {
+        auto all = filesOf(given);
+        if (all.empty()) {
+            manifests.unreadable = "the folder " + given + " has no .yaml, .yml or .json file";
+            return manifests;
+        }
+        for (const auto& file : all) {
+            auto text = read(file);
+            if (!text) {
+                manifests.unreadable = text.error().message;
+                return manifests;
+            }
+            addManifests(manifests, text->name, text->content, namespace_);
+        }
+    }
+    return manifests;
+}
+
+}  // namespace cli

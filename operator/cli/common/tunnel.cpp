@@ -1,0 +1,56 @@
+#include "cli/common/tunnel.h"
+
+#include <charconv>
+#include <string_view>
+
+#include "base/text.h"
+#include "cli/common/interrupt.h"
+#include "kube/encoding.h"
+
+namespace cli {
+namespace {
+
+// The port in "Forwarding from 127.0.0.1:41234 -> 5432"; 0 until that line is complete.
+int listeningPort(std::string_view output) {
+    constexpr std::string_view kBefore = "Forwarding from 127.0.0.1:";
+    const size_t at = output.find(kBefore);
+    int port = 0;
+    if (at != std::string_view::npos && output.find('\n', at) != std::string_view::npos) {
+        std::from_chars(output.data() + at + kBefore.size(), output.data() + output.size(), port);
+    }
+    return port;
+}
+
+}  // namespace
+
+base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, int localPort,
+                                  const std::stop_token& stop) {
+    const std::string ports =
+        (localPort == 0 ? "" : std::to_string(localPort)) + ":" + std::to_string(to.port);
+    Tunnel out;
+    // With kubectl's default, a port that is taken on 127.0.0.1 but free on ::1 counts as success,
+    // and clients would reach whatever else listens there.
+    out.child_ = kubectl.start({"port-forward", "--address=127.0.0.1", "pod/" + to.pod, ports},
+                               Streams::Captured);
+    const auto until = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+    std::string said;
+    bool ended = false;
+    while (!ended && !stop.stop_requested() && std::chrono::steady_clock::now() < until &&
+           sleepUnlessInterrupted(std::chrono::milliseconds(20))) {
+        ended = out.child_->exitCode().has_value();
+        said += out.child_->output();
+        out.port_ = listeningPort(said);
+        if (out.port_ != 0) {
+            return out;
+        }
+    }
+    return base::fail("kubectl port-forward to " + to.pod +
+                      " failed: " + (said.empty() ? "no answer" : base::oneLine(kube::trim(said))));
+}
+
+bool Tunnel::isOpen() {
+    static_cast<void>(child_->output());
+    return !child_->exitCode();
+}
+
+}  // namespace cli

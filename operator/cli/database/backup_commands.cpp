@@ -1,0 +1,157 @@
+#include "cli/database/backup_commands.h"
+
+#include <array>
+#include <cstdio>
+#include <iostream>
+#include <set>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "cli/common/table.h"
+#include "cli/common/target.h"
+#include "plan/backup/repository.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+std::string textAt(const Json& object, const char* pointer) {
+    return base::oneLine(base::textAt(object, pointer));
+}
+
+std::string sizeAt(const Json& object, const char* pointer) {
+    constexpr std::array kUnits{"KiB", "MiB", "GiB", "TiB"};
+    double size = static_cast<double>(base::intAt(object, pointer).value_or(0)) / 1024;
+    size_t unit = 0;
+    for (; size >= 1024 && unit + 1 < kUnits.size(); ++unit) {
+        size /= 1024;
+    }
+    std::array<char, 32> text{};
+    std::snprintf(text.data(), text.size(), "%.1f %s", size, kUnits.at(unit));
+    return text.data();
+}
+
+base::Result<Json> askBackupPod(const Target& target, const char* verb) {
+    const auto& app = target.app;
+    if (!app.database || !app.database->backup) {
+        return base::fail(app.name + " has no backups: add `backup: {}` to `spec.database`");
+    }
+    const auto pod = base::textAt(app.lastStatus, "/backup/pod");
+    if (pod.empty()) {
+        return base::fail(app.name + " has no backup pod yet: see `kubectl scalableapp status " +
+                          app.name + "`");
+    }
+    return askBundle(target, pod, plan::kBackupContainer, "backup.request", {"127.0.0.1", verb});
+}
+
+// Cluster 0 gives the answer, and those of the further clusters are in its `clusters`.
+int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
+                   std::string (*text)(const Json&)) {
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        std::set<int64_t> numbers{0};
+        for (const auto& cluster : base::arrayAt(target.app.lastStatus, "/sharding/clusters")) {
+            numbers.insert(base::intAt(cluster, "/number").value_or(0));
+        }
+        Json all;
+        for (const int64_t number : numbers) {
+            const auto cluster = atCluster(target, number);
+            auto answer =
+                cluster ? askBackupPod(*cluster, verb) : base::fail(cluster.error().message);
+            if (!answer) {
+                return failWith(answer.error());
+            }
+            if (std::string_view(verb) == "list") {
+                (*answer)["location"] = base::textAt(cluster->app.lastStatus, "/backup/location");
+            }
+            if (globals.output == "text") {
+                std::cout << (numbers.size() > 1 ? "Cluster " + std::to_string(number) + ": " : "")
+                          << text(*answer) << std::flush;
+            } else if (number == 0) {
+                all = std::move(*answer);
+            } else {
+                (*answer)["cluster"] = number;
+                all["clusters"].push_back(std::move(*answer));
+            }
+        }
+        std::cout << (globals.output == "text" ? "" : render(all, globals.output));
+        return kOk;
+    });
+}
+
+std::string finishedText(const Json& backup) {
+    return textAt(backup, "/type") + " backup " + textAt(backup, "/name") +
+           " finished: " + sizeAt(backup, "/storedBytes") + " stored for a database of " +
+           sizeAt(backup, "/databaseBytes") + "\n";
+}
+
+std::string discardedText(const Json& answer) {
+    return "deleted the backups of earlier databases: " +
+           std::to_string(base::intAt(answer, "/discarded").value_or(0)) + "\n";
+}
+
+std::string numberAt(const Json& object, const char* pointer) {
+    const auto number = base::intAt(object, pointer);
+    return number ? std::to_string(*number) : "-";
+}
+
+std::string rangeOf(const Json& range) {
+    return "any moment from " + textAt(range, "/earliest") + " to " + textAt(range, "/latest");
+}
+
+// No moment between two databases can be restored.
+std::string rangesText(const Json& list) {
+    const auto& databases = base::arrayAt(list, "/databases");
+    if (databases.empty()) {
+        return list.contains("earliest") ? "Restores " + rangeOf(list) + "\n"
+                                         : "No backup can be restored yet\n";
+    }
+    std::string out;
+    for (const auto& database : databases) {
+        out += "Restores " + rangeOf(database) + " of database " + numberAt(database, "/number") +
+               ", PostgreSQL " + numberAt(database, "/majorVersion") +
+               (database.contains("replaced") ? ", which was replaced by another one\n" : "\n");
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string backupListText(const Json& list) {
+    std::vector<std::vector<std::string>> rows{
+        {"BACKUP", "TYPE", "FINISHED", "DATABASE", "STORED", "OF-DATABASE", "POSTGRESQL"}};
+    for (const auto& backup : base::arrayAt(list, "/backups")) {
+        rows.push_back(
+            {textAt(backup, "/name"),
+             textAt(backup, "/type") + (backup.contains("restoresUntil") ? "" : " (lacks WAL)"),
+             textAt(backup, "/finishedAt"), sizeAt(backup, "/databaseBytes"),
+             sizeAt(backup, "/storedBytes"), numberAt(backup, "/database"),
+             numberAt(backup, "/majorVersion")});
+    }
+    std::string out = "Location: " + textAt(list, "/location") + "\n" + rangesText(list);
+    for (const auto& gap : base::arrayAt(list, "/gaps")) {
+        out += "  except after " + textAt(gap, "/from") +
+               (gap.contains("to") ? " and before " + textAt(gap, "/to") : "") +
+               ": the archive lacks " + textAt(gap, "/missing") + "\n";
+    }
+    return rows.size() > 1 ? out + "\n" + alignedTable(rows) : out;
+}
+
+int backupNowCommand(const Globals& globals, const BackupFlags& flags) {
+    return forEachCluster(globals, flags, flags.full ? "full" : "now", finishedText);
+}
+
+int backupListCommand(const Globals& globals, const BackupFlags& flags) {
+    return forEachCluster(globals, flags, "list", backupListText);
+}
+
+int backupDiscardCommand(const Globals& globals, const BackupFlags& flags) {
+    if (!flags.yes) {
+        return complain("this deletes the backups of earlier databases named " + flags.name +
+                        " for good: see `kubectl scalableapp backup list " + flags.name +
+                        "`, and confirm with --yes");
+    }
+    return forEachCluster(globals, flags, "discard", discardedText);
+}
+
+}  // namespace cli

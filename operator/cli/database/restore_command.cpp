@@ -1,0 +1,247 @@
+#include "cli/database/restore_command.h"
+
+#include <iostream>
+#include <regex>
+
+#include "base/clock.h"
+#include "cli/common/lookup.h"
+#include "cli/common/manifest.h"
+#include "plan/backup/repository.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+// psql prints a time as 2027-01-31 09:30:00.25+01.
+std::string asRfc3339(const std::string& time) {
+    static const std::regex kOfPsql(R"((\d{4}-\d\d-\d\d)[ T]([:.\d]{8,18})([-+]\d\d)(:\d\d)?)");
+    std::smatch parts;
+    if (!std::regex_match(time, parts, kOfPsql)) {
+        return time;
+    }
+    return parts.str(1) + "T" + parts.str(2) + parts.str(3) +
+           (parts[4].matched ? parts.str(4) : ":00");
+}
+
+// Of `status.backup.databases`, which lists them if there are several. Null: the newest.
+const Json* earlierDatabaseAt(const api::ScalableApp& app, const std::string& time) {
+    const auto& databases = base::arrayAt(app.lastStatus, "/backup/databases");
+    base::WallTime target;
+    base::WallTime next;
+    for (size_t i = 0; i + 1 < databases.size() && base::parseTime(time, target); ++i) {
+        if (base::parseTime(textAt(databases[i + 1], "/earliest"), next) && target < next) {
+            return &databases[i];
+        }
+    }
+    return nullptr;
+}
+
+// The major version that a backup needs, if it is not the one that runs now.
+std::optional<int64_t> earlierMajorAt(const api::ScalableApp& app, const std::string& time) {
+    const auto* database = earlierDatabaseAt(app, time);
+    if (database == nullptr) {
+        return std::nullopt;
+    }
+    const auto& newest = base::arrayAt(app.lastStatus, "/backup/databases").back();
+    const auto major = base::intAt(*database, "/majorVersion");
+    return major == base::intAt(newest, "/majorVersion") ? std::nullopt : major;
+}
+
+// Keeps the variant, as in postgres:17.2-alpine. Empty: the tag does not begin with a version.
+std::string imageOfMajor(const std::string& image, int64_t major) {
+    static const std::regex kTagged(R"((.*:(pg)?)\d\d(\.\d+)?(-[-.\w]*)?)");
+    std::smatch parts;
+    return std::regex_match(image, parts, kTagged)
+               ? parts.str(1) + std::to_string(major) + parts.str(4)
+               : "";
+}
+
+// People know when they deleted a database, which is after the last moment in its archive.
+std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
+    const auto* database = earlierDatabaseAt(app, time);
+    base::WallTime target;
+    base::WallTime latest;
+    return database != nullptr && database->contains("replaced") && base::parseTime(time, target) &&
+                   base::parseTime(textAt(*database, "/latest"), latest) && target > latest
+               ? textAt(*database, "/latest")
+               : time;
+}
+
+std::string notesFor(const api::ScalableApp& app, const std::string& time) {
+    std::string out;
+    if (const auto target = targetTimeFor(app, time); target != time) {
+        out += "# The backups of the earlier database end at " + target +
+               ", so this restores that moment.\n";
+    }
+    if (const auto major = earlierMajorAt(app, time)) {
+        out += "# That moment is of PostgreSQL " + std::to_string(*major) +
+               ": check that `database.image` has this version.\n";
+    }
+    for (const auto& database : base::arrayAt(app.lastStatus, "/backup/databases")) {
+        if (time.empty() && database.contains("replaced")) {
+            out +=
+                "# This restores the present database. For the earlier one of this name, use "
+                "--time " +
+                textAt(database, "/latest") + "\n";
+        }
+    }
+    return out;
+}
+
+// The status's `latest` may be five minutes old, so only the members check the upper end.
+std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
+    base::WallTime target;
+    if (time.empty()) {
+        return "";
+    }
+    if (!base::parseTime(time, target)) {
+        return "--time " + time + " is not a time with a zone: write it as 2027-01-31T09:30:00Z";
+    }
+    base::WallTime bound;
+    const auto earliest = textAt(app.lastStatus, "/backup/earliest");
+    if (base::parseTime(earliest, bound) && target < bound) {
+        return "--time " + time + " is before the first backup: use " + earliest + " or later";
+    }
+    if (const auto* database = earlierDatabaseAt(app, time);
+        database != nullptr && base::parseTime(textAt(*database, "/latest"), bound) &&
+        target > bound) {
+        return "--time " + time + " is between the backups of two databases: use " +
+               textAt(*database, "/latest") + " or earlier for the first";
+    }
+    for (const auto& gap : base::arrayAt(app.lastStatus, "/backup/gaps")) {
+        if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
+            (!base::parseTime(textAt(gap, "/to"), bound) || target < bound)) {
+            return "--time " + time + " is in a gap of the WAL archive: use " +
+                   textAt(gap, "/from") + " or earlier";
+        }
+    }
+    return "";
+}
+
+Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup& backup) {
+    if (!backup.bucket) {
+        return {{"application", app.name}};
+    }
+    const char* store = api::fieldOf(backup.bucket->store);
+    Json bucket = object.at("spec").at("database").at("backup").at(store);
+    bucket["path"] = plan::bucketPath(app, *backup.bucket);
+    return {{store, std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
+}
+
+std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
+    const auto name = textAt(manifest, "/metadata/name");
+    const auto in = " -n " + app.namespace_;
+    const auto first = "# Restores the database of " + app.name +
+                       " into a new application, which has no web pods, workers or jobs yet.\n"
+                       "# 1. Apply this manifest, and wait:\n"
+                       "#      kubectl wait --for=condition=DatabaseReady scalableapp/" +
+                       name + in +
+                       " --timeout=2h\n"
+                       "# 2. Check the data:\n"
+                       "#      kubectl scalableapp psql " +
+                       name + in + "\n";
+    if (name == app.name) {
+        return first + "# 3. Apply the original manifest, which starts the rest.\n";
+    }
+    return first + "# To copy back only some tables, use pg_dump, and then delete " + name +
+           " and its PVCs. To swap:\n"
+           "# 3. In the manifest of " +
+           app.name +
+           ", set web.replicas to 0 and remove web.autoscaling, workers, jobs and\n"
+           "#    loadBalancer. Writes to " +
+           app.name + " after the restored moment are not in " + name +
+           ".\n"
+           "# 4. Apply the original manifest under the name " +
+           name +
+           ", with the `database` below.\n"
+           "# 5. Delete " +
+           app.name + " when you no longer need its data. Its backups are not deleted.\n";
+}
+
+int print(const Globals& globals, const Json& object, const api::ScalableApp& app,
+          const RestoreFlags& flags) {
+    auto manifest = restoreManifest(object, app, flags);
+    if (!manifest) {
+        return complain(manifest.error().message, kFailed);
+    }
+    std::cout << (globals.output == "text"
+                      ? notesFor(app, asRfc3339(flags.time)) + stepsFor(app, *manifest) +
+                            render(*manifest, "yaml")
+                      : render(*manifest, globals.output));
+    return kOk;
+}
+
+int printFromFile(const Globals& globals, const RestoreFlags& flags) {
+    const auto found = readManifests({flags.file}, globals.namespace_);
+    if (found.unreadable) {
+        return complain(*found.unreadable);
+    }
+    if (!found.errors.empty()) {
+        return complain(found.errors.front(), kFailed);
+    }
+    for (const auto& manifest : found.apps) {
+        if (manifest.app.name == flags.name) {
+            return print(globals, manifest.object, manifest.app, flags);
+        }
+    }
+    return complain(
+        flags.file + " has no ScalableApp \"" + flags.name + "\": name one of those in it",
+        kFailed);
+}
+
+}  // namespace
+
+base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& app,
+                                   const RestoreFlags& flags) {
+    if (!app.database || !app.database->backup) {
+        return base::fail(app.name + " has no `database.backup`, so there is nothing to restore");
+    }
+    const auto time = targetTimeFor(app, asRfc3339(flags.time));
+    if (auto problem = timeProblem(app, time); !problem.empty()) {
+        return base::fail(problem);
+    }
+    const auto& given = object.at("spec");
+    Json spec{{"web", {{"image", app.web.image}, {"replicas", 0}}},
+              {"database", given.at("database")}};
+    for (const char* field : {"zones", "imagePullSecrets"}) {
+        if (given.contains(field)) {
+            spec[field] = given.at(field);
+        }
+    }
+    spec["database"].erase("import");
+    spec["database"].erase("upgradeTo");
+    spec["database"]["restore"] = {{"from", sourceOf(object, app, *app.database->backup)}};
+    if (!time.empty()) {
+        spec["database"]["restore"]["targetTime"] = time;
+    }
+    if (const auto major = earlierMajorAt(app, time)) {
+        if (auto image = imageOfMajor(app.database->image, *major); !image.empty()) {
+            spec["database"]["image"] = image;
+        }
+    }
+    Json out{{"apiVersion", api::kApiVersion},
+             {"kind", api::kKind},
+             {"metadata",
+              {{"name", flags.newName.empty() ? app.name + "-restored" : flags.newName},
+               {"namespace", app.namespace_}}},
+             {"spec", std::move(spec)}};
+    if (auto checked = api::parseScalableApp(out); !checked) {
+        return base::fail(checked.error().message + "; check --name and --time");
+    }
+    return out;
+}
+
+int restoreCommand(const Globals& globals, const RestoreFlags& flags) {
+    if (!flags.file.empty()) {
+        return printFromFile(globals, flags);
+    }
+    return withApp(globals, flags.name, [&](const NamedApp& named) {
+        auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
+        return app ? print(globals, named.json, *app, flags)
+                   : complain(app.error().message, kFailed);
+    });
+}
+
+}  // namespace cli

@@ -1,0 +1,30 @@
+// `kubectl scalableapp restore NAME [--time T] [--name NEW]`: prints the manifest of a new application
+// with the data of a backup, and the steps to swap. It changes nothing.
+//
+//   auto manifest = cli::restoreManifest(object, app, flags);
+//
+// Thread safety: pure functions, but for the command.
+#pragma once
+
+#include <string>
+
+#include "api/scalable_app.h"
+#include "base/result.h"
+#include "cli/common/command.h"
+
+namespace cli {
+
+struct RestoreFlags {
+    std::string name;
+    std::string file;  // a manifest, for an application that no longer exists
+    std::string time;
+    std::string newName;
+};
+
+// Error: the application has no backups, or by its status none for that time.
+base::Result<base::Json> restoreManifest(const base::Json& object, const api::ScalableApp& app,
+                                         const RestoreFlags& flags);
+
+int restoreCommand(const Globals& globals, const RestoreFlags& flags);
+
+}  // namespace cli

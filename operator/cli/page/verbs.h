@@ -1,0 +1,10 @@
+// Declares `open`.
+#pragma once
+
+#include "cli/common/command_line.h"
+
+namespace cli {
+
+void declareOpen(CLI::App& app, CommandLine& line);
+
+}  // namespace cli

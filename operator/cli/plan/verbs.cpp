@@ -1,0 +1,21 @@
+#include "cli/plan/verbs.h"
+
+#include "cli/common/declare.h"
+#include "cli/common/options.h"
+#include "cli/plan/plan_command.h"
+
+namespace cli {
+
+void declarePlan(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<PlanFlags>(
+        app, line, "plan", "the objects that a ScalableApp becomes", planCommand);
+    command->add_option("-f,--filename", flags->files, "YAML or JSON file; - reads standard input")
+        ->required()
+        ->type_name("FILE")
+        ->take_all();
+    command->add_flag("--diff", flags->diff,
+                      "compare with the cluster: what changes, what restarts");
+    addOutput(*command, line.globals);
+}
+
+}  // namespace cli

@@ -1,0 +1,328 @@
+#include "cli/pods/logs_command.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cctype>
+#include <iostream>
+#include <map>
+#include <mutex>
+#include <sstream>
+#include <thread>
+
+#include "api/labels.h"
+#include "base/clock.h"
+#include "cli/common/lookup.h"
+#include "cli/common/pod_state.h"
+#include "cli/common/target.h"
+#include "kube/encoding.h"
+#include "plan/backup/repository.h"
+#include "plan/cache/sets.h"
+#include "plan/cdn/groups.h"
+#include "plan/common/release.h"
+#include "plan/database/names.h"
+#include "plan/jobs/jobs.h"
+#include "plan/loadbalancer/load_balancer.h"
+#include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
+#include "plan/queue/backlog.h"
+#include "plan/workers/workers.h"
+
+namespace cli {
+namespace {
+
+// A container that has a log.
+struct LogSource {
+    std::string key;  // differs between pods of the same name
+    std::string pod;
+    std::string tier;
+    std::string container;
+    std::string label;  // printed before its lines
+    std::string url;    // ends inside the query
+    bool running = false;
+    int64_t restarts = 0;
+};
+
+struct LogLine {
+    const LogSource* source = nullptr;
+    base::WallTime time;
+    std::string stamp;
+    std::string text;
+};
+
+std::string selectorOfLogs(const LogsFlags& flags) {
+    Words programs{plan::kWebTier, plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier};
+    if (!flags.request.empty()) {
+        programs.insert(programs.end(), {plan::kEdgeTier, plan::kBalancerTier});
+    }
+    std::string list;
+    for (const auto& tier : flags.tiers.empty() ? programs : flags.tiers) {
+        list += (list.empty() ? "" : ",") + tier;
+    }
+    return std::string(api::kTierLabel) + " in (" + list + ")";
+}
+
+void addSources(const base::Json& pod, const LogsFlags& flags, std::vector<LogSource>& out) {
+    const auto name = base::textAt(pod, "/metadata/name");
+    const auto mainContainer = base::textAt(pod, "/spec/containers/0/name");
+    for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
+        for (const auto& status : base::arrayAt(pod, list)) {
+            const auto container = base::textAt(status, "/name");
+            const bool endedBefore = base::at(status, "/lastState/terminated") != nullptr;
+            const bool started = base::at(status, "/state/waiting") == nullptr;
+            if (!(endedBefore || (started && !flags.previous)) ||
+                !(flags.container.empty() || flags.container == container)) {
+                continue;
+            }
+            const kube::ObjectKey key{base::textAt(pod, "/metadata/namespace"), name};
+            const auto suffix = "/" + container;
+            out.push_back(
+                {.key = base::textAt(pod, "/metadata/uid") + suffix,
+                 .pod = name,
+                 .tier = labelOf(pod, api::kTierLabel),
+                 .container = container,
+                 .label = container == mainContainer ? name : name + suffix,
+                 .url = podType().path(key) + "/log?timestamps=true&container=" + container,
+                 .running = base::at(status, "/state/running") != nullptr,
+                 .restarts = base::intAt(status, "/restartCount").value_or(0)});
+        }
+    }
+}
+
+kube::ApiResult<std::vector<LogSource>> sourcesOf(const NamedApp& app, const LogsFlags& flags) {
+    auto pods = podsOf(app.client, app.key, selectorOfLogs(flags));
+    if (!pods) {
+        return base::failWith(pods.error());
+    }
+    std::vector<LogSource> out;
+    for (const auto& pod : *pods) {
+        addSources(pod, flags, out);
+    }
+    return out;
+}
+
+std::string tailQuery(int lines) {
+    return lines < 0 ? "" : "&tailLines=" + std::to_string(lines);
+}
+
+// Empty for a line without a time stamp: the kubelet's own remark that a log is gone.
+std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view line) {
+    if (line.ends_with('\r')) {
+        line.remove_suffix(1);
+    }
+    const size_t space = std::min(line.find(' '), line.size());
+    LogLine out{.source = &source,
+                .time = {},
+                .stamp = std::string(line.substr(0, space)),
+                .text = std::string(line.substr(std::min(space + 1, line.size())))};
+    return base::parseTime(out.stamp, out.time) ? std::optional(out) : std::nullopt;
+}
+
+// As a whole word, so that an ID does not find the longer ones that contain it.
+bool isWanted(const LogLine& line, const LogsFlags& flags) {
+    const auto& id = flags.request;
+    const auto isWordAt = [&](size_t at) {
+        return at < line.text.size() &&
+               std::isalnum(static_cast<unsigned char>(line.text[at])) != 0;
+    };
+    for (size_t at = line.text.find(id); !id.empty() && at != std::string::npos;
+         at = line.text.find(id, at + 1)) {
+        if ((at == 0 || !isWordAt(at - 1)) && !isWordAt(at + id.size())) {
+            return true;
+        }
+    }
+    return id.empty();
+}
+
+void printLogLine(const Globals& globals, const LogLine& line) {
+    if (globals.output == "text") {
+        std::cout << "[" << line.source->label << "] " << line.text << "\n";
+        return;
+    }
+    const base::Json object{{"time", line.stamp},
+                            {"tier", line.source->tier},
+                            {"pod", line.source->pod},
+                            {"container", line.source->container},
+                            {"line", line.text}};
+    std::cout << (globals.output == "json" ? base::dumpJson(object) + "\n"
+                                           : "---\n" + render(object, globals.output));
+}
+
+int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flags,
+              const std::vector<LogSource>& sources) {
+    int outcome = kOk;
+    std::vector<LogLine> lines;
+    for (const auto& source : sources) {
+        auto log = app.client.getRaw(
+            source.url + tailQuery(flags.tail) + (flags.previous ? "&previous=true" : ""), {});
+        if (!log && !log.error().is(kube::ErrorKind::NotFound)) {
+            outcome = complain(source.label + ": " + log.error().str(), kFailed);
+        }
+        std::istringstream text(log.valueOr(""));
+        base::WallTime latest;
+        for (std::string raw; std::getline(text, raw);) {
+            if (auto line = parseLogLine(source, raw); line && isWanted(*line, flags)) {
+                // The sort must not reorder the lines of one container.
+                line->time = latest = std::max(latest, line->time);
+                lines.push_back(std::move(*line));
+            }
+        }
+    }
+    std::ranges::stable_sort(lines, {}, &LogLine::time);
+    for (const auto& line : lines) {
+        printLogLine(globals, line);
+    }
+    if (lines.empty() && !flags.request.empty()) {
+        return complain("no log line has the request ID " + base::dumpJson(flags.request) +
+                            ": edges and load balancers log requests with `monitoring.requestLogs: "
+                            "true`, and the logs of deleted pods are gone",
+                        kFailed);
+    }
+    return outcome;
+}
+
+// Streams the log of one container on a thread, and resumes after the last line when asked again.
+class LogFollower {
+  public:
+    LogFollower(const Globals& globals, const NamedApp& app, const LogsFlags& flags,
+                std::mutex& output, int tail)
+        : globals_(globals), app_(app), flags_(flags), output_(output), tail_(tail) {}
+
+    bool isStreaming() const { return streaming_; }
+    bool wasForbidden() const { return forbidden_; }
+
+    void follow(const LogSource& source) {
+        const std::pair state{source.restarts, source.running};
+        if (streaming_ || (!source.running && state == followed_ && !failed_)) {
+            return;
+        }
+        if (followed_ && followed_->first != source.restarts) {
+            tail_ = -1;
+        }
+        followed_ = state;
+        streaming_ = true;
+        thread_ = std::jthread([this, source](const std::stop_token& stop) {
+            stream(source, stop);
+            streaming_ = false;
+        });
+    }
+
+  private:
+    std::string resumeQuery() const {
+        return last_ ? "&sinceTime=" + kube::percentEncode(base::formatTime(*last_))
+                     : tailQuery(tail_);
+    }
+
+    // sinceTime counts whole seconds, so a resumed stream repeats lines up to `printed`.
+    void take(const LogSource& source, std::string_view raw,
+              const std::optional<base::WallTime>& printed) {
+        auto line = parseLogLine(source, raw);
+        if (!line || (printed && line->time <= *printed)) {
+            return;
+        }
+        last_ = std::max(last_.value_or(line->time), line->time);
+        if (!isWanted(*line, flags_)) {
+            return;
+        }
+        const std::lock_guard lock(output_);
+        printLogLine(globals_, *line);
+        std::cout << std::flush;
+    }
+
+    void stream(const LogSource& source, const std::stop_token& stop) {
+        kube::HttpRequest request;
+        request.target = source.url + resumeQuery() + "&follow=true";
+        request.accept = "*/*";
+        request.timeout = std::chrono::minutes(30);
+        auto printed = last_;
+        auto end = app_.session.transport->stream(
+            request, [&](std::string_view raw) { take(source, raw, printed); }, stop);
+        if (!end && end.error().is(kube::ErrorKind::Malformed)) {
+            // A stream drops a last line that has no line feed, as a crash may leave it.
+            printed = last_;
+            std::istringstream rest(
+                app_.client.getRaw(source.url + resumeQuery(), stop).valueOr(""));
+            for (std::string raw; std::getline(rest, raw);) {
+                take(source, raw, printed);
+            }
+            end = {};
+        }
+        forbidden_ = !end && end.error().is(kube::ErrorKind::Forbidden);
+        const bool failedBefore = std::exchange(failed_, !end && end.error().transient());
+        if (forbidden_ || (failed_ && !failedBefore && !end.error().is(kube::ErrorKind::Timeout))) {
+            const std::lock_guard lock(output_);
+            complain(source.label + ": " + end.error().str());
+        }
+    }
+
+    const Globals& globals_;
+    const NamedApp& app_;
+    const LogsFlags& flags_;
+    std::mutex& output_;
+    int tail_;
+    std::optional<std::pair<int64_t, bool>> followed_;
+    // The thread owns these two while `streaming_` is set.
+    std::optional<base::WallTime> last_;
+    bool failed_ = false;
+    std::atomic<bool> forbidden_ = false;
+    std::atomic<bool> streaming_ = false;
+    std::jthread thread_;
+};
+
+int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flags,
+               std::vector<LogSource> sources) {
+    std::mutex output;
+    std::map<std::string, LogFollower> followers;
+    // Containers that start later are shown from their first line.
+    for (int tail = flags.tail;; tail = -1) {
+        for (const auto& source : sources) {
+            auto& follower =
+                followers.try_emplace(source.key, globals, app, flags, output, tail).first->second;
+            if (follower.wasForbidden()) {
+                return kFailed;
+            }
+            follower.follow(source);
+        }
+        std::erase_if(followers, [&](const auto& entry) {
+            return !entry.second.isStreaming() &&
+                   std::ranges::find(sources, entry.first, &LogSource::key) == sources.end();
+        });
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        auto now = sourcesOf(app, flags);
+        if (now) {
+            sources = std::move(*now);
+        } else if (!now.error().transient()) {
+            const std::lock_guard lock(output);
+            return complain(now.error().str(), kFailed);
+        }
+    }
+}
+
+}  // namespace
+
+const std::vector<std::string>& tiersWithLogs() {
+    static const std::vector<std::string> kTiers{
+        plan::kWebTier,      plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier,
+        plan::kDatabaseTier, plan::kCacheTier,   plan::kQueueTier,     plan::kBalancerTier,
+        plan::kEdgeTier,     plan::kPoolerTier,  plan::kBackupTier,    plan::kShardingTier};
+    return kTiers;
+}
+
+int logsCommand(const Globals& globals, const LogsFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        auto sources = sourcesOf(app, flags);
+        if (!sources) {
+            return complain(sources.error().str(), kFailed);
+        }
+        if (sources->empty()) {
+            complain(std::string("no such container has ") +
+                     (flags.previous ? "restarted" : "started") +
+                     ": see `kubectl scalableapp status " + flags.name + "`");
+        }
+        if (flags.follow) {
+            return followLogs(globals, app, flags, std::move(*sources));
+        }
+        return sources->empty() ? kFailed : printLogs(globals, app, flags, *sources);
+    });
+}
+
+}  // namespace cli

@@ -1,0 +1,55 @@
+#include "cli/pods/verbs.h"
+
+#include "cli/common/declare.h"
+#include "cli/common/options.h"
+#include "cli/pods/logs_command.h"
+#include "cli/pods/run_command.h"
+
+namespace cli {
+
+void declareRun(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<RunFlags>(
+        app, line, "run", "a command in a new pod, with the application's environment", runCommand);
+    addName(*command, flags->name);
+    addWords(*command, line, flags->words, "the command and its arguments");
+    command->add_flag("--direct", flags->direct,
+                      "bypass the pooler, as migration tools need for their locks");
+    addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds until the pod is stopped");
+    addSeconds(*command, "--start-timeout", flags->startTimeoutSeconds,
+               "seconds to wait for the pod to start");
+}
+
+void declareLogs(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<LogsFlags>(
+        app, line, "logs", "the logs of all its pods as one stream", logsCommand);
+    addName(*command, flags->name);
+    addChoice(*command, "--tier", flags->tiers, tiersWithLogs(),
+              "may be repeated; default: web, workers, migration and jobs")
+        ->allow_extra_args(false)
+        ->delimiter(',');
+    auto* follow = command->add_flag("-f,--follow", flags->follow,
+                                     "keep streaming, also from pods that start later");
+    command->add_flag("-p,--previous", flags->previous, "from before each container's last restart")
+        ->excludes(follow);
+    command->add_option("-c,--container", flags->container, "only containers of this name")
+        ->type_name("NAME");
+    auto* tail = command->add_option("--tail", flags->tail, "lines of each container; -1: all");
+    tail->check(CLI::Range(-1, INT32_MAX).description(""))
+        ->type_name("LINES")
+        ->capture_default_str();
+    command
+        ->add_option_function<std::string>(
+            "--request",
+            [&into = *flags, tail](const std::string& id) {
+                into.request = id;
+                into.tail = tail->empty() ? -1 : into.tail;
+            },
+            "only lines with this X-Request-Id, from the whole logs; adds edges and load balancers")
+        ->check([](const std::string& id) {
+            return std::string(id.empty() ? "give the value of the header X-Request-Id" : "");
+        })
+        ->type_name("ID");
+    addOutput(*command, line.globals);
+}
+
+}  // namespace cli

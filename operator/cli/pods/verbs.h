@@ -1,0 +1,11 @@
+// Declares `run` and `logs`.
+#pragma once
+
+#include "cli/common/command_line.h"
+
+namespace cli {
+
+void declareRun(CLI::App& app, CommandLine& line);
+void declareLogs(CLI::App& app, CommandLine& line);
+
+}  // namespace cli

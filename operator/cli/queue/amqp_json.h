@@ -1,0 +1,23 @@
+// librabbitmq's values as text and JSON, for printing. Nothing is converted back.
+//
+//   base::Json properties = cli::asJson(message.properties);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <amqp.h>
+
+#include <span>
+#include <string>
+
+#include "base/json.h"
+
+namespace cli {
+
+std::string asText(const amqp_bytes_t& bytes);
+std::span<const amqp_table_entry_t> entriesOf(const amqp_table_t& table);
+
+base::Json asJson(const amqp_table_t& table);
+base::Json asJson(const amqp_basic_properties_t& properties);
+
+}  // namespace cli

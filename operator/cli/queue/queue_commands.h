@@ -1,0 +1,25 @@
+// `kubectl scalableapp queue list|peek|requeue|purge NAME [QUEUE]`: the dead letters of the queues
+// in `queue.queues`. The plugin speaks AMQP to a broker through a port-forward.
+#pragma once
+
+#include <string>
+
+#include "cli/common/target.h"
+
+namespace cli {
+
+struct QueueFlags {
+    std::string name;
+    std::string queue;  // empty: the only one
+    int limit = 0;      // 0: peek shows 10, requeue moves all
+    bool yes = false;
+    int timeoutSeconds = kDefaultWaitSeconds;
+};
+
+// Each returns the exit code.
+int queueListCommand(const Globals& globals, const QueueFlags& flags);
+int queuePeekCommand(const Globals& globals, const QueueFlags& flags);
+int queueRequeueCommand(const Globals& globals, const QueueFlags& flags);
+int queuePurgeCommand(const Globals& globals, const QueueFlags& flags);
+
+}  // namespace cli

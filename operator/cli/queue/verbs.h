@@ -1,0 +1,10 @@
+// Declares `queue`.
+#pragma once
+
+#include "cli/common/command_line.h"
+
+namespace cli {
+
+void declareQueue(CLI::App& app, CommandLine& line);
+
+}  // namespace cli

@@ -1,0 +1,87 @@
+#include "cli/release/restart_command.h"
+
+#include <algorithm>
+#include <iostream>
+
+#include "api/labels.h"
+#include "base/clock.h"
+#include "base/json.h"
+#include "cli/common/lookup.h"
+#include "plan/stateful/kept_template.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
+const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
+
+// What `kubectl rollout restart` sets too. The operator asks for no such annotation, and leaves it.
+constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
+
+bool keepsItsTemplate(const std::string& tier) {
+    return !tier.empty() && tier != "web" && tier != "workers";
+}
+
+// Without a tier: those whose pods run the application's own programs.
+std::string selectorOf(const std::string& app, const std::string& tier) {
+    return std::string(api::kAppLabel) + "=" + app + "," + api::kTierLabel + " in (" +
+           (tier.empty() ? "web,workers" : tier) + ")";
+}
+
+// Servers are restarted by the operator, which knows the safe order and the current template.
+Json restartPatch(const std::string& tier) {
+    const auto now = base::formatTime(base::systemClock().wall());
+    if (keepsItsTemplate(tier)) {
+        return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
+    }
+    return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
+}
+
+}  // namespace
+
+base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
+                                                        const kube::ObjectKey& app,
+                                                        const std::string& tier) {
+    kube::ListOptions options;
+    options.namespace_ = app.namespace_;
+    options.labelSelector = selectorOf(app.name, tier);
+    const auto& type = keepsItsTemplate(tier) && tier != "pooler" ? kStatefulSets : kDeployments;
+    auto found = client.list(type, options, {});
+    if (!found) {
+        return base::fail(found.error().str());
+    }
+    if (found->items.empty()) {
+        return base::fail(app.name + " has no " + (tier.empty() ? "" : tier + " ") +
+                          "pods yet: see `kubectl scalableapp status " + app.name + "`");
+    }
+    const Json patch = restartPatch(tier);
+    std::vector<std::string> names;
+    for (const auto& workload : found->items) {
+        const auto& key = workload->meta().key;
+        auto done = client.patch(type, key, kube::PatchType::MergePatch, patch, {});
+        if (!done) {
+            return base::fail(type.kind + " \"" + key.name + "\": " + done.error().str());
+        }
+        names.push_back(key.name);
+    }
+    return names;
+}
+
+int restartCommand(const Globals& globals, const RestartFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        auto names = restartWorkloads(app.client, app.key, flags.tier);
+        if (!names) {
+            return complain(names.error().message, kFailed);
+        }
+        std::cout << (globals.output == "text"
+                          ? app.key.name + " gets new pods; to follow it: kubectl scalableapp " +
+                                "status " + app.key.name + " -w\n"
+                          : render({{"name", app.key.name}, {"restarted", *names}},
+                                   globals.output));
+        return kOk;
+    });
+}
+
+}  // namespace cli

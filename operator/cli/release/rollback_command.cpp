@@ -1,0 +1,130 @@
+#include "cli/release/rollback_command.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <iostream>
+
+#include "api/labels.h"
+#include "cli/common/lookup.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+const kube::ResourceType kReplicaSets{"apps", "v1", "replicasets", "ReplicaSet", true};
+
+// What makes a release, as the container of a web pod and `spec.web` have it.
+constexpr const char* kFields[] = {"image", "command", "args"};
+
+std::string ownerOf(const Json& replicaSet) {
+    const auto& owners = base::arrayAt(replicaSet, "/metadata/ownerReferences");
+    return owners.empty() ? "" : textAt(owners.front(), "/name");
+}
+
+EarlierRelease releaseOf(const Json& replicaSet) {
+    EarlierRelease out;
+    const auto* notes = base::at(replicaSet, "/metadata/annotations");
+    auto revision =
+        notes == nullptr ? "" : notes->value("deployment.kubernetes.io/revision", std::string());
+    out.revision = std::strtoll(revision.c_str(), nullptr, 10);
+    for (const auto& container : base::arrayAt(replicaSet, "/spec/template/spec/containers")) {
+        if (textAt(container, "/name") != "web") {
+            continue;
+        }
+        out.image = textAt(container, "/image");
+        for (const char* field : kFields) {
+            out.patch["spec"]["web"][field] = container.value(field, Json());
+        }
+    }
+    return out;
+}
+
+// Of one Deployment, the newest first: with zones they all have the same releases.
+std::vector<EarlierRelease> releasesIn(const std::vector<Json>& replicaSets) {
+    std::string deployment;
+    for (const auto& one : replicaSets) {
+        auto owner = ownerOf(one);
+        deployment = deployment.empty() ? owner : std::min(deployment, owner);
+    }
+    std::vector<EarlierRelease> out;
+    for (const auto& one : replicaSets) {
+        if (ownerOf(one) == deployment) {
+            out.push_back(releaseOf(one));
+        }
+    }
+    std::erase_if(out, [](const EarlierRelease& one) { return one.image.empty(); });
+    std::sort(out.begin(), out.end(), [](const EarlierRelease& a, const EarlierRelease& b) {
+        return a.revision > b.revision;
+    });
+    return out;
+}
+
+bool isPresent(const Json& app, const EarlierRelease& release) {
+    const Json web = app.at("spec").at("web");
+    return std::all_of(std::begin(kFields), std::end(kFields), [&](const char* field) {
+        const Json& then = release.patch.at("spec").at("web").at(field);
+        const Json now = web.value(field, Json());
+        return now == then || (then.is_null() && now.empty());
+    });
+}
+
+std::string listed(const std::vector<EarlierRelease>& releases) {
+    std::string out;
+    for (const auto& release : releases) {
+        out += (out.empty() ? "" : ", ") + std::to_string(release.revision) + " (" + release.image +
+               ")";
+    }
+    return out.empty() ? "none" : out;
+}
+
+}  // namespace
+
+base::Result<EarlierRelease> earlierRelease(const Json& app, const std::vector<Json>& replicaSets,
+                                            int64_t revision) {
+    auto releases = releasesIn(replicaSets);
+    auto found = std::find_if(releases.begin(), releases.end(), [&](const EarlierRelease& release) {
+        return revision == 0 ? !isPresent(app, release) : release.revision == revision;
+    });
+    if (found != releases.end()) {
+        return *found;
+    }
+    return base::fail(textAt(app, "/metadata/name") +
+                      (revision == 0 ? " has run no other release that is still known"
+                                     : " has no revision " + std::to_string(revision)) +
+                      "; known are: " + listed(releases));
+}
+
+int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        kube::ListOptions options;
+        options.namespace_ = app.key.namespace_;
+        options.labelSelector =
+            std::string(api::kAppLabel) + "=" + app.key.name + "," + api::kTierLabel + "=web";
+        auto found = app.client.list(kReplicaSets, options, {});
+        if (!found) {
+            return complain(found.error().str(), kFailed);
+        }
+        std::vector<Json> replicaSets;
+        for (const auto& one : found->items) {
+            replicaSets.push_back(one->json());
+        }
+        auto earlier = earlierRelease(app.json, replicaSets, flags.revision);
+        if (!earlier) {
+            return complain(earlier.error().message, kFailed);
+        }
+        auto patched = app.merge(earlier->patch);
+        if (!patched) {
+            return complainOfApp(app.key, patched.error());
+        }
+        std::cout << (globals.output == "text"
+                          ? app.key.name + " goes back to " + earlier->image + " (revision " +
+                                std::to_string(earlier->revision) +
+                                "); put it into the manifest too, or the next apply undoes it\n"
+                          : render((*patched)->json(), globals.output));
+        return kOk;
+    });
+}
+
+}  // namespace cli

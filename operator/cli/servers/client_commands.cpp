@@ -1,0 +1,85 @@
+#include "cli/servers/client_commands.h"
+
+#include "cli/common/redis_login.h"
+#include "plan/cache/sets.h"
+#include "plan/common/region.h"
+#include "plan/database/names.h"
+#include "plan/database/sharding/map.h"
+
+namespace cli {
+namespace {
+
+// PGTARGETSESSIONATTRS makes psql refuse a member that was demoted since it was chosen. No history
+// is kept, because statements can contain secrets and the pod is shared.
+constexpr const char* kPsqlSettings =
+    R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
+    R"(PSQL_HISTORY=/dev/null; )";
+// The application can set a search_path for its database in which its own now() comes first.
+constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
+// The files follow a rotation. Pods of the first release have only the variables.
+constexpr const char* kAsApplication =
+    R"sh(export PGUSER="$(cat /bindings/database/username 2>/dev/null || echo "$APPLICATION_USERNAME")" )sh"
+    R"sh(PGPASSWORD="$(cat /bindings/database/password 2>/dev/null || echo "$APPLICATION_PASSWORD")"; )sh";
+
+struct ClientProgram {
+    std::string kind;  // of the server
+    std::string container;
+    // Shell code that starts the client with "$@".
+    std::function<std::string(const Endpoint&)> script;
+};
+
+int runClient(const Target& target, const ClientFlags& flags, const ClientProgram& client) {
+    auto server = serverOf(target.app, client.kind);
+    if (!server) {
+        return failWith(server.error());
+    }
+    auto endpoint = awaitEndpoint(target, *server, std::chrono::seconds(flags.timeoutSeconds));
+    if (!endpoint) {
+        return failWith(endpoint.error());
+    }
+    Words command{"/bin/sh", "-c", client.script(*endpoint), "sh"};
+    command.insert(command.end(), flags.words.begin(), flags.words.end());
+    return target.kubectl.exec(endpoint->pod, client.container, command);
+}
+
+}  // namespace
+
+int psqlCommand(const Globals& globals, const ClientFlags& flags) {
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        const auto map = plan::shardMapOf(target.app.lastStatus);
+        const auto name = plan::shardName(flags.shard.value_or(0));
+        const auto* shard = flags.shard ? plan::findShard(map, name) : nullptr;
+        if (flags.shard && (shard == nullptr || !shard->cluster)) {
+            return complain(flags.name + " has no " + name + ": see `kubectl scalableapp shards " +
+                                flags.name + "`",
+                            kFailed);
+        }
+        auto script = [&](const Endpoint&) {
+            return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
+                   (plan::writesHere(target.app) ? "" : "PGTARGETSESSIONATTRS=any; ") +
+                   (shard == nullptr || shard->inApp ? "" : "PGDATABASE=" + name + "; ") +
+                   R"(exec psql "$@")";
+        };
+        const auto cluster =
+            atCluster(target, shard == nullptr ? flags.cluster : shard->cluster.value_or(0));
+        return cluster ? runClient(*cluster, flags, {plan::kDatabaseTier, "postgres", script})
+                       : failWith(cluster.error());
+    });
+}
+
+int redisCliCommand(const Globals& globals, const ClientFlags& flags) {
+    auto script = [&](const Endpoint& endpoint) {
+        return std::string(kAsRedisApplication) + (flags.admin ? kAsRedisAdmin : "") +
+               "export REDISCLI_HISTFILE=/dev/null; exec redis-cli -p " +
+               std::to_string(endpoint.port) + R"( "$@")";
+    };
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        std::string set = flags.set;
+        if (set.empty()) {
+            set = target.app.cache ? plan::cacheSets(target.app).front().type : plan::kCacheTier;
+        }
+        return runClient(target, flags, {set, "redis", script});
+    });
+}
+
+}  // namespace cli

@@ -1,0 +1,150 @@
+#include "cli/servers/login_followers.h"
+
+#include <chrono>
+
+#include "api/labels.h"
+#include "cli/common/interrupt.h"
+#include "cli/common/pod_state.h"
+#include "cli/servers/rotation.h"
+#include "plan/cache/sets.h"
+#include "plan/database/bundle.h"
+#include "plan/pooler/binding.h"
+#include "plan/queue/backlog.h"
+#include "plan/queue/sets.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+FollowedSecret followed(const std::string& name, const std::string& tier, const char* container,
+                        const char* file) {
+    return {.name = name,
+            .tier = tier,
+            .selector = std::string(api::kTierLabel) + "=" + tier,
+            .container = container,
+            .file = file};
+}
+
+kube::ApiResult<std::vector<Json>> followersOf(const Target& target, const FollowedSecret& secret) {
+    return podsOf(target.client, {target.app.namespace_, target.app.name}, secret.selector);
+}
+
+std::string nameOf(const Json& pod) {
+    return base::textAt(pod, "/metadata/name");
+}
+
+// The pooler's image has no `cat`.
+base::Result<std::string> stepIn(const Target& target, const FollowedSecret& secret,
+                                 const Json& pod) {
+    auto output = target.kubectl.capture(
+        nameOf(pod), secret.container,
+        secret.tier == plan::kPoolerTier
+            ? Words{plan::kBundlePython, "-I", "-c", "import sys; print(open(sys.argv[1]).read())",
+                    secret.file}
+            : Words{"cat", secret.file});
+    if (!output) {
+        return output;
+    }
+    for (const char* step : {kAdding, kSwitched}) {
+        if (output->find(step) != std::string::npos) {
+            return std::string(step);
+        }
+    }
+    return std::string();
+}
+
+std::string whyNot(const Target& target, const FollowedSecret& secret, const Json& pod) {
+    const auto& app = target.app;
+    if (secret.tier == plan::kCacheTier && !plan::variableOf(pod, "ADMIN_PASSWORD")) {
+        return nameOf(pod) +
+               " belongs to a cache of the first release, whose members share the application's "
+               "password: rotate the others with --tier, or remove `cache` and add it again";
+    }
+    if (!isServing(pod)) {
+        return nameOf(pod) + " is not ready: see `kubectl scalableapp status " + app.name + "`";
+    }
+    // A server that has just started writes the file some seconds after it gets ready.
+    constexpr int kAttempts = 10;
+    auto step = stepIn(target, secret, pod);
+    for (int i = 1; !step && i < kAttempts && sleepUnlessInterrupted(std::chrono::seconds(1));
+         ++i) {
+        step = stepIn(target, secret, pod);
+    }
+    return step ? ""
+                : "cannot see which logins are in force (" + step.error().message +
+                      "); a pod of an earlier operator needs `kubectl scalableapp restart " +
+                      app.name + " --tier " + secret.tier + "`";
+}
+
+}  // namespace
+
+std::vector<FollowedSecret> followedSecrets(const api::ScalableApp& app, const std::string& tier) {
+    constexpr const char* kOfBundle = "/tmp/scalableapp/logins-applied";
+    auto asked = [&](const char* name) { return tier.empty() || tier == name; };
+    std::vector<FollowedSecret> out;
+    if (app.database && asked(plan::kDatabaseTier)) {
+        out.push_back(followed(plan::databaseBindingName(app), plan::kDatabaseTier,
+                               plan::kPostgresContainer, kOfBundle));
+        if (app.database->sharding) {  // the members of every cluster, without their backup pods
+            out.back().selector = plan::kPatroniLabel;
+        }
+        if (app.database->pooler) {
+            out.push_back(
+                followed(plan::poolerName(app), plan::kPoolerTier, "pgbouncer", kOfBundle));
+        }
+    }
+    if (app.cache && asked(plan::kCacheTier)) {
+        for (const auto& set : plan::cacheSets(app)) {
+            out.push_back(
+                followed(set.secret, plan::kCacheTier, "redis", "/data/redis/logins-applied"));
+            out.back().selector += std::string(",") + plan::kSetLabel + "=" + set.type;
+        }
+    }
+    if (app.queue && asked(plan::kQueueTier)) {
+        out.push_back(followed(plan::queueServiceName(app), plan::kQueueTier, "rabbitmq",
+                               "/tmp/logins-applied"));
+    }
+    return out;
+}
+
+std::string whyCannotFollow(const Target& target, const FollowedSecret& secret) {
+    auto pods = followersOf(target, secret);
+    if (!pods) {
+        return pods.error().str();
+    }
+    for (const auto& pod : *pods) {
+        if (auto why = whyNot(target, secret, pod); !why.empty()) {
+            return why;
+        }
+    }
+    return "";
+}
+
+void refreshMounts(const Target& target, const FollowedSecret& secret) {
+    const auto now = std::chrono::system_clock::now().time_since_epoch().count();
+    const Json patch{
+        {"metadata", {{"annotations", {{"scalableapp.dev/secret-changed", std::to_string(now)}}}}}};
+    auto pods = followersOf(target, secret);
+    for (const auto& pod : pods ? *pods : std::vector<Json>()) {
+        // A failure only costs time.
+        static_cast<void>(target.client.patch(podType(), {target.app.namespace_, nameOf(pod)},
+                                              kube::PatchType::MergePatch, patch, {}));
+    }
+}
+
+base::Result<std::string> podBehind(const Target& target, const FollowedSecret& secret,
+                                    const std::string& step) {
+    auto pods = followersOf(target, secret);
+    if (!pods) {
+        return base::fail(pods.error().str());
+    }
+    for (const auto& pod : *pods) {
+        if (auto there = stepIn(target, secret, pod); !there || *there != step) {
+            return nameOf(pod);
+        }
+    }
+    return pods->empty() && secret.hasServers ? "a pod of the " + secret.tier : "";
+}
+
+}  // namespace cli

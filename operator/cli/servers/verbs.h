@@ -1,0 +1,12 @@
+// Declares `psql`, `redis-cli`, `port-forward` and `rotate`.
+#pragma once
+
+#include "cli/common/command_line.h"
+
+namespace cli {
+
+void declareClients(CLI::App& app, CommandLine& line);
+void declareForward(CLI::App& app, CommandLine& line);
+void declareRotate(CLI::App& app, CommandLine& line);
+
+}  // namespace cli

@@ -1,0 +1,111 @@
+#include "cli/status/remedies.h"
+
+#include "base/json.h"
+#include "plan/common/filled.h"
+#include "plan/failures.h"
+#include "plan/root_cause.h"
+#include "plan/tier.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+std::string podSelector(const std::string& app, const std::string& tier) {
+    return "scalableapp.dev/app=" + app + (tier.empty() ? "" : ",scalableapp.dev/tier=" + tier);
+}
+
+// What only a tier knows of; a reason may be asked for without naming one.
+std::string ofTiers(const std::string& reason) {
+    for (const auto& tier : plan::tiers()) {
+        for (const auto& remedy : tier.remedies) {
+            if (reason == remedy.reason) {
+                return remedy.text;
+            }
+        }
+    }
+    return "";
+}
+
+// Without a name that of the application itself.
+const Json* statusOf(const Json& pod, const std::string& container) {
+    const auto& running = base::arrayAt(pod, "/status/containerStatuses");
+    if (container.empty()) {
+        return running.empty() ? nullptr : &running.front();
+    }
+    for (const auto* list : {&running, &base::arrayAt(pod, "/status/initContainerStatuses")}) {
+        for (const auto& one : *list) {
+            if (textAt(one, "/name") == container) {
+                return &one;
+            }
+        }
+    }
+    return nullptr;
+}
+
+const plan::Failure* explained(const std::string& reason, const Where& where) {
+    const auto* byLog =
+        where.lastWords.empty() ? nullptr : plan::failureOf(plan::Source::Log, "", where.lastWords);
+    return byLog != nullptr && reason == byLog->reason
+               ? byLog
+               : plan::failureIn(reason, plan::toldIn(where.message).cause);
+}
+
+// The name in `NodeNotReady "kn6": ...`.
+std::string subjectIn(const std::string& cause) {
+    const size_t open = cause.find('"');
+    return open == std::string::npos ? ""
+                                     : cause.substr(open + 1, cause.find('"', open + 1) - open - 1);
+}
+
+std::string ofFailure(const plan::Failure& failure, const Where& where) {
+    auto told = plan::toldIn(where.message);
+    bool fromLog = failure.source == plan::Source::Log;
+    std::string fix =
+        fromLog || told.fix.empty() ? plan::fixFor(failure.fix, where.tier) : told.fix;
+    // Nobody sets port and path of the operator's own programs.
+    if (failure.source == plan::Source::Probe && where.tier != "web") {
+        fix.clear();
+    }
+    std::string command = failure.command;
+    if (command.empty()) {
+        return fix;
+    }
+    std::string all = "-l " + podSelector(where.app, where.tier);
+    std::string logs = where.pod == nullptr
+                           ? all + (told.container.empty() ? "" : " -c " + told.container)
+                           : logsOf(*where.pod, told.container);
+    plan::fillIn(command, "$LOGS", logs);
+    plan::fillIn(command, "$POD",
+                 where.pod == nullptr ? all : textAt(*where.pod, "/metadata/name"));
+    plan::fillIn(
+        command, "$NODE",
+        where.pod == nullptr ? subjectIn(told.cause) : textAt(*where.pod, "/spec/nodeName"));
+    return (fix.empty() ? "see why" : fix) + ": " + command;
+}
+
+}  // namespace
+
+std::string logsOf(const Json& pod, const std::string& container) {
+    std::string out = textAt(pod, "/metadata/name");
+    out += container.empty() ? "" : " -c " + container;
+    const auto* status = statusOf(pod, container);
+    bool ended = status != nullptr && base::at(*status, "/lastState/terminated") != nullptr;
+    return out + (ended ? " --previous" : "");
+}
+
+std::string remedyFor(const std::string& reason, const Where& where) {
+    std::string out = ofTiers(reason);
+    if (out.empty()) {
+        const auto* failure = explained(reason, where);
+        out = failure == nullptr ? "" : ofFailure(*failure, where);
+    }
+    plan::fillIn(out, "$PODS", podSelector(where.app, where.tier));
+    plan::fillIn(out, "$WEB", podSelector(where.app, "web"));
+    plan::fillIn(out, "$NS", where.namespace_);
+    plan::fillIn(out, "$APP", where.app);
+    return out;
+}
+
+}  // namespace cli

@@ -1,0 +1,64 @@
+#include "cli/status/stale_secrets.h"
+
+#include <algorithm>
+
+#include "api/labels.h"
+#include "base/json.h"
+#include "cli/common/pod_state.h"
+
+namespace cli {
+namespace {
+
+std::set<std::string> secretsReadBy(const base::Json& pod) {
+    std::set<std::string> out;
+    const auto tier = labelOf(pod, api::kTierLabel);
+    if ((tier != "web" && tier != "workers") ||
+        base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+        return out;
+    }
+    for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
+        for (const auto& source : base::arrayAt(container, "/envFrom")) {
+            out.insert(base::textAt(source, "/secretRef/name"));
+        }
+        for (const auto& variable : base::arrayAt(container, "/env")) {
+            out.insert(base::textAt(variable, "/valueFrom/secretKeyRef/name"));
+        }
+    }
+    out.erase("");
+    return out;
+}
+
+// An object has no time of its last change, but each of its field managers has one.
+std::string lastWriteOf(const base::Json& secret) {
+    auto out = base::textAt(secret, "/metadata/creationTimestamp");
+    for (const auto& manager : base::arrayAt(secret, "/metadata/managedFields")) {
+        if (base::at(manager, "/fieldsV1/f:data") != nullptr ||
+            base::at(manager, "/fieldsV1/f:stringData") != nullptr) {
+            out = std::max(out, base::textAt(manager, "/time"));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods) {
+    std::set<std::string> out;
+    for (const auto& pod : pods) {
+        out.merge(secretsReadBy(pod));
+    }
+    return out;
+}
+
+bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods) {
+    const auto name = base::textAt(secret, "/metadata/name");
+    const auto written = lastWriteOf(secret);
+    return labelOf(secret, api::kAppLabel).empty() &&
+           std::ranges::any_of(pods, [&](const base::Json& pod) {
+               const auto started =
+                   base::textAt(pod, "/status/containerStatuses/0/state/running/startedAt");
+               return !started.empty() && started < written && secretsReadBy(pod).contains(name);
+           });
+}
+
+}  // namespace cli

@@ -1,0 +1,149 @@
+#include "cli/status/status_reader.h"
+
+#include <netdb.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <set>
+
+#include "api/labels.h"
+#include "chaos/kinds.h"
+#include "cli/status/stale_secrets.h"
+#include "kube/resolver.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+// For a name server that does not answer.
+constexpr std::chrono::seconds kNamePatience{3};
+constexpr std::chrono::seconds kSecretsEvery{30};
+
+std::vector<base::Json> trees(const kube::ObjectList& list) {
+    std::vector<base::Json> out;
+    for (const auto& object : list.items) {
+        out.push_back(object->json());
+    }
+    return out;
+}
+
+// People without the right to read nodes see the application all the same, zones aside.
+std::map<std::string, std::string> zones(kube::Client& client) {
+    std::map<std::string, std::string> out;
+    auto nodes = client.list(chaos::kNodes, {}, {});
+    if (nodes) {
+        for (const auto& node : nodes->items) {
+            auto zone = node->meta().labels.find("topology.kubernetes.io/zone");
+            if (zone != node->meta().labels.end()) {
+                out[node->meta().key.name] = zone->second;
+            }
+        }
+    }
+    return out;
+}
+
+std::string digits(const kube::Address& address) {
+    std::array<char, NI_MAXHOST> text{};
+    getnameinfo(address.get(), address.size, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
+    return text.data();
+}
+
+NameLookup lookUp(const std::string& host) {
+    NameLookup out{.host = host, .addresses = {}, .problem = ""};
+    auto until = std::chrono::steady_clock::now() + kNamePatience;
+    auto found = kube::resolve(host, 80, until, {});
+    if (!found) {
+        out.problem = found.error().is(kube::ErrorKind::Timeout) ? "" : found.error().message;
+        return out;
+    }
+    std::set<std::string> addresses;
+    for (const auto& address : *found) {
+        addresses.insert(digits(address));
+    }
+    out.addresses.assign(addresses.begin(), addresses.end());
+    return out;
+}
+
+// The last lines of a program that ended. Empty: there are none, or they may not be read.
+std::string lastLines(kube::Client& client, const std::string& namespace_, const Program& program) {
+    std::string target = "/api/v1/namespaces/" + namespace_ + "/pods/" + program.pod +
+                         "/log?tailLines=5&limitBytes=4096";
+    target += program.container.empty() ? "" : "&container=" + program.container;
+    target += program.endedBefore ? "&previous=true" : "";
+    auto text = client.getRaw(target, {});
+    // What the kubelet says in the place of a log that is gone is nobody's last word.
+    return text && !text->starts_with("unable to retrieve container logs") ? *text : "";
+}
+
+// Without those that the user may not read.
+std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
+                                        const std::vector<base::Json>& pods) {
+    std::vector<std::string> out;
+    const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
+    for (const auto& name : secretsInEnvironment(pods)) {
+        // As text, because the client drops `managedFields` from the objects that it returns.
+        const auto text = client.getRaw(folder + name, {});
+        const auto secret = base::parseJson(text ? *text : "");
+        if (secret && hasChangedSinceStart(*secret, pods)) {
+            out.push_back(name);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+StatusReader::StatusReader(kube::Client& client, kube::ObjectKey key)
+    : client_(client), key_(std::move(key)) {}
+
+kube::ApiResult<AppStatus> StatusReader::read() {
+    auto app = client_.get(reconcile::scalableApps(), key_, {});
+    if (!app) {
+        return base::failWith(app.error());
+    }
+    auto host = publicName((*app)->json());
+    if (host.empty()) {
+        lookup_.reset();
+    } else if (!lookup_ || lookup_->host != host) {
+        lookup_ = lookUp(host);
+    }
+    kube::ListOptions ours;
+    ours.namespace_ = key_.namespace_;
+    ours.labelSelector = std::string(api::kAppLabel) + "=" + key_.name;
+    auto services = client_.list(*reconcile::childType("v1", "Service"), ours, {});
+    if (!services) {
+        return base::failWith(services.error());
+    }
+    auto pods = client_.list(*reconcile::childType("v1", "Pod"), ours, {});
+    if (!pods) {
+        return base::failWith(pods.error());
+    }
+    // A node that the cluster autoscaler added after the start has a zone too.
+    const auto onNewNode = [&](const kube::ObjectPtr& pod) {
+        const auto node = base::textAt(pod->json(), "/spec/nodeName");
+        return !node.empty() && seenNodes_.insert(node).second;
+    };
+    if (std::ranges::count_if(pods->items, onNewNode) > 0) {
+        zoneOfNode_ = zones(client_);
+    }
+    auto object = (*app)->json();
+    Evidence evidence{.services = trees(*services),
+                      .pods = trees(*pods),
+                      .zoneOfNode = zoneOfNode_,
+                      .lookup = lookup_};
+    if (auto program = failingProgram(object, evidence.pods)) {
+        evidence.log = lastLines(client_, key_.namespace_, *program);
+    }
+    // Seldom in a watch, because audit logs record each read of a Secret.
+    if (const auto now = std::chrono::steady_clock::now(); now >= nextSecretCheck_) {
+        nextSecretCheck_ = now + kSecretsEvery;
+        changedSecrets_ = changedSecrets(client_, key_.namespace_, evidence.pods);
+    }
+    evidence.changedSecrets = changedSecrets_;
+    auto view = viewOf(object, evidence);
+    return AppStatus{
+        .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};
+}
+
+}  // namespace cli

@@ -1,0 +1,43 @@
+// Reads an application and its pods from the API server, for the verbs that show its state.
+//
+//   cli::StatusReader reader(client, {"ns", "shop"});
+//   auto seen = reader.read();
+//
+// Thread safety: none. Blocking: requests to the API server, and one DNS lookup.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/status/status_view.h"
+#include "kube/client.h"
+
+namespace cli {
+
+struct AppStatus {
+    base::Json app;
+    std::vector<base::Json> pods;
+    AppView view;
+};
+
+class StatusReader {
+  public:
+    StatusReader(kube::Client& client, kube::ObjectKey key);
+
+    kube::ApiResult<AppStatus> read();
+
+  private:
+    kube::Client& client_;
+    kube::ObjectKey key_;
+    std::set<std::string> seenNodes_;
+    std::map<std::string, std::string> zoneOfNode_;
+    std::optional<NameLookup> lookup_;
+    std::vector<std::string> changedSecrets_;
+    std::chrono::steady_clock::time_point nextSecretCheck_;
+};
+
+}  // namespace cli

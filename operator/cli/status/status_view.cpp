@@ -1,0 +1,498 @@
+#include "cli/status/status_view.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "api/labels.h"
+#include "base/json.h"
+#include "base/redact.h"
+#include "base/text.h"
+#include "cli/common/pod_state.h"
+#include "cli/common/table.h"
+#include "cli/status/remedies.h"
+#include "plan/root_cause.h"
+
+namespace cli {
+namespace {
+
+constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
+
+PodRow rowOf(const base::Json& pod, const std::map<std::string, std::string>& zoneOfNode) {
+    PodRow row;
+    row.name = base::stringAt(pod, "/metadata/name").value_or("");
+    row.tier = labelOf(pod, api::kTierLabel);
+    row.node = base::stringAt(pod, "/spec/nodeName").value_or("");
+    auto zone = zoneOfNode.find(row.node);
+    row.zone = zone != zoneOfNode.end() ? zone->second : labelOf(pod, kZoneLabel);
+    row.state = podState(pod);
+    row.createdAt = base::stringAt(pod, "/metadata/creationTimestamp").value_or("");
+    row.ready = isServing(pod);
+    row.image = base::stringAt(pod, "/spec/containers/0/image").value_or("");
+    for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
+        row.restarts += base::intAt(container, "/restartCount").value_or(0);
+    }
+    return row;
+}
+
+const base::Json* publicService(const base::Json& app, const std::vector<base::Json>& services) {
+    auto name = base::stringAt(app, "/metadata/name");
+    auto found = std::find_if(services.begin(), services.end(), [&](const base::Json& service) {
+        return base::stringAt(service, "/metadata/name") == name;
+    });
+    return found == services.end() ? nullptr : &*found;
+}
+
+Hop serviceHop(const base::Json* service) {
+    if (service == nullptr) {
+        return {.name = "entry", .detail = "no Service yet", .works = false};
+    }
+    auto address = base::stringAt(*service, "/spec/clusterIP");
+    return {.name = "entry",
+            .detail = "Service " + base::stringAt(*service, "/metadata/name").value_or("") + ", " +
+                      address.value_or("no address") + ":" +
+                      std::to_string(base::intAt(*service, "/spec/ports/0/port").value_or(0)),
+            .works = address.has_value()};
+}
+
+bool isInDigits(const std::string& text) {
+    return text.find(':') != std::string::npos ||
+           text.find_first_not_of("0123456789.") == std::string::npos;
+}
+
+std::string listed(const std::vector<std::string>& words) {
+    std::string out;
+    for (const auto& word : words) {
+        out += (out.empty() ? "" : ", ") + word;
+    }
+    return out;
+}
+
+// From outside: the name that visitors ask for. Inside the cluster a Service has its name by
+// itself.
+Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
+            const base::Json* service) {
+    if (!lookup) {
+        auto text = [&](const char* pointer) { return base::stringAt(app, pointer).value_or(""); };
+        std::string name = text("/metadata/name") + "." + text("/metadata/namespace") + ".svc";
+        return {.name = "dns",
+                .detail = name + (service == nullptr ? " has no Service" : ", in the cluster only"),
+                .works = service != nullptr};
+    }
+    Hop hop{.name = "dns", .detail = lookup->host, .works = true};
+    if (lookup->addresses.empty()) {
+        hop.works = lookup->problem.empty();
+        hop.detail = hop.works ? lookup->host + ", no name server answers here" : lookup->problem;
+        return hop;
+    }
+    hop.detail += " is " + listed(lookup->addresses);
+    auto entry = base::stringAt(app, "/status/exposure/address").value_or("");
+    // A commercial CDN in front has addresses of its own.
+    bool direct = base::arrayAt(app, "/spec/cdn/providers").empty() && !entry.empty();
+    const auto& found = lookup->addresses;
+    if (direct && isInDigits(entry) &&
+        std::find(found.begin(), found.end(), entry) == found.end()) {
+        hop.works = false;
+        hop.detail += ", the entry point is " + entry;
+    }
+    return hop;
+}
+
+// One that fails as the condition tells, else one that is not ready; null: there is none.
+const base::Json* podOf(const plan::Told& told, const std::vector<base::Json>& pods) {
+    const base::Json* out = nullptr;
+    for (const auto& pod : pods) {
+        if (labelOf(pod, api::kTierLabel) != told.tier || isServing(pod)) {
+            continue;
+        }
+        auto cause = plan::causeOfPod(pod);
+        if (cause && cause->reason == told.reason && cause->container == told.container) {
+            return &pod;
+        }
+        out = out == nullptr ? &pod : out;
+    }
+    return out;
+}
+
+// The last line that says something, as a terminal can show it.
+std::string lastLine(const std::string& log) {
+    constexpr size_t kMost = 200;
+    size_t end = log.find_last_not_of(" \t\r\n");
+    if (end == std::string::npos) {
+        return "";
+    }
+    size_t begin = log.rfind('\n', end);
+    begin = begin == std::string::npos ? 0 : begin + 1;
+    auto line = base::withoutPasswords(std::string_view(log).substr(begin, end + 1 - begin));
+    return base::oneLine(line.substr(0, kMost));
+}
+
+// `export dns` writes records for names that are shared with others; a plain one people make.
+std::string remedyOfName(const AppView& view, const base::Json& app) {
+    bool exported =
+        !base::arrayAt(app, "/spec/cdn/providers").empty() ||
+        (base::at(app, "/spec/geo") != nullptr && base::textAt(app, "/spec/geo/dns") != "None");
+    if (exported) {
+        return "point the name's DNS records to the entry point: kubectl scalableapp export dns " +
+               view.name + " -n " + view.namespace_;
+    }
+    return "create a DNS record for " + publicName(app) + " that leads to " +
+           base::stringAt(app, "/status/exposure/address")
+               .value_or("the external address of the Service, Ingress or Gateway");
+}
+
+// What is wrong with a hop, by the condition that tells of it.
+std::string remedyOfHop(const AppView& view, const base::Json& app, const Hop& hop) {
+    if (hop.name == "dns") {
+        return publicName(app).empty() ? "" : remedyOfName(view, app);
+    }
+    const auto* condition = api::findCondition(view.conditions, hop.condition);
+    return condition == nullptr ? ""
+                                : remedyFor(condition->reason, {.namespace_ = view.namespace_,
+                                                                .app = view.name,
+                                                                .tier = hop.tier,
+                                                                .message = condition->message});
+}
+
+std::string remedyOfRootCause(const AppView& view, const Evidence& evidence) {
+    const auto* ready = api::findCondition(view.conditions, "Ready");
+    if (ready == nullptr || view.ready) {
+        return "";
+    }
+    auto told = plan::toldIn(ready->message);
+    Where where{.namespace_ = view.namespace_,
+                .app = view.name,
+                .tier = told.tier,
+                .message = ready->message,
+                .lastWords = evidence.log,
+                .pod = podOf(told, evidence.pods)};
+    auto out = remedyFor(ready->reason, where);
+    return out.empty() ? remedyFor(told.reason, where) : out;
+}
+
+std::string remedyOfCondition(const AppView& view, const char* type, const char* status) {
+    const auto* condition = api::findCondition(view.conditions, type);
+    return condition == nullptr || condition->status != status
+               ? ""
+               : remedyFor(condition->reason, {.namespace_ = view.namespace_, .app = view.name});
+}
+
+std::string remedyOfFirstBroken(const AppView& view, const base::Json& app) {
+    auto broken = std::find_if(view.path.begin(), view.path.end(),
+                               [&](const Hop& hop) { return hop.name == view.firstBroken; });
+    return broken == view.path.end() ? "" : remedyOfHop(view, app, *broken);
+}
+
+// `remedy`: of the root cause. A pod that only starts has one too: to look at it.
+bool isOnItsWay(const AppView& view, const std::string& remedy) {
+    const auto* reconciling = api::findCondition(view.conditions, "Reconciling");
+    const auto* ready = api::findCondition(view.conditions, "Ready");
+    return reconciling != nullptr && reconciling->status == api::kTrue &&
+           (remedy.empty() || plan::toldIn(ready->message).reason == "Starting");
+}
+
+// About the root cause, by the deepest reason that has a remedy.
+std::string whatToDo(const AppView& view, const base::Json& app, const std::string& ofRootCause) {
+    bool waits = !view.progress.empty();
+    for (const auto& remedy :
+         {ofRootCause, remedyOfCondition(view, "Stalled", api::kTrue),
+          waits && view.firstBroken == "dns" ? "" : remedyOfFirstBroken(view, app),
+          waits ? "" : remedyOfCondition(view, "ZonesSatisfied", api::kFalse)}) {
+        if (!remedy.empty()) {
+            return remedy;
+        }
+    }
+    return "";
+}
+
+std::string rollbackOf(const AppView& view, const base::Json& app) {
+    auto asked = base::textAt(app, "/spec/web/image");
+    auto runs = [&](bool ready, bool newImage) {
+        return std::any_of(view.pods.begin(), view.pods.end(), [&](const PodRow& pod) {
+            return pod.tier == "web" && pod.ready == ready && (pod.image == asked) == newImage;
+        });
+    };
+    bool helps =
+        plan::toldIn(view.rootCause).tier == "web" && runs(false, true) && runs(true, false);
+    return helps ? "kubectl scalableapp rollback " + view.name + " -n " + view.namespace_ : "";
+}
+
+std::optional<Hop> hopOf(const plan::Tier& tier, const base::Json& app, const AppView& view,
+                         bool restWorks) {
+    if (tier.hop == nullptr) {
+        return std::nullopt;
+    }
+    plan::HopEvidence seen{.app = app, .conditions = view.conditions, .restWorks = restWorks};
+    for (const auto& pod : view.pods) {
+        bool ours = pod.tier == tier.name;
+        seen.pods += ours ? 1 : 0;
+        seen.readyPods += ours && pod.ready ? 1 : 0;
+        seen.image = ours && pod.ready ? pod.image : seen.image;
+    }
+    auto out = tier.hop(seen);
+    if (out) {
+        out->tier = tier.name;
+        out->condition = out->condition.empty() ? tier.condition : out->condition;
+    }
+    return out;
+}
+
+void followPath(const base::Json& app, const Evidence& evidence,
+                const std::vector<plan::Tier>& tiers, AppView& view) {
+    // From the last station to the first: those before are told whether those behind work.
+    std::vector<Hop> outside;
+    std::vector<Hop> inside;
+    bool restWorks = true;
+    for (const auto& tier : tiers) {
+        if (auto hop = hopOf(tier, app, view, restWorks)) {
+            restWorks = restWorks && hop->works;
+            (tier.outside ? outside : inside).push_back(std::move(*hop));
+        }
+    }
+    const auto* service = publicService(app, evidence.services);
+    view.path.push_back(nameHop(app, evidence.lookup, service));
+    view.path.insert(view.path.end(), outside.rbegin(), outside.rend());
+    view.path.push_back(serviceHop(service));
+    view.path.insert(view.path.end(), inside.rbegin(), inside.rend());
+    auto broken =
+        std::find_if(view.path.begin(), view.path.end(), [](const Hop& hop) { return !hop.works; });
+    view.firstBroken = broken == view.path.end() ? "" : broken->name;
+}
+
+std::string singlePoint(const base::Json& entry) {
+    std::string out = base::stringAt(entry, "/tier").value_or("");
+    for (const char* part : {"/what", "/why"}) {
+        auto found = base::stringAt(entry, part);
+        if (found) {
+            out += (out.empty() ? "" : ": ") + *found;
+        }
+    }
+    return out;
+}
+
+// --- text
+
+std::string age(const std::string& since, base::WallTime now) {
+    base::WallTime begin;
+    if (!base::parseTime(since, begin)) {
+        return "-";
+    }
+    auto passed = std::chrono::duration_cast<std::chrono::seconds>(now - begin);
+    return base::formatAge(std::max(passed, std::chrono::seconds(0)));
+}
+
+class Paint {
+  public:
+    explicit Paint(bool on) : on_(on) {}
+    std::string good(const std::string& text) const { return with("32", text); }
+    std::string bad(const std::string& text) const { return with("31", text); }
+    std::string title(const std::string& text) const { return with("1", text); }
+    std::string mark(bool works) const { return works ? good("✔") : bad("✖"); }
+
+  private:
+    std::string with(const char* code, const std::string& text) const {
+        return on_ ? std::string("\033[") + code + "m" + text + "\033[0m" : text;
+    }
+    bool on_;
+};
+
+std::string orDash(const std::string& text) {
+    return text.empty() ? "-" : text;
+}
+
+std::string podsTable(const AppView& view, base::WallTime now) {
+    std::vector<std::vector<std::string>> rows{
+        {"POD", "TIER", "READY", "STATE", "ZONE", "NODE", "AGE", "RESTARTS"}};
+    for (const auto& pod : view.pods) {
+        rows.push_back({pod.name, orDash(pod.tier), pod.ready ? "yes" : "no", pod.state,
+                        orDash(pod.zone), orDash(pod.node), age(pod.createdAt, now),
+                        std::to_string(pod.restarts)});
+    }
+    return alignedTable(rows);
+}
+
+std::string conditionsTable(const AppView& view, base::WallTime now) {
+    std::vector<std::vector<std::string>> rows{{"CONDITION", "STATUS", "FOR", "REASON", "MESSAGE"}};
+    for (const auto& condition : view.conditions) {
+        rows.push_back({condition.type, condition.status, age(condition.lastTransitionTime, now),
+                        condition.reason, condition.message});
+    }
+    return alignedTable(rows);
+}
+
+// The status keeps a set's last operation for good; the screen shows it for an hour.
+std::string operationLines(const AppView& view, base::WallTime now) {
+    std::string out;
+    for (const auto& operation : view.operations) {
+        base::WallTime started;
+        base::WallTime deadline;
+        if (base::parseTime(base::textAt(operation, "/startedAt"), started) &&
+            base::parseTime(base::textAt(operation, "/deadline"), deadline) &&
+            now < deadline + std::chrono::hours(1)) {
+            out += "  " + base::textAt(operation, "/kind") + " of " +
+                   base::textAt(operation, "/set") + ", started " +
+                   base::formatAge(std::chrono::floor<std::chrono::seconds>(now - started)) +
+                   " ago: " + base::textAt(operation, "/step") + ": " +
+                   base::textAt(operation, "/message") + "\n";
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string publicName(const base::Json& app) {
+    return base::at(app, "/status/exposure") == nullptr
+               ? ""
+               : base::stringAt(app, "/spec/loadBalancer/host").value_or("");
+}
+
+std::optional<Program> failingProgram(const base::Json& app, const std::vector<base::Json>& pods) {
+    auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
+    const auto* ready = api::findCondition(conditions, "Ready");
+    auto told = plan::toldIn(ready == nullptr ? "" : ready->message);
+    const auto* pod = told.reason == "CrashLoopBackOff" ? podOf(told, pods) : nullptr;
+    if (pod == nullptr) {
+        return std::nullopt;
+    }
+    return Program{.pod = base::textAt(*pod, "/metadata/name"),
+                   .container = told.container,
+                   .endedBefore = logsOf(*pod, told.container).ends_with("--previous")};
+}
+
+AppView viewOf(const base::Json& app, const Evidence& evidence,
+               const std::vector<plan::Tier>& tiers) {
+    AppView view;
+    view.name = base::stringAt(app, "/metadata/name").value_or("");
+    view.namespace_ = base::stringAt(app, "/metadata/namespace").value_or("");
+    view.stage = base::stringAt(app, "/status/stage").value_or("");
+    view.deleting = base::at(app, "/metadata/deletionTimestamp") != nullptr;
+    view.conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
+    const auto* ready = api::findCondition(view.conditions, "Ready");
+    view.ready = ready != nullptr && ready->status == api::kTrue;
+    auto remedy = remedyOfRootCause(view, evidence);
+    if (ready != nullptr && !view.ready) {
+        auto& told = isOnItsWay(view, remedy) ? view.progress : view.rootCause;
+        // What mends it stands below.
+        told = ready->message.empty() ? ready->reason : plan::toldIn(ready->message).cause;
+        view.lastWords = lastLine(evidence.log);
+    }
+    for (const auto& pod : evidence.pods) {
+        view.pods.push_back(rowOf(pod, evidence.zoneOfNode));
+    }
+    std::sort(view.pods.begin(), view.pods.end(),
+              [](const PodRow& a, const PodRow& b) { return a.name < b.name; });
+    followPath(app, evidence, tiers, view);
+    view.whatToDo = whatToDo(view, app, remedy);
+    view.rollback = rollbackOf(view, app);
+    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
+        view.operations.push_back(operation);
+    }
+    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+        view.warnings.push_back(base::textAt(warning, "/tier") + ": " +
+                                base::textAt(warning, "/message"));
+    }
+    for (const auto& secret : evidence.changedSecrets) {
+        view.warnings.push_back("the Secret " + secret +
+                                " has changed since pods read it: kubectl scalableapp restart " +
+                                view.name + " -n " + view.namespace_);
+    }
+    for (const auto& entry : base::arrayAt(app, "/status/singlePointsOfFailure")) {
+        view.singlePointsOfFailure.push_back(singlePoint(entry));
+    }
+    return view;
+}
+
+std::string text(const AppView& view, base::WallTime now, bool colour) {
+    Paint paint(colour);
+    std::string state = view.ready ? paint.good("Ready") : paint.bad("not ready");
+    if (view.deleting) {
+        state = paint.bad("being deleted");
+    } else if (view.conditions.empty()) {
+        state = paint.bad("no status yet: is the operator running?");
+    }
+    std::string out =
+        paint.title(view.name) + " in " + view.namespace_ + ": " + state +
+        (view.stage.empty() ? "" : ", stage " + view.stage + " (how far it has grown)") + "\n";
+    if (!view.rootCause.empty()) {
+        out += paint.bad("✖ root cause: " + view.rootCause) + "\n";
+    }
+    if (!view.progress.empty()) {
+        out += "in progress: " + view.progress + "\n";
+    }
+    if (!view.lastWords.empty()) {
+        out += "  its last log line: " + view.lastWords + "\n";
+    }
+    if (!view.whatToDo.empty()) {
+        out += "  what to do: " + view.whatToDo + "\n";
+    }
+    if (!view.rollback.empty()) {
+        out += "  or go back: " + view.rollback + "\n";
+    }
+    if (const auto* pending = api::findCondition(view.conditions, "RestartPending");
+        pending != nullptr && pending->status == api::kTrue) {
+        out += "restart pending: " + pending->message + "\n";
+    }
+    out += "\n" + paint.title("Traffic") + "\n";
+    for (const auto& hop : view.path) {
+        out += "  " + paint.mark(hop.works) + " " + hop.name + "  " + hop.detail +
+               (hop.name == view.firstBroken ? paint.bad("  <- broken from here on") : "") + "\n";
+    }
+    out += "\n" + podsTable(view, now) + "\n" + conditionsTable(view, now);
+    if (auto lines = operationLines(view, now); !lines.empty()) {
+        out += "\n" + paint.title("Operations") + "\n" + lines;
+    }
+    if (!view.warnings.empty()) {
+        out += "\n" + paint.title("Warnings") + "\n";
+        for (const auto& warning : view.warnings) {
+            out += "  " + warning + "\n";
+        }
+    }
+    if (!view.singlePointsOfFailure.empty()) {
+        out += "\n" + paint.title("Single points of failure") + "\n";
+        for (const auto& point : view.singlePointsOfFailure) {
+            out += "  " + point + "\n";
+        }
+    }
+    return out;
+}
+
+base::Json json(const AppView& view) {
+    base::Json out = {{"name", view.name},
+                      {"namespace", view.namespace_},
+                      {"ready", view.ready},
+                      {"stage", view.stage},
+                      {"rootCause", view.rootCause},
+                      {"progress", view.progress},
+                      {"lastWords", view.lastWords},
+                      {"whatToDo", view.whatToDo},
+                      {"firstBroken", view.firstBroken},
+                      {"path", base::Json::array()},
+                      {"pods", base::Json::array()},
+                      {"conditions", api::toJson(view.conditions)},
+                      {"singlePointsOfFailure", view.singlePointsOfFailure}};
+    if (!view.operations.empty()) {
+        out["operations"] = view.operations;
+    }
+    if (!view.warnings.empty()) {
+        out["warnings"] = view.warnings;
+    }
+    if (!view.rollback.empty()) {
+        out["rollback"] = view.rollback;
+    }
+    for (const auto& hop : view.path) {
+        out["path"].push_back({{"name", hop.name}, {"detail", hop.detail}, {"works", hop.works}});
+    }
+    for (const auto& pod : view.pods) {
+        out["pods"].push_back({{"name", pod.name},
+                               {"tier", pod.tier},
+                               {"ready", pod.ready},
+                               {"state", pod.state},
+                               {"zone", pod.zone},
+                               {"node", pod.node},
+                               {"createdAt", pod.createdAt},
+                               {"restarts", pod.restarts}});
+    }
+    return out;
+}
+
+}  // namespace cli
