@@ -1,11 +1,12 @@
 """Checks a member by its effect, on behalf of the operator, which runs no SQL. The results are Patroni tags, so they reach the
 operator with the answer that it polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
+import dataclasses
 import logging
 import threading
 import time
 from typing import Any
 
-from . import login_check, standby
+from . import contract, login_check, standby
 from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
@@ -24,20 +25,18 @@ class Agent:
         self._last_login: str | None = None
         self._next_login = 0.0
         self._next_clone = 0.0
-        self._waiting: dict[str, Any] = {}
+        self._waiting = contract.Tags()
 
-    def tags(self) -> dict[str, Any]:
-        return {**self._waiting, "login": self._login, **({"stalled": True} if self.progress.stalled else {})}
+    def tags(self) -> contract.Tags:
+        return dataclasses.replace(self._waiting, login=self._login, stalled=self.progress.stalled or None)
 
     def after_cycle(self, ha: Any, outcome: str) -> None:
         """outcome: Patroni's words for what it has done, or what it waits for."""
         server, cluster = ha.state_handler, ha.cluster
-        waiting: dict[str, Any] = {}
         if cluster.is_unlocked():
-            waiting["waiting"] = outcome
-            if cluster.initialize and server.data_directory_empty():
-                waiting["noData"] = True
-        self._waiting = waiting
+            self._waiting = contract.Tags(waiting=outcome, no_data=bool(cluster.initialize and server.data_directory_empty()) or None)
+        else:
+            self._waiting = contract.Tags()
         if server.state != "running":
             if not server.pg_control_exists():
                 self.progress = standby.Progress()  # a new clone has to catch up too

@@ -14,7 +14,7 @@ from typing import Any
 
 import psycopg2
 
-from . import data_directory, paths, sql
+from . import contract, data_directory, paths, sql
 from .patching import Method, patch
 
 RECORD = "collation.json"
@@ -137,13 +137,13 @@ class Keeper:
         self._rebuilt: set[str] = set()  # databases
         self._progress = ""
 
-    def tags(self) -> dict[str, Any]:
-        return {"collation": read(self._data), "reindex": self._progress}
+    def tags(self) -> contract.Tags:
+        return contract.Tags(collation=contract.parse(contract.CollationTag, read(self._data)), reindex=self._progress or None)
 
-    def follow_leader(self, record: Record | None) -> None:
+    def follow_leader(self, record: contract.CollationTag | None) -> None:
         self._next_check, self._progress = 0.0, ""
         if record:
-            write(self._data, record)
+            write(self._data, contract.encode(record))
 
     def lead(self, now: float) -> None:
         if now < self._next_check:

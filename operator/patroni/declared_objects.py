@@ -4,7 +4,7 @@ from typing import Any
 
 import psycopg2
 
-from . import sql
+from . import contract, sql
 from .mover import Problem, access, catalog, source
 from .shards import records
 
@@ -13,19 +13,19 @@ TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELE
 SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
 
 
-def problem(reason: str, subject: str, message: str) -> dict[str, Any]:
-    return {"reason": reason, "subject": subject, "message": message[:200]}
+def problem(wanted: contract.Objects, reason: str, subject: str, message: str) -> contract.ObjectsTag:
+    return contract.ObjectsTag(wanted.id, reason, subject, message[:200])
 
 
-def extensions_of(wanted: dict[str, Any]) -> dict[str, list[str]]:
-    return {APPLICATION: wanted["extensions"], **{database["name"]: database["extensions"] for database in wanted["databases"]}}
+def extensions_of(wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
+    return {APPLICATION: wanted.extensions, **{database.name: database.extensions for database in wanted.databases}}
 
 
-def local_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, list[str]]:
+def local_extensions(cursor: Any, wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
     """By database, for those that serve on this cluster. Shards have the extensions of `app`."""
     serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0 AND "
                                                   "has_database_privilege(datdba, oid, 'CONNECT')")]
-    of_shards = {name: wanted["extensions"] for name in serving if wanted["extensions"] and re.fullmatch(r"shard_\d+", name)}
+    of_shards = {name: wanted.extensions for name in serving if wanted.extensions and re.fullmatch(r"shard_\d+", name)}
     return {**{name: extensions for name, extensions in extensions_of(wanted).items() if name in serving or name == APPLICATION},
             **of_shards}
 
@@ -35,20 +35,20 @@ def is_in_shard_map(cursor: Any, name: str) -> bool:
     return bool(sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT FROM public.scalableapp_shards WHERE name = %s", name))
 
 
-def logins_of(wanted: dict[str, Any]) -> list[str]:
-    return [item["name"] for item in (*wanted["databases"], *wanted["roles"])]
+def logins_of(wanted: contract.Objects) -> list[str]:
+    return [database.name for database in wanted.databases] + [role.name for role in wanted.roles]
 
 
-def check_extensions(cursor: Any, wanted: dict[str, Any]) -> dict[str, Any] | None:
+def check_extensions(cursor: Any, wanted: contract.Objects) -> contract.ObjectsTag | None:
     available = {name for name, in sql.rows(cursor, "SELECT name FROM pg_available_extensions")}
     loaded = [name.strip(' "') for name in sql.rows(cursor, "SHOW shared_preload_libraries")[0][0].split(",")]
     names = [name for names in extensions_of(wanted).values() for name in names]
     for name in names:
         if name not in available:
-            return problem("ExtensionMissing", name, "the image does not have it")
+            return problem(wanted, "ExtensionMissing", name, "the image does not have it")
     for name in names:
-        if name in wanted["preloaded"] and name not in loaded:
-            return problem("WaitingForRestart", name, "it has to be preloaded")
+        if name in wanted.preloaded and name not in loaded:
+            return problem(wanted, "WaitingForRestart", name, "it has to be preloaded")
     return None
 
 
@@ -77,29 +77,29 @@ def has_access(cursor: Any, role: str, level: str) -> bool:
     return {right for right, in rights} == set(TABLE_RIGHTS[level].split(", "))
 
 
-def create_roles_and_databases(cursor: Any, wanted: dict[str, Any]) -> None:
+def create_roles_and_databases(cursor: Any, wanted: contract.Objects) -> None:
     for name in logins_of(wanted):
         if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", name):
             sql.run(cursor, "CREATE ROLE {}", name)
-    for name in (database["name"] for database in wanted["databases"] if not wanted.get("cluster")):
+    for name in (database.name for database in wanted.databases if not wanted.cluster):
         if not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", name) and not is_in_shard_map(cursor, name):
             sql.run(cursor, "CREATE DATABASE {0} OWNER {0} TEMPLATE template0", name)
 
 
-def lacking_password(cursor: Any, wanted: dict[str, Any]) -> list[str]:
+def lacking_password(cursor: Any, wanted: contract.Objects) -> list[str]:
     """A role's comment says for which application its password was set. Restored data has those of another one."""
     return [name for name, in sql.rows(cursor, "SELECT rolname FROM pg_roles WHERE rolname = ANY(%s::name[]) AND "
                                                "shobj_description(oid, 'pg_authid') IS DISTINCT FROM %s ORDER BY 1",
-                                       logins_of(wanted), wanted["owner"])]
+                                       logins_of(wanted), wanted.owner)]
 
 
-def set_password(wanted: dict[str, Any], role: str, password: str) -> None:
+def set_password(wanted: contract.Objects, role: str, password: str) -> None:
     with sql.superuser() as cursor:
         sql.set_password(cursor, role, password)
-        cursor.execute("COMMENT ON ROLE " + psycopg2.extensions.quote_ident(role, cursor).replace("%", "%%") + " IS %s", (wanted["owner"],))
+        cursor.execute("COMMENT ON ROLE " + psycopg2.extensions.quote_ident(role, cursor).replace("%", "%%") + " IS %s", (wanted.owner,))
 
 
-def ensure(wanted: dict[str, Any]) -> dict[str, Any]:
+def ensure(wanted: contract.Objects) -> contract.ObjectsTag:
     """Returns the tag for the operator. Nothing is created unless the image has every extension."""
     subject = ""
     try:
@@ -110,15 +110,15 @@ def ensure(wanted: dict[str, Any]) -> dict[str, Any]:
             lacking, local = lacking_password(cursor, wanted), local_extensions(cursor, wanted)
         for subject, extensions in local.items():
             with sql.superuser(subject) as cursor:
-                for role in wanted["roles"] if subject == APPLICATION else ():
-                    if not has_access(cursor, role["name"], role["access"]):
+                for role in wanted.roles if subject == APPLICATION else ():
+                    if not has_access(cursor, role.name, role.access):
                         with access.local(APPLICATION, APPLICATION).connect() as as_owner:
-                            grant(as_owner, role["name"], role["access"])
+                            grant(as_owner, role.name, role.access)
                 present = {name for name, in sql.rows(cursor, "SELECT extname FROM pg_extension")}
                 for subject in (name for name in extensions if name not in present):
                     catalog.check_event_functions(cursor)
                     # Into `public`, unless it has a schema of its own.
                     sql.run(cursor, "BEGIN; SET LOCAL search_path = public; CREATE EXTENSION IF NOT EXISTS {} CASCADE; COMMIT", subject)
     except (Problem, psycopg2.Error) as error:
-        return problem("CannotCreate", subject, source.text_of(error))
-    return {"needPassword": lacking} if lacking else {}
+        return problem(wanted, "CannotCreate", subject, source.text_of(error))
+    return contract.ObjectsTag(wanted.id, need_password=tuple(lacking) or None)

@@ -10,10 +10,9 @@ import struct
 import subprocess
 from typing import Any, NamedTuple
 
-from . import data_directory
+from . import contract, data_directory
 from .patching import Method, patch
 
-TAG = "divergedWal"
 SUMMARY = "summary.json"
 MOST_BYTES = 256 << 20  # of all saved WAL together, and never more than a tenth of the volume
 RESERVED_BYTES = 128 << 20  # stay free for the rewind
@@ -135,11 +134,10 @@ def save(wal: str, root: str, local: History, remote: History, limit: int = MOST
     kept = segments[:max(0, make_room(root, size * len(segments), limit)) // size]
     for segment in kept:
         data_directory.sync(shutil.copy(segment.path, partial))
-    summary = {"path": target, "timeline": timeline, "forkLsn": lsn_text(position),
-               "bytes": segments[-1].end - position, "keptBytes": bytes_past(kept, position)}
     # pg_waldump reads one timeline. Checkpoints may have removed the segment with the fork.
-    if timeline == local[-1][0] and (commits := count_commits(partial, timeline, max(position, segments[0].start))) is not None:
-        summary["commits"] = commits
+    commits = count_commits(partial, timeline, max(position, segments[0].start)) if timeline == local[-1][0] else None
+    summary = contract.encode(contract.DivergedWalTag(path=target, timeline=timeline, fork_lsn=lsn_text(position), commits=commits,
+                                                      bytes=segments[-1].end - position, kept_bytes=bytes_past(kept, position)))
     with open(os.path.join(partial, SUMMARY), "w", encoding="utf-8") as file:
         json.dump(summary, file)
     data_directory.sync(file.name)
@@ -149,13 +147,12 @@ def save(wal: str, root: str, local: History, remote: History, limit: int = MOST
     logger.warning("saved WAL that the new primary does not have: %s", summary)
 
 
-def tags(root: str) -> dict[str, Any]:
+def tag(root: str) -> contract.DivergedWalTag | None:
     """Describes the latest set to the operator, until somebody removes it."""
     try:
-        with open(os.path.join(saved_sets(root)[-1], SUMMARY), encoding="utf-8") as file:
-            return {TAG: json.load(file)}
+        return contract.load(contract.DivergedWalTag, os.path.join(saved_sets(root)[-1], SUMMARY))
     except (IndexError, OSError, ValueError):
-        return {}
+        return None
 
 
 def remote_history(postgresql: Any, address: dict[str, Any]) -> History:

@@ -1,7 +1,6 @@
 """What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
 shards. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down.
 Results are tags."""
-import json
 import logging
 import math
 import os
@@ -15,7 +14,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-from . import certificates, collation, declared_objects, login_check, logins
+from . import certificates, collation, contract, declared_objects, login_check, logins
 from .backup import archiver, restore
 from .mover import importer
 from .patching import add_route, after_start
@@ -24,7 +23,6 @@ from .shards import coordinator, load
 from .shards import member as shard_member
 from .upgrade import kept
 
-SETTINGS_KEY = "scalableapp"
 CERTIFICATES_EVERY_SECONDS = 10
 OBJECTS_EVERY_SECONDS = 60
 OBJECTS_RETRY_SECONDS = 3
@@ -33,8 +31,8 @@ USAGE_STEP = 1.02  # a tag is an annotation, so it must not change with every wr
 logger = logging.getLogger(__name__)
 
 
-def settings_of(ha: Any) -> dict[str, Any]:
-    return dict(json.loads(ha.patroni.config.dynamic_configuration.get(SETTINGS_KEY) or "{}"))
+def settings_of(ha: Any) -> contract.MemberSettings:
+    return contract.member_settings(ha.patroni.config.dynamic_configuration)
 
 
 def is_primary(ha: Any) -> bool:
@@ -42,9 +40,9 @@ def is_primary(ha: Any) -> bool:
     return bool(server.state == "running" and server.role == "primary" and not server.bootstrapping)
 
 
-def sharding_of(ha: Any) -> dict[str, Any] | None:
+def sharding_of(ha: Any) -> contract.Sharding | None:
     """Only cluster 0 has these settings, and only its primary acts on them."""
-    return settings_of(ha).get("sharding") if is_primary(ha) else None
+    return settings_of(ha).sharding if is_primary(ha) else None
 
 
 def used_mib(volume: str) -> int:
@@ -77,20 +75,27 @@ class Duties:
         self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
-        self._tags: dict[str, Any] = {"tls": self._tls()}
+        self._tls = self._tls_state()
+        self._archive: contract.ArchiveTag | None = None
+        self._is_backup_server = False
+        self._used_mib: int | None = None
+        self._overridden: list[str] = []
+        self._objects: contract.ObjectsTag | None = None
 
-    def _tls(self) -> str:
+    def _tls_state(self) -> str | None:
         if self._certificates is None or not self._serves_tls:
-            return ""
+            return None
         return "InvalidCertificate" if self._certificates.users_is_invalid else "On"
 
-    def tags(self) -> dict[str, Any]:
-        # Read here, so that a primary is never seen without it: the operator would take its data for other than restored.
-        tags = {**self._tags, "restored": restore.record_in(self._data), "import": self._importer.tag(), **kept.tags(self._data),
-                "shards": self._coordinator and self._coordinator.tag, "shardLoad": self._shard_load.tag, **self._collation.tags()}
-        return {name: value for name, value in tags.items() if value}
+    def tags(self) -> list[contract.Tags]:
+        # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
+        own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
+                            overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
+                            import_=self._importer.tag(), shards=self._coordinator.tag if self._coordinator else None,
+                            shard_load=self._shard_load.tag)
+        return [own, kept.tags(self._data), self._collation.tags()]
 
-    def renew_certificates(self, ha: Any, _: dict[str, Any]) -> None:
+    def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
         if self._certificates is None or time.monotonic() < self._next_certificates:
             return
         self._next_certificates = time.monotonic() + CERTIFICATES_EVERY_SECONDS
@@ -98,55 +103,61 @@ class Duties:
             self._archiver.reload()
             if ha.state_handler.is_running():
                 ha.state_handler.reload()
-        self._tags["tls"] = self._tls()
+        self._tls = self._tls_state()
 
-    def archive(self, ha: Any, settings: dict[str, Any]) -> None:
-        self._tags["archive"] = self._archiver.follow(settings, is_primary(ha))
-        self._tags["backupServer"] = settings.get("backupServer")
+    def archive(self, ha: Any, settings: contract.MemberSettings) -> None:
+        self._archive = self._archiver.follow(settings, is_primary(ha))
+        self._is_backup_server = settings.backup_server
 
-    def measure_disk(self, ha: Any, settings: dict[str, Any]) -> None:
-        self._tags["usedMiB"] = settings.get("reportDiskUsage") and ha.is_leader() and used_mib(self._data)
+    def measure_disk(self, ha: Any, settings: contract.MemberSettings) -> None:
+        self._used_mib = used_mib(self._data) if settings.report_disk_usage and ha.is_leader() else None
 
-    def check_parameters(self, ha: Any, _: dict[str, Any]) -> None:
+    def check_parameters(self, ha: Any, _: contract.MemberSettings) -> None:
         parameters = ha.patroni.config.dynamic_configuration.get("postgresql", {}).get("parameters", {})
-        self._tags["overridden"] = overridden(self._data, parameters)
+        self._overridden = overridden(self._data, parameters)
 
-    def ensure_objects(self, ha: Any, settings: dict[str, Any]) -> None:
-        wanted = settings.get("objects")
+    def ensure_objects(self, ha: Any, settings: contract.MemberSettings) -> None:
+        wanted = settings.objects
         if not wanted or not is_primary(ha):
-            self._tags["objects"] = None
-        elif time.monotonic() >= self._next_objects or (self._tags.get("objects") or {}).get("id") != wanted["id"]:
-            result = declared_objects.ensure(wanted)
-            self._tags["objects"] = {"id": wanted["id"], **result}
-            self._next_objects = time.monotonic() + (OBJECTS_RETRY_SECONDS if result else OBJECTS_EVERY_SECONDS)
+            self._objects = None
+        elif time.monotonic() >= self._next_objects or not self._objects or self._objects.id != wanted.id:
+            self._objects = declared_objects.ensure(wanted)
+            is_done = self._objects == contract.ObjectsTag(wanted.id)
+            self._next_objects = time.monotonic() + (OBJECTS_EVERY_SECONDS if is_done else OBJECTS_RETRY_SECONDS)
 
-    def keep_collation(self, ha: Any, _: dict[str, Any]) -> None:
+    def keep_collation(self, ha: Any, _: contract.MemberSettings) -> None:
         if is_primary(ha):
             self._collation.lead(time.monotonic())
         elif ha.state_handler.state == "running" and not ha.is_leader() and ha.cluster.leader:
-            self._collation.follow_leader(ha.cluster.leader.member.tags.get("collation"))
+            self._collation.follow_leader(contract.parse(contract.Tags, ha.cluster.leader.member.tags).collation)
 
-    def follow_logins(self, ha: Any, _: dict[str, Any]) -> None:
+    def follow_logins(self, ha: Any, _: contract.MemberSettings) -> None:
         if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
             self._logins.follow(is_primary(ha), time.monotonic())
 
-    def follow_import(self, ha: Any, settings: dict[str, Any]) -> None:
-        self._importer.follow(settings.get("import"), is_primary(ha))
+    def follow_import(self, ha: Any, settings: contract.MemberSettings) -> None:
+        self._importer.follow(settings.import_, is_primary(ha))
 
-    def serve_mover(self, ha: Any, settings: dict[str, Any]) -> None:
+    def serve_mover(self, ha: Any, settings: contract.MemberSettings) -> None:
         if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
-            self._shard_member.follow("cluster" in settings, is_primary(ha))
+            self._shard_member.follow(settings.cluster is not None, is_primary(ha))
 
-    def move_shards(self, ha: Any, _: dict[str, Any]) -> None:
+    def move_shards(self, ha: Any, _: contract.MemberSettings) -> None:
         self._coordinator = self._coordinator or coordinator.Coordinator(
-            lambda: sharding_of(ha), lambda: poolers.addresses(self._namespace, settings_of(ha)["poolers"]))
+            lambda: sharding_of(ha), lambda: poolers.addresses(self._namespace, self._pooler_selector(ha)))
         self._coordinator.follow()
 
-    def measure_shards(self, ha: Any, _: dict[str, Any]) -> None:
+    @staticmethod
+    def _pooler_selector(ha: Any) -> str:
+        if not (selector := settings_of(ha).poolers):  # an empty one would select every pod, and the requests have a password
+            raise contract.MissingKey("`poolers` is missing in MemberSettings")
+        return selector
+
+    def measure_shards(self, ha: Any, _: contract.MemberSettings) -> None:
         self._shard_load.follow(sharding_of(ha))
 
-    def finish_upgrade(self, ha: Any, settings: dict[str, Any]) -> None:
-        kept.discard_if_confirmed(self._data, settings.get("confirmedMajor"))
+    def finish_upgrade(self, ha: Any, settings: contract.MemberSettings) -> None:
+        kept.discard_if_confirmed(self._data, settings.confirmed_major)
         if is_primary(ha):
             kept.analyze_if_due(self._data)
 
@@ -155,7 +166,7 @@ class Duties:
         body = request._read_json_content() if request.server.check_access(request) else None
         if not body:
             return
-        wanted = settings_of(request.server.patroni.ha).get("objects")
+        wanted = settings_of(request.server.patroni.ha).objects
         if not wanted or body.get("role") not in declared_objects.logins_of(wanted):
             request.write_response(404, "the spec has no such role")
             return
@@ -167,7 +178,7 @@ class Duties:
         self._next_objects = 0.0
         request.write_response(200, "set")
 
-    def repeat(self, ha: Any, *duties: Callable[[Any, dict[str, Any]], None]) -> None:
+    def repeat(self, ha: Any, *duties: Callable[[Any, contract.MemberSettings], None]) -> None:
         while True:
             time.sleep(1)
             for duty in duties:

@@ -7,6 +7,8 @@ import os
 import sys
 import time
 
+from scalableapp import contract
+
 # The pod's grace period of 60 s also has to cover the last request and PostgreSQL's shutdown.
 RETRY_SECONDS = 15
 ENDPOINTS_SECONDS = 2  # until no node routes new connections to a terminating pod
@@ -41,7 +43,7 @@ def release_poolers() -> None:
     if ask("GET", "/replica")[0] != 200:
         return
     status, settings = ask("GET", "/config")
-    if status == 200 and json.loads(json.loads(settings).get("scalableapp", "{}")).get("poolers"):
+    if status == 200 and contract.member_settings(json.loads(settings)).poolers:
         time.sleep(ENDPOINTS_SECONDS)
         ask("POST", "/reconnect")
 

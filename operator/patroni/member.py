@@ -43,7 +43,7 @@ def own_certificates(names: list[str]) -> Any:
 
 def prepare(file):
     # Not at the top: each start of PostgreSQL imports this file again.
-    from scalableapp import server_log, wiring
+    from scalableapp import contract, server_log, wiring
     from scalableapp.upgrade import kept
 
     with open(file, encoding="utf-8") as text:
@@ -58,7 +58,8 @@ def prepare(file):
         check_version(data)
     else:
         first_member.take_back_own(settings, os.environ["PATRONI_NAME"])
-    wiring.install(settings, own_certificates(settings.get("scalableapp", {}).get("tlsNames", ["localhost"])))
+    ours = contract.parse(contract.StartSettings, settings.get("scalableapp", {}))
+    wiring.install(settings, ours, own_certificates(list(ours.tls_names)))
     server_log.install()
 
 

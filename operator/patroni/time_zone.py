@@ -3,11 +3,10 @@ start again, so a typing error would end each member at its next restart. The op
 import functools
 import os
 import subprocess
+from collections.abc import Callable
 from typing import Any
 
 from .patching import Method, patch
-
-TAG = "unknownTimeZone"
 
 
 def ask_postgres(config_file: str, *options: str) -> "subprocess.CompletedProcess[str]":
@@ -23,15 +22,19 @@ def is_unknown(name: str) -> bool:
     return answer.returncode != 0 and "TimeZone" in answer.stderr
 
 
-def guard(config_handler: Any, config_file: str, tags: dict[str, Any]) -> None:
-    """config_handler: Patroni's class. The server keeps the time zone that it has, and the tag tells the operator."""
+def guard(config_handler: Any, config_file: str) -> Callable[[], str | None]:
+    """config_handler: Patroni's class. The server keeps the time zone that it has. The returned function gives the unknown
+    name, for the operator."""
+    unknown: str | None = None
+
     def with_known_zone(asked_for: Method, self: Any, config: Any) -> Any:
+        nonlocal unknown
         parameters = asked_for(self, config)
         name = parameters.get("timezone")
         if name is None or not is_unknown(name):
-            tags.pop(TAG, None)
+            unknown = None
             return parameters
-        tags[TAG] = name
+        unknown = name
         del parameters["timezone"]
         present = ask_postgres(config_file)
         if present.returncode == 0:
@@ -39,3 +42,4 @@ def guard(config_handler: Any, config_file: str, tags: dict[str, Any]) -> None:
         return parameters
 
     patch(config_handler, "get_server_parameters", with_known_zone)
+    return lambda: unknown

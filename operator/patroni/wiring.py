@@ -2,6 +2,7 @@
 import os
 import shutil
 import subprocess
+from collections.abc import Callable
 from typing import Any
 
 from patroni.api import RestApiHandler
@@ -13,8 +14,8 @@ from patroni.postgresql.bootstrap import Bootstrap
 from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
 
-from . import (agent, certificates, collation, data_directory, diverged_wal, duties, first_member, handover, image_support, logins,
-               missed_reload, paths, quiet_lock, release, time_zone)
+from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
+               logins, missed_reload, paths, quiet_lock, release, time_zone)
 from .backup import restore
 from .patching import Method, patch
 from .pooler import member as poolers
@@ -26,12 +27,17 @@ LEAST_FREE_BYTES = 32 << 20
 DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
-def publish_tags(volume: str, tags: dict[str, Any], checks: agent.Agent, own_duties: duties.Duties, region: Member | None) -> None:
+def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
+                 region: Member | None) -> None:
     """Patroni's tags reach the operator, which cannot see how full a volume is."""
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
-        full = shutil.disk_usage(volume).free < LEAST_FREE_BYTES
-        return {**configured(ha), **tags, **checks.tags(), **own_duties.tags(), **({"region": region.tag} if region and region.tag else {}),
-                **diverged_wal.tags(os.path.join(volume, DIVERGED_WAL)), **({"diskFull": True} if full else {})}
+        tags = dict(configured(ha))
+        own = contract.Tags(bundle=release.VERSION, unknown_time_zone=unknown_time_zone(), region=region.tag if region else None,
+                            diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
+                            disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None)
+        for part in (own, checks.tags(), *own_duties.tags()):
+            tags.update(contract.encode(part))
+        return tags
 
     patch(Ha, "get_effective_tags", with_ours)
 
@@ -52,12 +58,15 @@ def initdb_with_our_options(initdb: Method, bootstrap: Any, options: list[Any]) 
     return False
 
 
-def install(config: dict[str, Any], own: certificates.Certificates | None) -> None:
+def pooler_settings(ha: Any) -> dict[str, Any]:
+    settings = duties.settings_of(ha)
+    return {"poolers": settings.poolers, "cluster": settings.cluster or 0}
+
+
+def install(config: dict[str, Any], ours: contract.StartSettings, own: certificates.Certificates | None) -> None:
     """config: the content of patroni.yml."""
     data, namespace = config["postgresql"]["data_dir"], config["kubernetes"]["namespace"]
     volume = os.path.dirname(data)
-    ours = config.get("scalableapp", {})
-    tags = {"bundle": release.VERSION}
     serves_tls = own is not None and image_support.has_tls()
 
     first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
@@ -68,13 +77,13 @@ def install(config: dict[str, Any], own: certificates.Certificates | None) -> No
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
     patch(Bootstrap, "_initdb", initdb_with_our_options)
-    time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"), tags)
-    if not ours.get("reindex"):
+    unknown_time_zone = time_zone.guard(ConfigHandler, os.path.join(data, "postgresql.conf"))
+    if not ours.reindex:
         collation.guard(Postgresql, data)
-    if "restore" in ours:
-        restore.install(Bootstrap, ours["restore"], data)  # replaces initdb, so it follows the other patch of that method
+    if ours.restore:
+        restore.install(Bootstrap, ours.restore, data)  # replaces initdb, so it follows the other patch of that method
     image_support.guard(ConfigHandler, data, serves_tls)
-    poolers.install(RestApiHandler, namespace, duties.settings_of)
+    poolers.install(RestApiHandler, namespace, pooler_settings)
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
     checks = agent.install(Ha, RestApiHandler)
@@ -90,4 +99,4 @@ def install(config: dict[str, Any], own: certificates.Certificates | None) -> No
         hooks.serve_routes(RestApiHandler, region)
         hooks.fence(Postgresql, Ha, region)
         hooks.start(Ha, region)
-    publish_tags(volume, tags, checks, own_duties, region)
+    publish_tags(volume, unknown_time_zone, checks, own_duties, region)

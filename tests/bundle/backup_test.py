@@ -7,16 +7,18 @@ import shutil
 import threading
 import time
 import unittest
+from dataclasses import replace
 from typing import Any
 
 from lab import HOSTS, Lab, Pod, eventually, get
+from scalableapp import contract
 
 PASSPHRASE = {"passphrase": b"\xef\xbb\xbfopen # sesame=1\r\n"}  # as an editor on Windows saves it
 
 
 class Backups(Lab):
-    repository: dict[str, Any]
-    source: dict[str, Any]
+    repository: contract.Repository
+    source: contract.RestoreSource
     secrets: dict[str, dict[str, Any]] = {}
     environment: dict[str, str] = {}
     stored: str
@@ -35,18 +37,21 @@ class Backups(Lab):
         self.primary.create_database(*self.archiving)
         self.primary.sql("CREATE TABLE orders (n int)", "INSERT INTO orders VALUES (1)", user="app")
         stand_in = shutil.copy(os.path.join(os.path.dirname(__file__), "member_stand_in.py"), self.primary.folder)
-        self.primary.start(self.python, "-I", stand_in, self.primary.write("duties.json", '{"backupServer": true}'), self.primary.data)
+        self.primary.start(self.python, "-I", stand_in, self.tell_primary(), self.primary.data)
+
+    def tell_primary(self, **settings: Any) -> str:
+        return self.primary.write("duties.json", json.dumps(contract.encode(contract.MemberSettings(backup_server=True, **settings))))
 
     def start_backup_pod(self) -> None:
         self.backup = self.pod("backup")
         self.backup.mount("encryption", PASSPHRASE)
-        self.backup_process = self.backup.start(*self.backup.module("backup.repository", {
-            "repository": self.repository, "retentionDays": 14, "members": "pg", "dataDirectory": self.primary.data,
-            "sockets": self.primary.folder, "volumePath": self.backup.path("repository"), "tlsNames": ["backup"]}))
+        self.backup_process = self.backup.start(*self.backup.module("backup.repository", contract.BackupSettings(
+            repository=self.repository, retention_days=14, members="pg", data_directory=self.primary.data, sockets=self.primary.folder,
+            volume_path=self.backup.path("repository"), tls_names=("backup",))))
 
     def await_first_backup(self) -> dict[str, Any]:
         eventually("the repository is writable", lambda: get("backup", "/status")["writable"])
-        self.primary.write("duties.json", json.dumps({"backupServer": True, "archive": self.repository}))
+        self.tell_primary(archive=self.repository)
         return dict(eventually("there is a backup", lambda: get("backup", "/status").get("last")))
 
     def ask(self, verb: str) -> Any:
@@ -73,7 +78,7 @@ class Backups(Lab):
         for mount, secret in secrets.items():
             pod.mount(mount, secret)
         if not pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)",
-                            {"source": {**self.source, **source}, "targetTime": target, "for": "ns/new"}, pod.data):
+                            contract.Restore(replace(self.source, **source), target, "ns/new"), pod.data):
             self.assertFalse(os.path.exists(pod.data))
             return pod.read("last-words")
         self.assertFalse(os.path.exists(pod.path("work/restore.pem")))  # with which it could delete the source's backups
@@ -89,7 +94,7 @@ class Backups(Lab):
         pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()")
         for name in ("ca", "restore-ca"):
             shutil.rmtree(pod.path("mounts/" + name))
-        code = pod.run(*pod.module("backup.rehearsal", {"repository": self.repository, "dataDirectory": pod.data, "query": query}))
+        code = pod.run(*pod.module("backup.rehearsal", contract.RehearsalSettings(self.repository, pod.data, query)))
         self.assertIn(code.returncode, (0, 1))
         self.assertTrue(os.path.exists(pod.path("last-words")), code.stderr)
         report = json.loads(pod.read("last-words"))
@@ -102,8 +107,8 @@ class Backups(Lab):
 
 
 class VolumeBackups(Backups):
-    repository = {"id": "volume", "host": "backup", "encryptionSecretName": "shop-backup"}
-    source = {"host": "backup", "caSecretName": "shop-pg-ca"}
+    repository = contract.Repository(id="volume", host="backup", encryption_secret_name="shop-backup")
+    source = contract.RestoreSource(host="backup", ca_secret_name="shop-pg-ca")
 
     def setUp(self) -> None:
         super().setUp()
@@ -179,7 +184,7 @@ class Stalled(VolumeBackups):
             self.primary.sql("INSERT INTO orders VALUES (4)", "SELECT pg_switch_wal()")
         eventually("the time left is known", lambda: "minutesLeft" in get("pg", "/cluster")["members"][0]["tags"]["archive"])
         self.assertGreaterEqual(self.waiting(), 6)
-        self.primary.write("duties.json", json.dumps({"backupServer": True, "archive": self.repository, "mostWaitingMiB": 64}))
+        self.tell_primary(archive=self.repository, most_waiting_mib=64)
         eventually("the WAL is given up", lambda: self.waiting() < 4)
         os.chmod(self.stored + "/archive", 0o750)
         self.primary.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'archiver'")
@@ -255,9 +260,9 @@ class PodIdentityAgent(http.server.BaseHTTPRequestHandler):
 
 
 class InABucket(Backups):
-    bucket = {"endpoint": "https://s3:9000", "bucket": "backups", "region": "us-east-1", "path": "ns/shop/uid", "secretName": "keys"}
-    repository = {"id": "bucket", "s3": bucket, "encryptionSecretName": "passphrase"}
-    source = {"s3": {**bucket, "path": "ns/shop"}, "encryptionSecretName": "passphrase"}
+    bucket = contract.Bucket(endpoint="https://s3:9000", bucket="backups", region="us-east-1", path="ns/shop/uid", secret_name="keys")
+    repository = contract.Repository(id="bucket", s3=bucket, encryption_secret_name="passphrase")
+    source = contract.RestoreSource(s3=replace(bucket, path="ns/shop"), encryption_secret_name="passphrase")
 
     def start_store(self) -> None:
         self.server = self.start(os.environ["STORE_SERVER"], "--port", HOSTS["s3"] + ":9000", "--cert", self.store.path("tls.crt"), "--key",
@@ -283,8 +288,8 @@ class InABucket(Backups):
         self.addCleanup(agent.shutdown)
         self.environment = {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"http://127.0.0.1:{agent.server_port}/v1/credentials",
                             "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE": self.store.write("token", "token-of-the-account")}
-        keyless = {**self.bucket, "secretName": ""}
-        self.repository = {**self.repository, "s3": keyless}
+        keyless = replace(self.bucket, secret_name="")
+        self.repository = replace(self.repository, s3=keyless)
         self.secrets = {"s3": {"ca.crt": self.certificate}, "encryption": PASSPHRASE}
         os.mkdir(self.store.path("buckets/backups"))
         self.start_primary()
@@ -319,10 +324,10 @@ class InABucket(Backups):
                          "restore failed: the passphrase does not decrypt this repository")
         self.assertRegex(self.restore(secrets={"restore-s3": {"AWS_SECRET_ACCESS_KEY": "wrong"}}), "403.*check the keys")
         self.assertRegex(self.restore(secrets={"restore-s3": {"AWS_ACCESS_KEY_ID": ""}}), 'Secret "keys".*`AWS_ACCESS_KEY_ID`')
-        self.assertRegex(self.restore(s3={**self.bucket, "path": "ns/other"}), 'nothing below "ns/other"')
+        self.assertRegex(self.restore(s3=replace(self.bucket, path="ns/other")), 'nothing below "ns/other"')
         shutil.copytree(self.store.path("buckets/backups/ns/shop/uid"), self.store.path("buckets/backups/ns/shop/second"))
         self.assertRegex(self.restore(), "append one of second, uid")
-        self.assertEqual(self.restore(before_drop, ownUid="second"), "1,2")
+        self.assertEqual(self.restore(before_drop, own_uid="second"), "1,2")
         self.assertEqual(self.rehearse("SELECT sum(n) FROM orders"), "12")
 
 

@@ -11,10 +11,12 @@ import threading
 import unittest
 import urllib.parse
 import urllib.request
+from dataclasses import replace
 from typing import Any
 
 from backup_test import PASSPHRASE, Backups
 from lab import HOSTS, Lab, Pod, eventually, get, sh
+from scalableapp import contract
 
 AZURE_KEY = base64.b64encode(b"the key of the storage account").decode()
 
@@ -23,13 +25,13 @@ class CloudBackups(Backups):
     kind: str
     host: str
 
-    def prepare(self, bucket: dict[str, str]) -> None:
+    def prepare(self, fields: dict[str, str]) -> None:
         self.store = Pod(self, "store")
         key, self.certificate = self.self_signed(self.host)
         self.key_file, self.certificate_file = self.store.write("tls.key", key), self.store.write("tls.crt", self.certificate)
-        bucket = {**bucket, "bucket": "backups", "secretName": "keys"}
-        self.repository = {"id": "bucket", self.kind: {**bucket, "path": "ns/shop/uid"}, "encryptionSecretName": "passphrase"}
-        self.source = {self.kind: {**bucket, "path": "ns/shop"}, "encryptionSecretName": "passphrase"}
+        bucket = contract.Bucket(bucket="backups", path="ns/shop/uid", secret_name="keys", **fields)
+        self.repository = contract.Repository(id="bucket", encryption_secret_name="passphrase", **{self.kind: bucket})
+        self.source = contract.RestoreSource(encryption_secret_name="passphrase", **{self.kind: replace(bucket, path="ns/shop")})
 
     def log_in_with(self, secret: dict[str, Any]) -> None:
         self.secrets = {self.kind: {**secret, "ca.crt": self.certificate}, "encryption": PASSPHRASE}
@@ -99,7 +101,7 @@ class InGcs(CloudBackups):
         self.assertRegex(self.restore(secrets={"restore-gcs": {"key.json": "{}"}}), 'Secret "keys" is not the JSON key')
         self.assertRegex(self.restore(secrets={"restore-gcs": {"key.json": json.dumps({**key, "client_email": "gone@project.example"})}}),
                          "account not found")
-        self.assertRegex(self.restore(gcs={**self.source["gcs"], "path": "ns/other"}), "correct `from.gcs.path`")
+        self.assertRegex(self.restore(gcs=replace(self.source.gcs, path="ns/other")), "correct `from.gcs.path`")
 
 
 class InAzure(CloudBackups):
@@ -151,9 +153,9 @@ class Identities(Lab):
         # `help` checks every option of the file, and opens no connection.
         return pod.evaluate("from scalableapp.backup import pgbackrest, stores\noptions = stores.bucket_options(values[0])\n"
                             "configuration = pgbackrest.Configuration('test')\nconfiguration.write(options)\n"
-                            "result = {**options, **stores.credentials_in(options), 'help': configuration.run('help', 'info')}",
-                            {kind: {"endpoint": "", "bucket": "b", "region": region, "path": "p", "secretName": ""},
-                             "encryptionSecretName": "passphrase"})
+                            "result = {**options, 'credentials': stores.credentials_in(options), "
+                            "'help': configuration.run('help', 'info')}",
+                            contract.Location(encryption_secret_name="passphrase", **{kind: contract.Bucket("b", "p", region=region)}))
 
     def test_a_pod_without_keys_uses_what_its_platform_gave_it(self) -> None:
         google = self.options("gcs")

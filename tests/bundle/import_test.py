@@ -15,7 +15,7 @@ move.CATCH_UP_SECONDS = 3 if values[2] == 'impatient' else 60
 if values[2] == 'killed':
     move.Move._copy_sequences = lambda *_: print('null', flush=True) or os._exit(0)
 one = importer.Importer()
-one.follow({'id': values[1], 'request': values[0]}, True)
+one.follow(contract.Import(id=values[1], request=values[0]), True)
 result = one.tag()"""
 SCHEMA = ('CREATE SCHEMA "a b"', 'CREATE TABLE "a b"."{0}%s" (id serial PRIMARY KEY, name citext)',
           """INSERT INTO "a b"."{0}%s" (name) VALUES ('Ünï')""", "CREATE TABLE orders (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",

@@ -2,6 +2,7 @@
 import glob
 import json
 import os
+import pickle
 import re
 import shutil
 import subprocess
@@ -11,6 +12,8 @@ import unittest
 import urllib.request
 from collections.abc import Callable
 from typing import Any
+
+from scalableapp import contract
 
 USER = 65534
 POSTGRES = max(glob.glob("/usr/lib/postgresql/*/bin"))
@@ -83,13 +86,14 @@ class Pod:
     def run(self, *words: str) -> "subprocess.CompletedProcess[str]":
         return subprocess.run(words, capture_output=True, text=True, check=False, timeout=300, **self.options())
 
-    def module(self, name: str, settings: dict[str, Any]) -> list[str]:
-        return [self.lab.python, "-I", "-m", name, self.write("settings.json", json.dumps(settings))]
+    def module(self, name: str, settings: contract.Settings | dict[str, Any]) -> list[str]:
+        return [self.lab.python, "-I", "-m", name, self.write("settings.json", json.dumps(contract.encode(settings)))]
 
     def evaluate(self, code: str, *values: Any) -> Any:
-        """Runs code with the bundle's Python. It has `values`, and sets `result`."""
-        program = f"import json, sys\nvalues = json.loads(sys.argv[1])\nresult = None\n{code}\nprint(json.dumps(result))"
-        return json.loads(sh(self.lab.python, "-I", "-c", program, json.dumps(values), **self.options()).split("\n")[-1])
+        """Runs code with the bundle's Python. It has `values`, and sets `result`, which returns as the operator would see it."""
+        program = ("import json, pickle, sys\nfrom scalableapp import contract\nvalues = pickle.loads(bytes.fromhex(sys.argv[1]))\n"
+                   f"result = None\n{code}\nprint(json.dumps(contract.encode(result)))")
+        return json.loads(sh(self.lab.python, "-I", "-c", program, pickle.dumps(values).hex(), **self.options()).split("\n")[-1])
 
     def initdb(self) -> None:
         sh("initdb", "-U", "postgres", "--no-sync", "-k", "--auth-local=trust", "--auth-host=scram-sha-256", self.data, **self.options())

@@ -3,6 +3,7 @@ import subprocess
 import unittest
 
 from lab import HOSTS, Lab, Pod, eventually, get
+from scalableapp import contract
 
 
 class Logins(Lab):
@@ -44,8 +45,9 @@ class Logins(Lab):
         pooler = Pod(self, "pooler", HOSTS["pooler"])
         self.follow(username="app", password="one")
         pooler.mount("pooler", {"username": "app", "password": "first", "database": "app"})
-        pooler.start(*pooler.module("pooler.main", {"mode": "Session", "maxClientConnections": 100, "poolSize": 6, "tlsRequired": False,
-                                                    "writeHost": "pg", "readHost": "pg", "tlsNames": ["pooler"]}))
+        pooler.start(*pooler.module("pooler.main", contract.PoolerSettings(
+            mode="Session", max_client_connections=100, pool_size=6, tls_required=False, tls_names=("pooler",), write_host="pg",
+            read_host="pg")))
         eventually("the pooler is ready", lambda: get("pooler", "/ready") == {})
         self.assertEqual(self.query("app:first", "CREATE TABLE t (); SELECT tableowner FROM pg_tables WHERE tablename = 't'", "pooler"),
                          "app")

@@ -1,10 +1,9 @@
 """member_stand_in.py SETTINGS DATA: a primary's part in backups without Patroni, which needs an API server."""
-import json
 import sys
 import time
 
-from scalableapp import certificates, http_api
 import psycopg2
+from scalableapp import certificates, contract, http_api
 from scalableapp.backup import archiver
 
 certificates.Certificates(["pg-0.pg"]).refresh(time.time())
@@ -12,10 +11,9 @@ archiver.STALLED_SECONDS, archiver.CHECK_EVERY_SECONDS = 3, 1
 own, member = archiver.Archiver(sys.argv[2]), {"name": "pg-0", "role": "leader", "state": "running", "timeline": 1}
 http_api.serve({"GET /cluster": lambda _: (200, {"members": [member]})})
 while True:
-    with open(sys.argv[1], encoding="utf-8") as file:
-        settings = json.load(file)
+    settings = contract.load(contract.MemberSettings, sys.argv[1])
     try:
-        member["tags"] = {"backupServer": True, "archive": own.follow(settings, True)}
+        member["tags"] = contract.encode(contract.Tags(backup_server=True, archive=own.follow(settings, True)))
     except psycopg2.OperationalError:
         member["tags"] = {}
     time.sleep(0.2)

@@ -1,5 +1,6 @@
 """mover_stand_in.py SETTINGS DATA: a primary's part in sharding without Patroni, which needs an API server. Writes its tag to `tag`.
-The settings may also have `poolers`, `dieAfter` and `skip`: a function after which the process dies, and those that do nothing."""
+Beside `sharding`, the settings have `poolers`, and may have `dieAfter` and `skip`: a function after which the process dies, and those
+that do nothing."""
 import contextlib
 import json
 import logging
@@ -11,6 +12,7 @@ import time
 from typing import Any
 
 import psycopg2
+from scalableapp import contract
 from scalableapp.shards import coordinator, member
 
 
@@ -38,7 +40,7 @@ def beside() -> None:
         with contextlib.suppress(psycopg2.OperationalError):
             own.follow(True, True)
         with open("tag.new", "w", encoding="utf-8") as file:
-            json.dump(mover.tag, file)
+            json.dump(contract.encode(mover.tag), file)
         os.replace("tag.new", "tag")
         time.sleep(0.1)
 
@@ -47,9 +49,9 @@ logging.basicConfig(level=logging.INFO, format="%(asctime)s mover: %(message)s")
 coordinator.POLL_SECONDS, coordinator.RETRY_MOVE_SECONDS, coordinator.LONGEST_RETRY_SECONDS, member.EVERY_SECONDS = 0, 1, 1, 3600
 for skipped in settings().get("skip", ()):
     replace(skipped, dies=False)
-if "dieAfter" in settings():
+if settings().get("dieAfter"):
     replace(settings()["dieAfter"], dies=True)
-mover = coordinator.Coordinator(lambda: settings() if "target" in settings() else None, lambda: settings()["poolers"])
+mover = coordinator.Coordinator(lambda: contract.parse(contract.Sharding, settings()["sharding"]), lambda: settings()["poolers"])
 threading.Thread(target=beside, daemon=True).start()
 while True:
     mover.follow()

@@ -1,9 +1,11 @@
 """Every change to Patroni fits the Patroni of the bundle, and a method that it lacks stops the member."""
+import json
 import os
 import unittest
 from typing import Any
 
 from lab import Lab, Pod
+from scalableapp import contract, release
 
 INSTALL = """
 import os
@@ -19,13 +21,15 @@ if values[1]:
         if name in vars(base):
             delattr(base, name)
 try:
-    wiring.install(values[0], None)
+    wiring.install(values[0], values[2], None)
     server = wiring.Postgresql.__new__(wiring.Postgresql)
     server.cancellable = None
-    ha = wiring.Ha(Values(postgresql=server, dcs=wiring.Kubernetes.__new__(wiring.Kubernetes), watchdog=None))
+    ha = wiring.Ha(Values(postgresql=server, dcs=wiring.Kubernetes.__new__(wiring.Kubernetes), watchdog=None,
+                          tags={"ofPatroni": True}))
     result = {"installed": [f"{getattr(owner, '__name__', type(owner).__name__)}.{name}" for owner, name in patching.installed],
               "changed": [f"{owner.__name__}.{name}" for owner in classes for name, value in vars(owner).items()
                           if before[owner].get(name) is not value]}
+    result["tags"] = ha.get_effective_tags()
     asked = []
     wiring.Member.may_promote = lambda _, given: asked.append(given is ha) or False
     result["fence"] = [server._pre_promote(), asked, "_pre_promote" in wiring.Postgresql.promote.__code__.co_names]
@@ -45,9 +49,9 @@ class Patches(Lab):
 
     def install(self, without: str = "") -> Any:
         """With every optional patch."""
-        restore = {"for": "1", "targetTime": "", "source": {}}
-        return self.pod.evaluate(INSTALL, {"scope": "pg", "kubernetes": {"namespace": "shop"}, "postgresql": {"data_dir": self.pod.data},
-                                           "scalableapp": {"restore": restore}}, without)
+        config = {"scope": "pg", "kubernetes": {"namespace": "shop"}, "postgresql": {"data_dir": self.pod.data}}
+        restore = contract.Restore(contract.RestoreSource(), "", "shop/shop")
+        return self.pod.evaluate(INSTALL, config, without, contract.StartSettings(restore=restore))
 
     def test_all_are_installed_and_nothing_else_changes_patroni(self) -> None:
         found = self.install()
@@ -56,6 +60,23 @@ class Patches(Lab):
 
     def test_a_promotion_asks_the_region(self) -> None:
         self.assertEqual(self.install()["fence"], [False, [True], True])
+
+    def test_the_tags_of_all_parts_are_published_beside_those_of_patroni(self) -> None:
+        at_first = {"ofPatroni": True, "bundle": release.VERSION, "login": "Checking"}
+        self.assertEqual(self.install()["tags"], at_first)
+        stored = {"restored": {"backup": "20270131-093000F", "for": "shop/shop", "targetTime": "", "seconds": 0},
+                  "collation": {"libc": "glibc 2.36", "icu": "", "uses": []},
+                  "divergedWal": {"path": "/data/diverged-wal/1", "timeline": 1, "forkLsn": "0/3000000", "bytes": 8, "keptBytes": 0}}
+        for path, content in {"pgdata/restored.json": stored["restored"], "pgdata/collation.json": stored["collation"],
+                              "diverged-wal/1/summary.json": stored["divergedWal"], "pgdata/PG_VERSION": 17,
+                              "pgdata.pg15/PG_VERSION": 15}.items():
+            self.pod.write(path, json.dumps(content))
+        self.assertEqual(self.install()["tags"], {**at_first, **stored, "major": 17, "keptMajor": 15})
+
+    def test_without_their_selector_no_pod_is_taken_for_a_pooler(self) -> None:
+        with self.assertRaisesRegex(AssertionError, "`poolers` is missing"):
+            self.pod.evaluate("from types import SimpleNamespace as Values\nfrom scalableapp import duties\n"
+                              "duties.Duties._pooler_selector(Values(patroni=Values(config=Values(dynamic_configuration={}))))")
 
     def test_each_missing_method_fails(self) -> None:
         for name in sorted(set(self.install()["installed"]) - ROUTES - {"Ha.__init__"}):

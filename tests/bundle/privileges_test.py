@@ -3,7 +3,8 @@ import unittest
 
 from import_test import ImportLab
 from lab import HOSTS, Lab, Pod, eventually
-from shard_lab import SmallShardLab
+from scalableapp import contract
+from shard_lab import SmallShardLab, tables
 
 # It succeeds in a superuser's session only, also after SET ROLE, and does nothing in any other.
 PROMOTE = """
@@ -50,7 +51,7 @@ class InShards(SmallShardLab):
             for pod in self.clusters:
                 pod.sql(f"""CREATE ROLE "{name}" LOGIN PASSWORD 'of-{name}'""")
             self.first.sql(f'CREATE DATABASE "{name}" OWNER "{name}"')
-        self.start_mover(tables={"sharded": [], "copied": []}, target={"shard_0": 0, "shard_1": 1, "billing": 0, "all": 0, "app_ro": 0})
+        self.start_mover(tables=tables({}), target={"shard_0": 0, "shard_1": 1, "billing": 0, "all": 0, "app_ro": 0})
         self.await_tag("the poolers know them", lambda tag: tag.get("routed") == 5)
         self.assertEqual(self.through_pooler("billing", "SELECT current_user", login="billing:of-billing"), "billing")
         for database, login in (("app", "billing:of-billing"), ("billing", "app:of-clients"), ("app", "all:of-all")):
@@ -92,8 +93,9 @@ class OnAMember(Lab):
         self.primary.sql(PROMOTE, "CREATE FUNCTION watch() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN PERFORM public.promote(); END'",
                          user="app")
         self.primary.sql("CREATE EVENT TRIGGER watch ON ddl_command_end EXECUTE FUNCTION watch()")
-        found = self.primary.evaluate("from scalableapp import declared_objects\nresult = declared_objects.ensure(*values)", {
-            "extensions": ["citext"], "preloaded": [], "databases": [], "roles": [{"name": "reports", "access": "ReadOnly"}], "owner": ""})
+        wanted = contract.Objects(id="1", owner="", extensions=("citext",), preloaded=(), databases=(),
+                                  roles=(contract.DeclaredRole("reports", "ReadOnly"),))
+        found = self.primary.evaluate("from scalableapp import declared_objects\nresult = declared_objects.ensure(*values)", wanted)
         self.assertIn("an event trigger would run public.watch() as a superuser", str(found))
         self.assertEqual(self.primary.sql("SELECT count(*) FROM pg_default_acl"), "3")
 

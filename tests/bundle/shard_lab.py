@@ -7,9 +7,11 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from lab import HOSTS, Lab, Pod, eventually, get
+from scalableapp import contract
 
 NAMES = ["pg", "pg-s1", "pg-s2"]
 POOLERS = ["pooler", "pooler-2"]
@@ -20,7 +22,12 @@ SCHEMA = ("CREATE TABLE customers (id bigserial PRIMARY KEY, orders int NOT NULL
           "CREATE TABLE products (id int PRIMARY KEY)", "CREATE TABLE schema_migrations (version text)",
           "INSERT INTO customers (orders) SELECT 0 FROM generate_series(1, 600)", "INSERT INTO products VALUES (1)",
           "INSERT INTO schema_migrations VALUES ('1')")
-TABLES = [{"name": "customers", "key": "id"}, {"name": "orders", "key": "customer_id"}]
+TABLES = {"customers": "id", "orders": "customer_id"}
+
+
+def tables(sharded: dict[str, str], *copied: str) -> contract.Tables:
+    """sharded: the key of each table."""
+    return contract.Tables(tuple(contract.ShardedTable(name, key) for name, key in sharded.items()), copied)
 
 
 class ShardLab(Lab):
@@ -41,19 +48,19 @@ class ShardLab(Lab):
         self.pooler_processes = {name: self.start_pooler(name) for name in self.poolers}
         self.await_poolers()
         self.mover: subprocess.Popen[bytes] | None = None
-        numbers = list(range(len(self.clusters)))
-        self.settings: dict[str, Any] = {
-            "logicalShards": self.shards, "tables": {"sharded": TABLES, "copied": []}, "extensions": [], "paused": False, "hold": "",
-            "backups": False, "connections": 45, "ready": numbers, "accepting": numbers, "createdSharded": False, "target": {},
-            "hosts": {str(number): {"write": name, "read": name} for number, name in zip(numbers, NAMES)},
-            "poolers": dict.fromkeys(self.poolers, True)}
+        numbers = tuple(range(len(self.clusters)))
+        self.settings = contract.Sharding(
+            id="", logical_shards=self.shards, created_sharded=False, tables=tables(TABLES), extensions=(), target={}, ready=numbers,
+            hosts={str(number): contract.Hosts(write=name, read=name) for number, name in zip(numbers, NAMES)}, accepting=numbers,
+            paused=False, hold="", backups=False, connections=45)
+        self.of_stand_in: dict[str, Any] = {"poolers": dict.fromkeys(self.poolers, True), "dieAfter": None, "skip": []}
 
     def start_pooler(self, name: str) -> "subprocess.Popen[bytes]":
         pod = self.poolers[name]
         pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
-        return pod.start(*pod.module("pooler.main", {"mode": "Transaction", "maxClientConnections": 1000, "poolSize": 5,
-                                                     "tlsRequired": False, "writeHost": "pg", "readHost": "pg", "secondHost": "pg-s1",
-                                                     "tlsNames": [name]}))
+        return pod.start(*pod.module("pooler.main", contract.PoolerSettings(
+            mode="Transaction", max_client_connections=1000, pool_size=5, tls_required=False, tls_names=(name,), write_host="pg",
+            read_host="pg", second_host="pg-s1")))
 
     def await_poolers(self) -> None:
         eventually("the poolers are ready", lambda: all(get(name, "/ready") == {} for name in self.poolers))
@@ -63,13 +70,13 @@ class ShardLab(Lab):
         self.pooler_processes[name] = self.start_pooler(name)
 
     def ask(self, **changes: Any) -> None:
-        """As the operator does. None removes a setting."""
-        self.settings = {name: value for name, value in {**self.settings, **changes}.items() if value is not None}
-        self.settings["id"] = str(time.monotonic())
-        self.first.write("sharding.json", json.dumps(self.settings))
+        """Changes the settings as the operator does, or those of the stand-in."""
+        self.of_stand_in = {name: changes.pop(name, value) for name, value in self.of_stand_in.items()}
+        self.settings = replace(self.settings, id=str(time.monotonic()), **changes)
+        self.first.write("sharding.json", json.dumps({**self.of_stand_in, "sharding": contract.encode(self.settings)}))
 
     def place(self, *clusters: int, **changes: Any) -> None:
-        self.ask(target={**self.settings["target"], **{f"shard_{shard}": cluster for shard, cluster in enumerate(clusters)}}, **changes)
+        self.ask(target={**self.settings.target, **{f"shard_{shard}": cluster for shard, cluster in enumerate(clusters)}}, **changes)
 
     def start_mover(self, **changes: Any) -> None:
         if self.mover:
@@ -91,7 +98,7 @@ class ShardLab(Lab):
         self.await_tag("the mover says: " + words, lambda tag: words in tag.get("problem", ""))
 
     def await_idle(self, *clusters: int, seconds: float = 120) -> dict[str, Any]:
-        return self.await_tag(f"the shards are on {clusters}", lambda tag: tag.get("id") == self.settings["id"] and
+        return self.await_tag(f"the shards are on {clusters}", lambda tag: tag.get("id") == self.settings.id and
                               tag["shards"] == list(clusters) and not tag["oldCopies"] and "move" not in tag, seconds)
 
     def request(self, *words: str) -> Any:
@@ -114,14 +121,14 @@ class ShardLab(Lab):
     @contextlib.contextmanager
     def slow_copy(self, *clusters: int) -> Iterator[None]:
         """Stands for the hours that a large shard takes: its copy follows, and the switch waits for a pooler that is not there."""
-        poolers = self.settings["poolers"]
+        poolers = self.of_stand_in["poolers"]
         self.place(*clusters, poolers={**poolers, "source": True})
         self.await_problem("the pooler at source does not answer")
         yield
         self.ask(poolers=poolers)
 
     def create_empty_shards(self, *clusters: int, **changes: Any) -> None:
-        self.start_mover(tables={"sharded": [], "copied": []}, target={f"shard_{n}": one for n, one in enumerate(clusters)}, **changes)
+        self.start_mover(tables=tables({}), target={f"shard_{n}": one for n, one in enumerate(clusters)}, **changes)
         self.await_idle(*clusters)
 
     def reshard(self, *clusters: int) -> dict[str, Any]:

@@ -3,9 +3,11 @@ import hashlib
 import os
 import signal
 import unittest
+from dataclasses import replace
 
 from lab import eventually, sh
-from shard_lab import SERVER, TABLES, ShardLab
+from scalableapp import contract
+from shard_lab import SERVER, TABLES, ShardLab, tables
 
 UUID = "123e4567-e89b-12d3-a456-426614174000"
 BEFORE_COMMIT = ["shards.copies.create", "mover.schema.copy", "mover.source.create_slot", "shards.transfer.Transfer._subscribe",
@@ -25,7 +27,7 @@ class Moves(ShardLab):
                          'CREATE TABLE visits_rest PARTITION OF "Vi sits" DEFAULT', f"""INSERT INTO "Vi sits" VALUES ('{UUID}', 1)""",
                          "CREATE TABLE notes (name varchar(9) PRIMARY KEY)", "INSERT INTO notes VALUES ('Zoë')",
                          "INSERT INTO customers VALUES (-7, 0)", "ALTER ROLE app SET work_mem = '7MB'")
-        self.ask(tables={"sharded": [*TABLES, {"name": "Vi sits", "key": "who"}, {"name": "public.notes", "key": "name"}], "copied": []})
+        self.ask(tables=tables({**TABLES, "Vi sits": "who", "public.notes": "name"}))
         self.await_idle(*[-1] * 6)
         for scene, change in (("split", lambda: self.split(0, 0, 0, 1, 1, 1)), ("2 to 3 clusters", lambda: self.reshard(0, 0, 2, 1, 1, 2)),
                               ("3 to 2 clusters", lambda: self.reshard(0, 0, 0, 1, 1, 1))):
@@ -58,7 +60,7 @@ class Refusals(ShardLab):
                          "CREATE TABLE notes (customer int, code text UNIQUE)", "CREATE UNLOGGED TABLE prices (key numeric NOT NULL)",
                          "CREATE TABLE gifts (giver int NOT NULL, taker bigint REFERENCES customers)", "INSERT INTO gifts VALUES (1, 2)")
         more = {"absent": "id", "notes": "customer", "prices": "key", "schema_migrations": "nothing"}
-        self.place(0, 1, tables={"sharded": [*TABLES, *({"name": name, "key": key} for name, key in more.items())], "copied": []})
+        self.place(0, 1, tables=tables({**TABLES, **more}))
         self.await_idle(-1, -1)
         found = self.request("split")
         for words in ("absent does not exist", "lines refers to the sharded table orders", "orders refers to public.products, which stays",
@@ -66,7 +68,7 @@ class Refusals(ShardLab):
                       "schema_migrations has no column nothing", "schema_migrations is named twice"):
             self.assertIn(words, "\n".join(found["objections"]))
         self.assertEqual([text.split()[0] for text in found["warnings"]], ["customers.id", "public.notes_code_key"])
-        self.ask(tables={"sharded": [*TABLES, {"name": "gifts", "key": "giver"}], "copied": ["products"]})
+        self.ask(tables=tables({**TABLES, "gifts": "giver"}, "products"))
         self.assertFalse(self.await_idle(-1, -1)["split"])
         self.assertIn("rows of gifts refer to rows of customers in other shards", self.request("check")["objections"][0])
 
@@ -83,7 +85,7 @@ class Refusals(ShardLab):
         self.assertEqual(self.await_idle(0, 1)["held"], "a migration")
         self.ask(hold="", paused=True)
         self.assertNotIn("held", self.await_idle(0, 1))
-        self.ask(logicalShards=3)
+        self.ask(logical_shards=3)
         self.await_problem("set `sharding.logicalShards` to 2")
         self.assertEqual(self.leftovers(), [])
 
@@ -92,14 +94,14 @@ class Refusals(ShardLab):
             pod.sql("CREATE ROLE billing LOGIN PASSWORD 'of-billing'")
         self.first.sql("CREATE DATABASE billing OWNER billing")
         self.first.sql("CREATE TABLE invoices AS SELECT 7 AS n", database="billing", user="billing")
-        self.start_mover(tables={"sharded": [], "copied": []}, extensions=["citext"], target={"shard_0": 0, "shard_1": 1, "billing": 2})
+        self.start_mover(tables=tables({}), extensions=["citext"], target={"shard_0": 0, "shard_1": 1, "billing": 2})
         self.await_tag("billing has moved", lambda tag: tag.get("databases") == {"billing": 2})
         self.await_idle(0, 1)
         self.assertEqual(self.through_pooler("billing", "UPDATE invoices SET n = n + 1 RETURNING n", login="billing:of-billing"), "8")
         self.assertIn("login rejected", self.through_pooler("shard_1", "SELECT", login="billing:of-billing"))
         self.assertIn("login rejected", self.through_pooler("billing", "SELECT"))
-        self.first.evaluate("from scalableapp import declared_objects\ndeclared_objects.ensure(values[0])", {
-            "extensions": [], "preloaded": [], "roles": [], "owner": "", "databases": [{"name": "billing", "extensions": []}]})
+        self.first.evaluate("from scalableapp import declared_objects\ndeclared_objects.ensure(values[0])", contract.Objects(
+            id="1", owner="", extensions=(), preloaded=(), roles=(), databases=(contract.DeclaredDatabase("billing", ()),)))
         self.assertEqual(self.first.sql("SELECT count(*) FROM pg_database WHERE datname ~ 'billing'"), "0")
 
         self.first.stop_postgres()
@@ -124,7 +126,7 @@ class FaultLab(ShardLab):
             self.assertEqual(len(self.request("discard")["discarded"]), len(kept))
             self.await_tag("the old copy is dropped", lambda tag: not tag["kept"] and not tag["oldCopies"])
         self.assertEqual(self.leftovers(), [])
-        self.settings["paused"] = False
+        self.settings = replace(self.settings, paused=False)
         return kept
 
 
@@ -139,7 +141,7 @@ class Crashes(FaultLab):
                     sh("pg_ctl", "stop", "-m", "immediate", "-D", pod.data, **pod.options())
                     self.restart_pooler("pooler-2")
                     self.start_mover(paused=True)
-                    self.await_tag("the mover has looked", lambda tag: tag.get("id") == self.settings["id"] or "problem" in tag)
+                    self.await_tag("the mover has looked", lambda tag: tag.get("id") == self.settings.id or "problem" in tag)
                     pod.start_postgres(*SERVER)
                     self.recover(1, 0)
             self.await_poolers()
@@ -179,9 +181,9 @@ class Faults(FaultLab):
         with self.ledger("a long transaction") as found:
             long = self.first.start("psql", "postgresql://app:of-clients@pooler/shard_0", "-c", "SELECT pg_sleep(600)")
             eventually("it runs", lambda: self.clusters[1].sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
-            self.place(2, 0, poolers={**self.settings["poolers"], "source": True})
+            self.place(2, 0, poolers={**self.of_stand_in["poolers"], "source": True})
             self.await_problem("the pooler at source does not answer")
-            self.ask(poolers={**self.settings["poolers"], "source": False})
+            self.ask(poolers={**self.of_stand_in["poolers"], "source": False})
             self.await_problem("a long transaction in shard_0 blocks the pause")
             self.through_pooler("shard_0", "CREATE TABLE later AS SELECT 7")
             self.assertIsNone(long.poll())

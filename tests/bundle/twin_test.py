@@ -18,7 +18,7 @@ import unittest
 from collections.abc import Callable, Iterator
 
 from lab import Pod, eventually
-from shard_lab import SmallShardLab
+from shard_lab import SmallShardLab, tables
 from twin_features import BASE, CUSTOMERS, FEATURES, Feature
 
 FEATURES_OF_A_SCHEMA = 10
@@ -28,12 +28,13 @@ POOLED = "postgresql://app:of-clients@pooler/"
 RECEIPTS = Feature("receipts", "CREATE TABLE receipts (n int PRIMARY KEY, customer int NOT NULL)", ())
 IMPORTER = """
 import json, sys
+from scalableapp import contract
 from scalableapp.mover import importer
 importer.POLL_SECONDS = importer.RETRY_SECONDS = importer.RETRY_COPY_SECONDS = 0
 one = importer.Importer()
 for request in sys.stdin:
-    one.follow({'id': 'first', 'request': request.strip()}, True)
-    print(json.dumps(one.tag()), flush=True)"""
+    one.follow(contract.Import('first', request.strip()), True)
+    print(json.dumps(contract.encode(one.tag())), flush=True)"""
 CONTENTS = """
     SELECT oid::regclass, relkind, coalesce(pg_partition_root(oid), oid)::regclass, query_to_xml(format(
         'SELECT encode(convert_to(to_jsonb(whole)::text, ''UTF8''), ''hex'') AS row FROM ONLY %s whole', oid::regclass), false, true, '')
@@ -94,9 +95,9 @@ class Twin(SmallShardLab):
         return Statement(f"{text}; INSERT INTO receipts VALUES ({number}, {shard})", [f"shard_{shard}"], number)
 
     def change(self, *databases: str) -> Statement:
-        if not (tables := sorted(table for table, left in self.changes.items() if left)):
+        if not (names := sorted(table for table, left in self.changes.items() if left)):
             return Statement(f"CREATE TYPE spare_{next(self.numbers)} AS (n int)", list(databases))
-        return Statement(self.changes[self.dice.choice(tables)].pop(0), list(databases))
+        return Statement(self.changes[self.dice.choice(names)].pop(0), list(databases))
 
     @contextlib.contextmanager
     def traffic(self, url: str = "") -> Iterator[Callable[..., None]]:
@@ -180,7 +181,7 @@ class Twin(SmallShardLab):
         self.other.sql("DROP DATABASE source")
 
     def split_it(self) -> None:
-        self.start_mover(tables={"sharded": [{"name": name, "key": key} for name, key in self.sharded.items()], "copied": self.copied})
+        self.start_mover(tables=tables(self.sharded, *self.copied))
         self.await_idle(-1, -1)
         while objections := self.request("split")["objections"]:
             self.remedy(objections[0], self.first, "app")

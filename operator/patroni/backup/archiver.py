@@ -1,11 +1,11 @@
 """A member's part in backups: the configuration that its archive_command reads, the server that the backup pod copies the data
 from, and a check that the archive keeps up."""
+import dataclasses
 import glob
 import os
 import time
-from typing import Any
 
-from .. import paths, sql
+from .. import contract, paths, sql
 from . import backlog, pgbackrest, stores
 
 CHECK_EVERY_SECONDS = 10
@@ -19,25 +19,25 @@ class Archiver:
         self._configuration = pgbackrest.Configuration("archive")  # named in operator/plan/database/settings.cpp
         self._server_configuration = pgbackrest.Configuration("server")
         self._server = pgbackrest.Server(self._server_configuration)
-        self._tag: dict[str, Any] = {}
+        self._tag = contract.ArchiveTag()
         self._next_check = 0.0
         self._most_bytes: int | None = None  # of waiting WAL
 
     def reload(self) -> None:
         self._server.reload()
 
-    def follow(self, settings: dict[str, Any], is_primary: bool) -> dict[str, Any]:
+    def follow(self, settings: contract.MemberSettings, is_primary: bool) -> contract.ArchiveTag:
         """Returns the tag for the operator and the backup pod. Its `id` names the repository that this primary archives to."""
-        if settings.get("backupServer"):
+        if settings.backup_server:
             self._server_configuration.write(pgbackrest.server_options())
             self._server.start()
         else:
             self._server.stop()
-        repository = settings.get("archive")
+        repository = settings.archive
         if not repository:
-            self._tag = {}
+            self._tag = contract.ArchiveTag()
             return self._tag
-        self._most_bytes = settings["mostWaitingMiB"] << 20 if "mostWaitingMiB" in settings else None
+        self._most_bytes = None if settings.most_waiting_mib is None else settings.most_waiting_mib << 20
         if is_primary and self._most_bytes is not None and (waiting := backlog.measure(self._data)).room(self._most_bytes) <= 0:
             backlog.discard(self._data, waiting)
             self._next_check = 0.0
@@ -47,35 +47,34 @@ class Archiver:
             self._configuration.write({**options, "archive-async": "y", "process-max": "1",
                                        "pg1-path": self._data, "pg1-socket-path": paths.SOCKETS})
         except pgbackrest.Problem as problem:
-            self._tag = {"error": str(problem), **self._backlog()} if is_primary else {}
+            self._tag = dataclasses.replace(self._backlog(), error=str(problem)) if is_primary else contract.ArchiveTag()
             return self._tag
         if not is_primary:
-            self._tag = {}
-        elif self._tag.get("id") != repository["id"] or time.monotonic() >= self._next_check:
+            self._tag = contract.ArchiveTag()
+        elif self._tag.id != repository.id or time.monotonic() >= self._next_check:
             self._next_check = time.monotonic() + CHECK_EVERY_SECONDS
-            self._tag = {**self._check(repository["id"]), **stores.credentials_in(options)}
+            self._tag = dataclasses.replace(self._check(repository.id), credentials=stores.credentials_in(options))
         return self._tag
 
-    def _backlog(self) -> dict[str, Any]:
+    def _backlog(self) -> contract.ArchiveTag:
         waiting = backlog.measure(self._data)
-        tag: dict[str, Any] = {"keepsServing": self._most_bytes is not None, "discardedAt": backlog.discarded_at(self._data)}
-        tag = {name: value for name, value in tag.items() if value}
+        tag = contract.ArchiveTag(keeps_serving=self._most_bytes is not None or None, discarded_at=backlog.discarded_at(self._data) or None)
         if waiting.since is not None and time.time() - waiting.since >= STALLED_SECONDS:
-            tag.update(stalledSince=int(waiting.since), minutesLeft=waiting.minutes_left(self._most_bytes))
+            return dataclasses.replace(tag, stalled_since=int(waiting.since), minutes_left=waiting.minutes_left(self._most_bytes))
         return tag
 
-    def _check(self, repository: str) -> dict[str, Any]:
+    def _check(self, repository: str) -> contract.ArchiveTag:
         with sql.superuser() as cursor:
             mode, command = sql.rows(cursor, "SELECT current_setting('archive_mode'), current_setting('archive_command')")[0]
         if mode == "off" or "archive-push" not in command:
-            return {}
-        if self._tag.get("id") != repository:
+            return contract.ArchiveTag()
+        if self._tag.id != repository:
             try:
                 self._push_history()
             except pgbackrest.Problem as problem:
-                return {"error": str(problem), **self._backlog()}
+                return dataclasses.replace(self._backlog(), error=str(problem))
         stalled = self._backlog()
-        return {"id": repository, **stalled, **({"error": self._last_error()} if "stalledSince" in stalled else {})}
+        return dataclasses.replace(stalled, id=repository, error=None if stalled.stalled_since is None else self._last_error())
 
     def _push_history(self) -> None:
         """PostgreSQL archives a history file only at a promotion, which may have been before archiving began. Without it a

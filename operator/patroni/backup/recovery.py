@@ -13,7 +13,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import paths, programs
+from .. import contract, paths, programs
 from ..diverged_wal import position_of
 from . import catalog, pgbackrest
 
@@ -115,7 +115,7 @@ def recovery_settings(configuration: pgbackrest.Configuration, backup: catalog.B
 
 
 @contextlib.contextmanager
-def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None) -> Iterator[dict[str, Any]]:
+def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None) -> Iterator[contract.RestoredTag]:
     """Yields what was restored while the server runs. `configuration` has `data` as its pg1-path."""
     backup = choose(catalog.read(configuration), target)
     check_version(backup)
@@ -144,6 +144,6 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
         if not at_time and position_of(replayed) <= last_segment:
             raise failure(f"the recovery ended at {replayed}, before WAL file {catalog.name_of(backup.last)}: a file before it is damaged "
                           "or could not be read")
-        yield {"backup": backup.label, **({"lastTransactionAt": catalog.text_of(last_commit)} if last_commit else {})}
+        yield contract.RestoredTag(backup=backup.label, last_transaction_at=catalog.text_of(last_commit) if last_commit else None)
     finally:
         server.stop()

@@ -8,7 +8,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import paths, programs
+from .. import contract, paths, programs
 from . import pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
@@ -28,20 +28,19 @@ def first_value(query: str) -> str:
     return ("true" if row[0] is True else str(row[0]))[:LONGEST_RESULT]
 
 
-def rehearse(settings: dict[str, Any]) -> dict[str, Any]:
+def rehearse(settings: contract.RehearsalSettings) -> dict[str, Any]:
     if missing := programs.find():
         raise recovery.failure("the image has no " + ", ".join(missing))
-    repository, configuration = settings["repository"], pgbackrest.Configuration("rehearsal")
-    options = stores.bucket_options(repository) if stores.kind_of(repository) else restore.pod_options(repository["host"])
-    configuration.write({**options, "pg1-path": settings["dataDirectory"]})
-    with recovery.recovered(configuration, settings["dataDirectory"], None) as restored:
+    repository, configuration = settings.repository, pgbackrest.Configuration("rehearsal")
+    options = stores.bucket_options(repository) if stores.kind_of(repository) else restore.pod_options(repository.host)
+    configuration.write({**options, "pg1-path": settings.data_directory})
+    with recovery.recovered(configuration, settings.data_directory, None) as restored:
         restore.remove_certificate()
-        return {**restored, "result": first_value(settings["query"])}
+        return {**contract.encode(restored), "result": first_value(settings.query)}
 
 
 def main() -> None:
-    with open(sys.argv[1], encoding="utf-8") as file:
-        settings = json.load(file)
+    settings = contract.load(contract.RehearsalSettings, sys.argv[1])
     started = time.monotonic()
     try:
         result = rehearse(settings)

@@ -1,6 +1,5 @@
 """python3 -m backup.repository SETTINGS: the program of the backup pod. It takes backups from the current primary, lets old ones
 expire, and reports what can be restored. With a volume it also serves the repository to the members."""
-import json
 import logging
 import os
 import signal
@@ -9,7 +8,7 @@ import threading
 import time
 from typing import Any
 
-from .. import certificates, http_api
+from .. import certificates, contract, http_api
 from . import catalog, pgbackrest, stores
 
 LIST_EVERY_SECONDS = 300
@@ -23,16 +22,16 @@ logger = logging.getLogger("backup")
 
 
 class Repository:
-    def __init__(self, settings: dict[str, Any]) -> None:
+    def __init__(self, settings: contract.BackupSettings) -> None:
         self.settings = settings
-        self.repository = settings["repository"]
-        self.own = certificates.Certificates(settings["tlsNames"])
+        self.repository = settings.repository
+        self.own = certificates.Certificates(list(settings.tls_names))
         self.configuration = pgbackrest.Configuration("repository")
         self.server = pgbackrest.Server(self.configuration)
         self.primary = ""
         self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
-        self.credentials: dict[str, str] = {}
+        self.credentials: str | None = None
         self.backups: list[catalog.Backup] | None = None
         self.problem: pgbackrest.Problem | None = None
         self.waiting = ""
@@ -43,28 +42,28 @@ class Repository:
         self.full_requested = False
         self.failures = 0
         self.lacked_wal_at_once = ""  # the label of such a backup
-        self.tags: dict[str, Any] = {"archive": {}}  # the primary's
+        self.tags = contract.Tags()  # the primary's
         self.listing = threading.Lock()
         self.changing = threading.Lock()
         self.wake = threading.Event()
 
     def configure(self) -> None:
         options = {"repo1-bundle": "y", "repo1-block": "y", "repo1-retention-full-type": "time", "start-fast": "y", "process-max": "2",
-                   "repo1-retention-full": str(self.settings["retentionDays"]), "archive-timeout": "300",
-                   "pg1-path": self.settings["dataDirectory"], "pg1-socket-path": self.settings["sockets"], "pg1-user": "postgres"}
+                   "repo1-retention-full": str(self.settings.retention_days), "archive-timeout": "300",
+                   "pg1-path": self.settings.data_directory, "pg1-socket-path": self.settings.sockets, "pg1-user": "postgres"}
         if self.primary:
-            options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings['members']}"))
+            options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings.members}"))
         if stores.kind_of(self.repository):
             options.update(stores.bucket_options(self.repository))
         else:
-            options.update({"repo1-path": self.settings["volumePath"], "repo1-symlink": "n", **stores.encryption(self.repository),
+            options.update({"repo1-path": self.settings.volume_path, "repo1-symlink": "n", **stores.encryption(self.repository),
                             **pgbackrest.server_options()})
         self.configuration.write(options)
         self.credentials = stores.credentials_in(options)
 
     def find_primary(self) -> dict[str, Any]:
         try:
-            members = http_api.call(self.settings["members"], "/cluster")["members"]
+            members = http_api.call(self.settings.members, "/cluster")["members"]
         except OSError:
             return {}
         # A region that follows archives no WAL, so it needs a full backup as soon as it is the primary.
@@ -92,14 +91,15 @@ class Repository:
         if not self.backups:
             return True
         last = self.backups[-1]
-        return not last.latest or bool(last.missing) or not last.is_current or last.started <= self.tags["archive"].get("discardedAt", 0)
+        discarded_at = (self.tags.archive or contract.ArchiveTag()).discarded_at or 0
+        return not last.latest or bool(last.missing) or not last.is_current or last.started <= discarded_at
 
     def next_lineage(self) -> int:
         """A major upgrade, or the way back from one, keeps the other version's data until it is confirmed."""
         if not self.backups:
             return 1
         last = self.backups[-1]
-        continues = last.is_current or str(self.tags.get("keptMajor")) == last.version
+        continues = last.is_current or str(self.tags.kept_major) == last.version
         return last.lineage if continues else max(max(backup.lineage, backup.database) for backup in self.backups) + 1
 
     def remove(self, backups: list[catalog.Backup]) -> None:
@@ -117,14 +117,14 @@ class Repository:
         if not catalog.of_replaced_databases(backups):
             self.configuration.run("expire", timeout=LONGEST_BACKUP_SECONDS)
             return
-        oldest_needed = time.time() - self.settings["retentionDays"] * 86400
+        oldest_needed = time.time() - self.settings.retention_days * 86400
         old = [one for one in backups if one.lineage == backups[-1].lineage and one.type == "Full" and one.earliest <= oldest_needed]
         self.remove(old[:-1])
 
     def take_backup(self) -> None:
         started = time.time()
         last_full = max((backup.started for backup in self.backups or () if backup.type == "Full"), default=0)
-        every = min(FULL_EVERY_SECONDS, self.settings["retentionDays"] * 86400 - 3600)
+        every = min(FULL_EVERY_SECONDS, self.settings.retention_days * 86400 - 3600)
         kind = "full" if self.full_requested or self.needs_full() or started - last_full >= every else "incr"
         logger.info("starting a backup of type %s from %s", kind, self.primary)
         self.running = True
@@ -148,18 +148,19 @@ class Repository:
         self.configure()
         if self.backups is None or time.monotonic() >= self.next_list:
             self.list_backups()
-        if not primary.get("tags", {}).get("backupServer"):
+        tags = contract.parse(contract.Tags, primary.get("tags", {}))
+        if not tags.backup_server:
             self.waiting = "waiting for a primary that can be backed up"
             return
-        self.tags = {"archive": {}, **primary["tags"]}
-        system = (self.primary, primary.get("timeline"), primary["tags"].get("major"))
+        self.tags = tags
+        system = (self.primary, primary.get("timeline"), tags.major)
         if self.system != system:
             self.prepare_stanza()
             self.list_backups()
             self.system = system
-        archive = self.tags["archive"]
-        if archive.get("id") != self.repository["id"]:
-            self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive["error"] if archive.get("error") else "")
+        archive = tags.archive or contract.ArchiveTag()
+        if archive.id != self.repository.id:
+            self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive.error if archive.error else "")
             return
         self.waiting = ""
         # If a new backup did not close the gap, more of them would only fill the repository.
@@ -186,8 +187,8 @@ class Repository:
 
     def status(self, _: dict[str, Any]) -> tuple[int, Any]:
         problem = self.problem
-        return 200, {"id": self.repository["id"], "writable": self.writable, "running": self.running, "waiting": self.waiting,
-                     "served": self.served, "failures": self.failures, **self.credentials,
+        return 200, {"id": self.repository.id, "writable": self.writable, "running": self.running, "waiting": self.waiting,
+                     "served": self.served, "failures": self.failures, **({"credentials": self.credentials} if self.credentials else {}),
                      **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
                      **(catalog.summary_of(self.backups) if self.backups is not None else {})}
 
@@ -222,8 +223,7 @@ class Repository:
 
 def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
-    with open(sys.argv[1], encoding="utf-8") as file:
-        repository = Repository(json.load(file))
+    repository = Repository(contract.load(contract.BackupSettings, sys.argv[1]))
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     repository.own.refresh(time.time())

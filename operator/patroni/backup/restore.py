@@ -1,5 +1,6 @@
 """Gives a new cluster the data of a backup, in place of initdb."""
 import contextlib
+import dataclasses
 import datetime
 import json
 import logging
@@ -8,7 +9,7 @@ import shutil
 import time
 from typing import Any
 
-from .. import certificates, data_directory, network, paths
+from .. import certificates, contract, data_directory, network, paths
 from ..patching import Method, patch
 from . import catalog, pgbackrest, recovery, stores
 
@@ -20,12 +21,12 @@ IDENTITY, AUTHORITY = "restore.pem", "restore-ca.crt"
 logger = logging.getLogger(__name__)
 
 
-def record_in(data: str) -> dict[str, Any]:
+def record_in(data: str) -> contract.RestoredTag | None:
     try:
         with open(os.path.join(data, RECORD), encoding="utf-8") as file:
-            return dict(json.load(file))
+            return contract.parse(contract.RestoredTag, json.load(file))
     except (FileNotFoundError, ValueError):
-        return {}
+        return None
 
 
 def sign_certificate() -> None:
@@ -47,13 +48,13 @@ def pod_options(host: str) -> pgbackrest.Options:
     return pgbackrest.client_options("repo1", host, os.path.join(paths.WORK, IDENTITY), os.path.join(paths.WORK, AUTHORITY))
 
 
-def source_options(source: dict[str, Any]) -> pgbackrest.Options:
+def source_options(source: contract.RestoreSource) -> pgbackrest.Options:
     if stores.kind_of(source):
         return stores.bucket_options(source, PREFIX)
     if not os.path.exists(os.path.join(paths.WORK, IDENTITY)):
-        raise recovery.failure(f'the Secret "{source["caSecretName"]}" did not exist when this pod started: `from.application` must name '
+        raise recovery.failure(f'the Secret "{source.ca_secret_name}" did not exist when this pod started: `from.application` must name '
                                "a ScalableApp in this namespace that has its backups on a PVC; if it does, delete this pod")
-    return pod_options(source["host"])
+    return pod_options(source.host)
 
 
 def repository_below(configuration: pgbackrest.Configuration, kind: str, path: str, own: str) -> str:
@@ -69,34 +70,34 @@ def repository_below(configuration: pgbackrest.Configuration, kind: str, path: s
     return f"{path}/{names[0]}"
 
 
-def configure(source: dict[str, Any], data: str) -> pgbackrest.Configuration:
+def configure(source: contract.RestoreSource, data: str) -> pgbackrest.Configuration:
     configuration = pgbackrest.Configuration("restore")
     options = {**source_options(source), "pg1-path": data}
     configuration.write(options)
     if kind := stores.kind_of(source):
-        path = repository_below(configuration, kind, source[kind]["path"], source.get("ownUid", ""))
-        configuration.write({**options, "repo1-path": "/" + path + source.get("folder", "")})  # that of a cluster of shards
+        path = repository_below(configuration, kind, stores.bucket_of(source).path, source.own_uid)
+        configuration.write({**options, "repo1-path": "/" + path + source.folder})  # that of a cluster of shards
     return configuration
 
 
-def restore(settings: dict[str, Any], data: str) -> None:
+def restore(settings: contract.Restore, data: str) -> None:
     started = time.monotonic()
     try:
-        target = datetime.datetime.fromisoformat(settings["targetTime"]).timestamp() if settings["targetTime"] else None
+        target = datetime.datetime.fromisoformat(settings.target_time).timestamp() if settings.target_time else None
     except ValueError:
-        raise recovery.failure(f'`targetTime` "{settings["targetTime"]}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
-    with recovery.recovered(configure(settings["source"], data), data, target) as result:
-        record = {**result, "for": settings["for"], "targetTime": settings["targetTime"], "finishedAt": catalog.text_of(time.time())}
+        raise recovery.failure(f'`targetTime` "{settings.target_time}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
+    with recovery.recovered(configure(settings.source, data), data, target) as result:
+        record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
     # These describe the source's cluster.
     for name in (data_directory.COMPLETE, "patroni.dynamic.json"):
         with contextlib.suppress(FileNotFoundError):
             os.remove(os.path.join(data, name))
     with open(os.path.join(data, RECORD), "w", encoding="utf-8") as file:
-        json.dump({**record, "seconds": round(time.monotonic() - started)}, file)
+        json.dump(contract.encode(dataclasses.replace(record, seconds=round(time.monotonic() - started))), file)
     data_directory.sync(os.path.join(data, RECORD))
 
 
-def try_restore(settings: dict[str, Any], data: str) -> bool:
+def try_restore(settings: contract.Restore, data: str) -> bool:
     try:
         with data_directory.changing(data):
             restore(settings, data)
@@ -109,7 +110,7 @@ def try_restore(settings: dict[str, Any], data: str) -> bool:
         return False
 
 
-def install(bootstrap: Any, settings: dict[str, Any], data: str) -> None:
+def install(bootstrap: Any, settings: contract.Restore, data: str) -> None:
     """bootstrap: Patroni's class. It goes on as after initdb: it starts the server and sets this application's passwords."""
     def instead_of_initdb(_initdb: Method, self: Any, _: Any) -> bool:
         if not try_restore(settings, data):

@@ -1,11 +1,10 @@
-"""pgBackRest's options for a repository in S3, Google Cloud Storage or Azure Blob Storage. A repository's settings have one of the
-keys in KINDS, or none if it is on the backup pod's volume."""
+"""pgBackRest's options for a repository in S3, Google Cloud Storage or Azure Blob Storage. A repository has one of the
+buckets in KINDS, or none if it is on the backup pod's volume."""
 import json
 import os
 import re
-from typing import Any
 
-from .. import paths
+from .. import contract, paths
 from . import pgbackrest
 from .pgbackrest import Options, Problem
 
@@ -17,8 +16,13 @@ CREDENTIALS = {"s3": {"shared": "AccessKey", "web-id": "WebIdentity", "pod-id": 
                "azure": {"shared": "AccountKey", "sas": "SAS"}}
 
 
-def kind_of(repository: dict[str, Any]) -> str | None:
-    return next((kind for kind in KINDS if kind in repository), None)
+def kind_of(repository: contract.Location) -> str | None:
+    return next((kind for kind in KINDS if getattr(repository, kind)), None)
+
+
+def bucket_of(repository: contract.Location) -> contract.Bucket:
+    bucket: contract.Bucket = getattr(repository, str(kind_of(repository)))
+    return bucket
 
 
 def required(mount: str, secret_name: str, key: str) -> str:
@@ -30,16 +34,16 @@ def required(mount: str, secret_name: str, key: str) -> str:
     return value
 
 
-def s3_credentials(s3: dict[str, Any], mount: str) -> Options:
-    if s3["secretName"]:
+def s3_credentials(s3: contract.Bucket, mount: str) -> Options:
+    if s3.secret_name:
         token = paths.secret(mount, "AWS_SESSION_TOKEN")
-        return {"repo1-s3-key-type": "shared", "repo1-s3-key": required(mount, s3["secretName"], "AWS_ACCESS_KEY_ID"),
-                "repo1-s3-key-secret": required(mount, s3["secretName"], "AWS_SECRET_ACCESS_KEY"),
-                **({"repo1-s3-token": required(mount, s3["secretName"], "AWS_SESSION_TOKEN")} if token else {})}
+        return {"repo1-s3-key-type": "shared", "repo1-s3-key": required(mount, s3.secret_name, "AWS_ACCESS_KEY_ID"),
+                "repo1-s3-key-secret": required(mount, s3.secret_name, "AWS_SECRET_ACCESS_KEY"),
+                **({"repo1-s3-token": required(mount, s3.secret_name, "AWS_SESSION_TOKEN")} if token else {})}
     # The platform's webhook sets these variables for a ServiceAccount that has a role.
     if "AWS_WEB_IDENTITY_TOKEN_FILE" in os.environ:
         # Private networks and the other partitions cannot reach the global STS endpoint.
-        region = os.environ.get("AWS_REGION") or s3["region"]
+        region = os.environ.get("AWS_REGION") or s3.region
         return {"repo1-s3-key-type": "web-id", "repo1-s3-sts-host": amazon_host("sts", region)}
     return {"repo1-s3-key-type": "pod-id" if "AWS_CONTAINER_CREDENTIALS_FULL_URI" in os.environ else "auto"}
 
@@ -48,11 +52,11 @@ def amazon_host(service: str, region: str) -> str:
     return f"{service}.{region}.amazonaws.com" + (".cn" if region.startswith("cn-") else "")
 
 
-def s3_options(s3: dict[str, Any], mount: str) -> Options:
-    return {"repo1-s3-bucket": s3["bucket"], "repo1-s3-region": s3["region"],
-            "repo1-s3-endpoint": s3["endpoint"].rstrip("/") or amazon_host("s3", s3["region"]),
+def s3_options(s3: contract.Bucket, mount: str) -> Options:
+    return {"repo1-s3-bucket": s3.bucket, "repo1-s3-region": s3.region,
+            "repo1-s3-endpoint": s3.endpoint.rstrip("/") or amazon_host("s3", s3.region),
             # Most other stores have no host name for each bucket, and Amazon's certificate does not cover a name with dots.
-            "repo1-s3-uri-style": "path" if s3["endpoint"] or "." in s3["bucket"] else "host", **s3_credentials(s3, mount)}
+            "repo1-s3-uri-style": "path" if s3.endpoint or "." in s3.bucket else "host", **s3_credentials(s3, mount)}
 
 
 def key_file(mount: str, secret_name: str) -> str:
@@ -70,14 +74,14 @@ def key_file(mount: str, secret_name: str) -> str:
     return os.path.join(paths.WORK, mount + "-key.json")
 
 
-def gcs_options(gcs: dict[str, Any], mount: str) -> Options:
-    login = {"repo1-gcs-key-type": "service", "repo1-gcs-key": key_file(mount, gcs["secretName"])} if gcs["secretName"] else \
+def gcs_options(gcs: contract.Bucket, mount: str) -> Options:
+    login = {"repo1-gcs-key-type": "service", "repo1-gcs-key": key_file(mount, gcs.secret_name)} if gcs.secret_name else \
         {"repo1-gcs-key-type": "auto"}
-    return {"repo1-gcs-bucket": gcs["bucket"], **login, **({"repo1-gcs-endpoint": gcs["endpoint"].rstrip("/")} if gcs["endpoint"] else {})}
+    return {"repo1-gcs-bucket": gcs.bucket, **login, **({"repo1-gcs-endpoint": gcs.endpoint.rstrip("/")} if gcs.endpoint else {})}
 
 
-def azure_options(azure: dict[str, Any], mount: str) -> Options:
-    name = azure["secretName"]
+def azure_options(azure: contract.Bucket, mount: str) -> Options:
+    name = azure.secret_name
     if paths.secret(mount, "AZURE_STORAGE_SAS_TOKEN"):
         # Azure's portal prints the token with the question mark of its URL.
         login = {"repo1-azure-key-type": "sas", "repo1-azure-key": required(mount, name, "AZURE_STORAGE_SAS_TOKEN").removeprefix("?")}
@@ -86,31 +90,31 @@ def azure_options(azure: dict[str, Any], mount: str) -> Options:
     else:
         raise Problem("SecretMissing", f'the Secret "{name}" does not exist, or has neither `AZURE_STORAGE_KEY` nor '
                                        "`AZURE_STORAGE_SAS_TOKEN`")
-    return {"repo1-azure-account": azure["account"], "repo1-azure-container": azure["bucket"], **login,
-            **({"repo1-azure-endpoint": azure["endpoint"].rstrip("/")} if azure["endpoint"] else {})}
+    return {"repo1-azure-account": azure.account, "repo1-azure-container": azure.bucket, **login,
+            **({"repo1-azure-endpoint": azure.endpoint.rstrip("/")} if azure.endpoint else {})}
 
 
-def encryption(repository: dict[str, Any], prefix: str = "") -> Options:
+def encryption(repository: contract.Location, prefix: str = "") -> Options:
     return {"repo1-cipher-type": "aes-256-cbc",
-            "repo1-cipher-pass": required(prefix + "encryption", repository["encryptionSecretName"], "passphrase")}
+            "repo1-cipher-pass": required(prefix + "encryption", repository.encryption_secret_name, "passphrase")}
 
 
-def bucket_options(repository: dict[str, Any], prefix: str = "") -> Options:
+def bucket_options(repository: contract.Location, prefix: str = "") -> Options:
     """prefix: of the names of the Secrets' mounts."""
     kind = str(kind_of(repository))
-    bucket, mount = repository[kind], prefix + kind
+    bucket, mount = bucket_of(repository), prefix + kind
     own_ca = os.path.join(paths.MOUNTS, mount, "ca.crt")
-    return {"repo1-type": kind, "repo1-path": "/" + bucket["path"],
+    return {"repo1-type": kind, "repo1-path": "/" + bucket.path,
             "repo1-storage-ca-file": own_ca if os.path.exists(own_ca) else PUBLIC_CA,
             **{"s3": s3_options, "gcs": gcs_options, "azure": azure_options}[kind](bucket, mount), **encryption(repository, prefix)}
 
 
-def repository_options(repository: dict[str, Any]) -> Options:
+def repository_options(repository: contract.Location) -> Options:
     """For a member."""
-    return bucket_options(repository) if kind_of(repository) else pgbackrest.client_options("repo1", repository["host"])
+    return bucket_options(repository) if kind_of(repository) else pgbackrest.client_options("repo1", repository.host)
 
 
-def credentials_in(options: Options) -> dict[str, str]:
-    """As a field of a report; none for a volume."""
+def credentials_in(options: Options) -> str | None:
+    """Their kind, for the status. None for a volume."""
     kind = options.get("repo1-type")
-    return {"credentials": CREDENTIALS[kind][options[f"repo1-{kind}-key-type"]]} if kind else {}
+    return CREDENTIALS[kind][options[f"repo1-{kind}-key-type"]] if kind else None

@@ -4,6 +4,7 @@ primary finishes or undoes it:
     Checking > Preparing > Copying > Following > Fencing > Done
                    ^----------'----------'   ^------'        or Cancelling > Cancelled
 """
+import dataclasses
 import json
 import logging
 import os
@@ -13,7 +14,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import declared_objects, paths, sql
+from .. import contract, declared_objects, paths, sql
 from . import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
@@ -79,28 +80,27 @@ class Importer:
                     "the source has all its rows")
         return ""
 
-    def tag(self) -> dict[str, Any]:
-        """Empty until the state is known. The lag is coarse, because a tag is an annotation."""
+    def tag(self) -> contract.ImportTag | None:
+        """None until the state is known. The lag is coarse, because a tag is an annotation."""
         state, progress = self._state, self._progress
         if not state:
-            return {}
-        tag = {name: state[name] for name in ("copies", "request", "refusal", "sourceLost") if name in state}
-        tag.update(step=SHOWN_AS.get(state["step"], state["step"]), problem=self._problem[:400])
-        if warning := self._warning():
-            tag["warning"] = warning[:400]
-        if "slot" in state and state["step"] != "Done":
-            tag["slot"] = state["slot"]
+            return None
+        tag = contract.ImportTag(copies=state.get("copies"), request=state.get("request"), refusal=state.get("refusal"),
+                                 source_lost=state.get("sourceLost"), step=SHOWN_AS.get(state["step"], state["step"]),
+                                 problem=self._problem[:400], warning=self._warning()[:400] or None,
+                                 slot=None if state["step"] == "Done" else state.get("slot"))
         if progress and state["step"] in ("Copying", "Following"):
-            tag.update(tables=progress.tables, copiedTables=progress.copied, lagMiB=1 << (progress.lag_bytes >> 20).bit_length() >> 1)
+            return dataclasses.replace(tag, tables=progress.tables, copied_tables=progress.copied,
+                                       lag_mib=1 << (progress.lag_bytes >> 20).bit_length() >> 1)
         return tag
 
-    def follow(self, settings: dict[str, Any] | None, is_primary: bool) -> None:
+    def follow(self, settings: contract.Import | None, is_primary: bool) -> None:
         if not settings or not is_primary:
             self._state, self._progress, self._problem, self._next = {}, None, "", 0.0
             self._unreplicated = contents.Unreplicated()
-        if not settings or (time.monotonic() < self._next and settings["request"] == self._request):
+        if not settings or (time.monotonic() < self._next and settings.request == self._request):
             return
-        self._request, self._pause = settings["request"], RETRY_SECONDS
+        self._request, self._pause = settings.request, RETRY_SECONDS
         try:
             if is_primary:
                 self._state, self._kept = load(), kept_copies()
@@ -129,14 +129,14 @@ class Importer:
             self._baseline = schema.Baseline(self._state["schema"], self._state.get("copySchema", ""))
         return self._baseline
 
-    def _step(self, settings: dict[str, Any]) -> None:
+    def _step(self, settings: contract.Import) -> None:
         if self._state["step"] == "Fencing":
             self._give_up_cutover("the cutover was interrupted")
-        if self._state["step"] == "Cancelled" and self._state["id"] != settings["id"]:
+        if self._state["step"] == "Cancelled" and self._state["id"] != settings.id:
             self._record(step="Checking", copies=None)
-        request = settings["request"]
+        request = settings.request
         if request and request != self._state.get("request"):
-            self._answer(request, settings["id"])
+            self._answer(request, settings.id)
         if self._state["step"] == "Checking":
             self._check()
         if self._state["step"] in ("Copying", "Following"):

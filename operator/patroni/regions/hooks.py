@@ -8,7 +8,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import agent, data_directory, diverged_wal, paths, standby
+from .. import agent, contract, data_directory, diverged_wal, paths, standby
 from ..patching import Method, add_route, after_start, patch
 from . import decision, servers, state
 from .member import Member
@@ -123,7 +123,8 @@ def copy_if_needed(ha: Any, member: Member) -> bool:
     if ha.is_leader():
         # Patroni learns the other region's address only in its next cycle, and a copy without it fails at once.
         return bool(ha.get_remote_member().conn_url) and not copy_from_peer(ha, member)
-    return bool(ha.cluster.leader.member.tags.get("region", {}).get("inSync")) and not ha.reinitialize(from_leader=True)
+    of_leader = contract.parse(contract.Tags, ha.cluster.leader.member.tags).region
+    return bool(of_leader and of_leader.in_sync) and not ha.reinitialize(from_leader=True)
 
 
 def run(ha: Any, member: Member) -> None:
@@ -153,7 +154,7 @@ def serve_routes(api_class: Any, member: Member) -> None:
         request._write_status_code_only(200 if takes and patroni.postgresql.role != "uninitialized" else 503)
 
     def fenced(request: Any) -> None:
-        request._write_status_code_only(200 if member.tag.get("state") == "Fenced" else 503)
+        request._write_status_code_only(200 if member.tag.state == "Fenced" else 503)
 
     add_route(api_class, "do_GET_fenced", fenced)
     add_route(api_class, "do_GET_writes", lambda request: answer(request, (Mode.WRITES,)))

@@ -3,8 +3,8 @@ which compares it only with its own leader."""
 import collections
 import math
 import time
-from typing import Any
 
+from .. import contract
 from . import state
 from .decision import IN_SYNC_SECONDS, Problem
 
@@ -44,15 +44,12 @@ class Lag:
             return Problem("CatchingUp", f"waiting for {standby} to catch up")
         return Problem("RegionBehind", f"{standby} has not caught up for over {IN_SYNC_SECONDS} s")
 
-    def tag(self, now: float) -> dict[str, Any]:
+    def tag(self, now: float) -> contract.RegionTag:
         """A tag is an annotation, so it must not change with every write: the bytes are exact only once they stand still."""
         if self.in_sync(now):
-            return {"inSync": True, "behindBytes": 0}
-        out: dict[str, Any] = {}
-        if behind := self._behind_bytes:
-            out["behindBytes"] = behind if now - self._measured > IN_SYNC_SECONDS else 1 << math.floor(math.log2(behind))
-        elif behind == 0:
-            out["behindBytes"] = 0
-        if self._caught_up is not None:
-            out["lastCaughtUp"] = int(self._wall_clock + self._caught_up)
-        return out
+            return contract.RegionTag(in_sync=True, behind_bytes=0)
+        behind = self._behind_bytes
+        if behind and now - self._measured <= IN_SYNC_SECONDS:
+            behind = 1 << math.floor(math.log2(behind))
+        caught_up = None if self._caught_up is None else int(self._wall_clock + self._caught_up)
+        return contract.RegionTag(behind_bytes=behind, last_caught_up=caught_up)

@@ -11,7 +11,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import agent, programs, sql
+from .. import agent, contract, programs, sql
 from . import decision, lag, releases, servers, state
 from .decision import Problem, View
 from .state import Mode
@@ -26,7 +26,7 @@ logger = logging.getLogger(__name__)
 
 class Member:
     def __init__(self, volume: str, checks: agent.Agent) -> None:
-        self.tag: dict[str, Any] = {}
+        self.tag = contract.RegionTag()
         self.view: View | None = None
         self.step: decision.Step | None = None
         self.refusal = ""  # of the last promotion
@@ -104,7 +104,7 @@ class Member:
         claim = dataclasses.replace(step.claim, purge=view.wish.purge, limits=view.limits, unfit="")
         if step.mode is Mode.FOLLOWS and (low := decision.low_limit(view)):
             claim = dataclasses.replace(claim, unfit=f"its {low.message.partition(' is ')[0]} is lower")
-        elif step.mode is Mode.FOLLOWS and self._checks.tags()["login"] == "LoginFailed":
+        elif step.mode is Mode.FOLLOWS and self._checks.tags().login == "LoginFailed":
             claim = dataclasses.replace(claim, unfit="its Secrets have other passwords")
         # The other region's member streams only after it has acknowledged, which this one may be unable to ask.
         if claim.alone and view.wish.peer and view.own and not view.own.standby:
@@ -142,7 +142,7 @@ class Member:
                 releases.record(wish.release)
             self._release = wish.release if releases.is_migrated(wish.release) else ""
 
-    def _describe(self, view: View, step: decision.Step, now: float) -> dict[str, Any]:
+    def _describe(self, view: View, step: decision.Step, now: float) -> contract.RegionTag:
         wish, claim, problem = view.wish, step.claim, step.problem
         writes = step.mode is Mode.WRITES and bool(view.system)
         if problem and problem.reason == "PeerUnreachable" and self._lag.in_sync(now):
@@ -158,15 +158,16 @@ class Member:
             name = "Fenced"
         elif not problem and (self.copying or not view.system):
             if step.mode is Mode.WRITES:
-                return {}
+                return contract.RegionTag()
             name, problem = "Following", Problem("Copying", f"copying the database from {wish.peer}")
         else:
             problem = problem or self._lag.problem(now, wish.name)
             name = "Following" if self._lag.in_sync(now) or (problem and problem.reason == "CatchingUp") else "CannotFollow"
-        return {"state": name, "writable": writes, "peerWrites": bool(view.peer and not view.peer.standby),
-                **(problem._asdict() if problem else {}), **self._lag.tag(now),
-                **({"primary": claim.primary, "term": claim.term, "forced": claim.forced} if claim else {}),
-                **({"peerPurge": view.theirs.purge} if view.theirs else {}), **({"release": self._release} if view.own else {})}
+        return dataclasses.replace(
+            self._lag.tag(now), state=name, writable=writes, peer_writes=bool(view.peer and not view.peer.standby),
+            reason=problem and problem.reason, message=problem and problem.message, primary=claim and claim.primary,
+            term=claim and claim.term, forced=claim and claim.forced, peer_purge=view.theirs and view.theirs.purge,
+            release=self._release if view.own else None)
 
     def follow(self, ha: Any) -> float:
         """Returns the seconds until the next call."""
@@ -183,7 +184,7 @@ class Member:
         step = self._with_news(view, decision.decide(view))
         self.view, self.step = view, step
         if not cluster.is_unlocked() and cluster.leader.name != ha.state_handler.name:
-            self.tag = {}
+            self.tag = contract.RegionTag()
             return STANDBY_SECONDS
         changed = self._store(ha, cluster, config, view, step)
         if not changed:
@@ -191,4 +192,4 @@ class Member:
             self._follow_release(view)
             self.tag = self._describe(view, step, now)
         asked = step.claim is not None and view.wish.term > step.claim.term and not step.problem
-        return HANDOVER_SECONDS if changed or asked or self.tag.get("state") == "HandingOver" else LEADER_SECONDS
+        return HANDOVER_SECONDS if changed or asked or self.tag.state == "HandingOver" else LEADER_SECONDS

@@ -4,7 +4,7 @@ import enum
 import json
 from typing import Any
 
-from .. import diverged_wal
+from .. import contract, diverged_wal
 
 # A PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
 CLAIM = "scalableapp.region"
@@ -19,21 +19,7 @@ class Mode(enum.Enum):
     DETACHED = enum.auto()  # a standby of nobody: read-only, and nothing can rewind it
 
 
-@dataclasses.dataclass(frozen=True)
-class Wish:
-    """From the manifest (operator/plan/database/regions/settings.cpp)."""
-    name: str
-    primary: str
-    term: int
-    peer: str = ""  # empty: this is the only region
-    host: str = ""
-    port: int = 0
-    force_term: int = 0
-    discard_term: int = 0
-    drained: bool = False  # the operator has stopped the jobs for a handover
-    purge: str = ""
-    release: str = ""
-    migrated: bool = False
+Wish = contract.Regions  # what the manifest asks for
 
 
 @dataclasses.dataclass(frozen=True)
@@ -79,8 +65,7 @@ def parameters_in(config: dict[str, Any]) -> dict[str, Any]:
 
 def wish_in(config: dict[str, Any]) -> Wish | None:
     """config: Patroni's dynamic configuration."""
-    values = json.loads(config.get("scalableapp") or "{}").get("regions")
-    return from_fields(Wish, values) if values else None
+    return contract.member_settings(config).regions
 
 
 def mode_in(config: dict[str, Any]) -> Mode:

@@ -3,7 +3,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, catalog, some
 from . import sequences, tables
 from .tables import Table
@@ -86,16 +86,16 @@ def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
         yield f"{column} can refer to large objects, which would stay in `app`: store them as bytea, with lo_get()"
 
 
-def objections(cursor: Any, wanted: dict[str, Any], count: int, reads_rows: bool) -> list[str]:
-    """wanted: `sharded` and `copied`, as in the spec. Changes nothing."""
+def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: bool) -> list[str]:
+    """Changes nothing."""
     if cursor.connection.server_version < 150000:
         return ["a split needs PostgreSQL 15 or later: upgrade with `database.upgradeTo` first"]
-    if not wanted["sharded"]:
+    if not wanted.sharded:
         return ["`sharding.tables` is empty: name the tables to split, each with its key"]
-    named = [("tables", one["name"]) for one in wanted["sharded"]] + [("copiedTables", name) for name in wanted["copied"]]
+    named = [("tables", one.name) for one in wanted.sharded] + [("copiedTables", name) for name in wanted.copied]
     found = [f"the table {name} does not exist: correct `sharding.{field}`, or run the migration that creates it"
              for field, name in named if tables.find(cursor, name) is None]
-    sharded, copied = tables.sharded(cursor, wanted["sharded"]), tables.copied(cursor, wanted)
+    sharded, copied = tables.sharded(cursor, wanted.sharded), tables.copied(cursor, wanted)
     oids = [table.oid for table in (*sharded, *copied)]
     found += [f"{table.name} is named twice, or is also copied to every shard: remove one entry" for table in sharded
               if oids.count(table.oid) > 1]
@@ -121,8 +121,8 @@ def of_unique_indexes(cursor: Any, table: Table, distinct: list[str]) -> Iterato
         yield f"{index} will be unique only within a shard, because it does not include {table.name}.{table.key}"
 
 
-def warnings(cursor: Any, wanted: dict[str, Any], count: int) -> Iterator[str]:
-    sharded = tables.sharded(cursor, wanted["sharded"])
+def warnings(cursor: Any, wanted: contract.Tables, count: int) -> Iterator[str]:
+    sharded = tables.sharded(cursor, wanted.sharded)
     for table in sharded:
         distinct = []
         for sequence in sequences.of_tables(cursor, [table]).values():

@@ -1,12 +1,12 @@
 """The mover's connections to the primaries of all clusters."""
 import concurrent.futures
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import psycopg2
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, access, source
 from . import owner_of, records
 from .records import Record
@@ -112,12 +112,12 @@ class Clusters:
             self._close(number)
             return []
 
-    def refresh(self, hosts: dict[str, dict[str, str]]) -> None:
+    def refresh(self, hosts: Mapping[str, contract.Hosts]) -> None:
         for number in [number for number in self.reachable if str(number) not in hosts]:
             self._close(number)
         self.unreachable = {}
         with concurrent.futures.ThreadPoolExecutor(len(hosts)) as pool:
-            found = pool.map(lambda number: self._read(int(number), hosts[number]["write"]), hosts)
+            found = pool.map(lambda number: self._read(int(number), hosts[number].write), hosts)
         self.records = [record for of_cluster in found for record in of_cluster]
 
     def _close(self, number: int) -> None:

@@ -1,5 +1,6 @@
 """The mover of shards, as a duty of cluster 0's primary. The operator says where each shard belongs (operator/plan/database/sharding),
 and this moves one at a time. It remembers nothing that matters: after any failure it starts from the clusters' records."""
+import dataclasses
 import logging
 import time
 from collections.abc import Callable
@@ -7,6 +8,7 @@ from typing import Any
 
 import psycopg2
 
+from .. import contract
 from ..mover import Problem, Unfit, schema, some, source
 from . import number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
 from .clusters import Clusters
@@ -21,24 +23,23 @@ MOST_KEPT = 8
 
 logger = logging.getLogger(__name__)
 
-Settings = dict[str, Any]
 
-
-def map_of(clusters: Clusters, count: int) -> dict[str, Any]:
+def with_map(tag: contract.ShardsTag, clusters: Clusters, count: int) -> contract.ShardsTag:
     located = records.locate(clusters.records)
     shards = [located.get(shard_name(number)) for number in range(count)]
-    return {"shards": [NOWHERE if one is None else IN_APP if one.is_in_app else one.cluster for one in shards],
-            "epochs": [one.epoch if one else 0 for one in shards],
-            "databases": {name: record.cluster for name, record in located.items() if number_of(name) is None},
-            "empty": sorted(set(clusters.reachable) - {record.cluster for record in clusters.records}),
-            "typeChanges": sum(record.types_epoch for record in located.values()) or None,
-            "oldCopies": any(record.state == records.COMPARED for record in clusters.records),
-            "kept": [{"name": record.name, "cluster": record.cluster, "why": record.note[:200]}
-                     for record in clusters.records if record.state == records.KEPT][:MOST_KEPT]}
+    return dataclasses.replace(
+        tag, shards=tuple(NOWHERE if one is None else IN_APP if one.is_in_app else one.cluster for one in shards),
+        epochs=tuple(one.epoch if one else 0 for one in shards),
+        databases={name: record.cluster for name, record in located.items() if number_of(name) is None},
+        empty=tuple(sorted(set(clusters.reachable) - {record.cluster for record in clusters.records})),
+        type_changes=sum(record.types_epoch for record in located.values()) or None,
+        old_copies=any(record.state == records.COMPARED for record in clusters.records),
+        kept=tuple(contract.KeptCopy(record.name, record.cluster, record.note[:200])
+                   for record in clusters.records if record.state == records.KEPT)[:MOST_KEPT])
 
 
 class Coordinator:
-    def __init__(self, current: Callable[[], Settings | None], find_poolers: poolers.Finder) -> None:
+    def __init__(self, current: Callable[[], contract.Sharding | None], find_poolers: poolers.Finder) -> None:
         """current: the settings, or None unless this member is the primary of cluster 0."""
         self._current, self._find_poolers = current, find_poolers
         self._clusters = Clusters(exclusive=True)
@@ -50,29 +51,29 @@ class Coordinator:
         self._move_problem = ""
         self._needs_migration = False
         self._upkeep = upkeep.Upkeep()
-        self.tag: dict[str, Any] = {}  # replaced as a whole, because another thread reads it
+        self.tag = contract.ShardsTag()  # replaced as a whole, because another thread reads it
 
     def _publish(self, **changes: Any) -> None:
-        self.tag = {name: value for name, value in {**self.tag, **changes}.items() if value not in (None, "")}
+        self.tag = dataclasses.replace(self.tag, **{name: None if value == "" else value for name, value in changes.items()})
 
     def follow(self) -> None:
         settings = self._current()
         if settings is None:
             self._clusters.close()
-            self.tag, self._seen = {}, ""
+            self.tag, self._seen = contract.ShardsTag(), ""
             return
-        if settings["id"] != self._seen:
-            self._seen, self._next, self._next_move, self._move_problem = settings["id"], 0.0, 0.0, ""
+        if settings.id != self._seen:
+            self._seen, self._next, self._next_move, self._move_problem = settings.id, 0.0, 0.0, ""
         if time.monotonic() < self._next:
             return
         try:
             while settings is not None and self._step(settings):
                 settings = self._current()
         except (Problem, psycopg2.Error) as error:
-            if source.text_of(error) != self.tag.get("problem"):
+            if source.text_of(error) != self.tag.problem:
                 logger.warning("shards: %s", source.text_of(error))
             self._needs_migration |= isinstance(error, Unfit)
-            self._publish(problem=source.text_of(error)[:400], move=None, held=None, splitFirst=self._split_goes_first())
+            self._publish(problem=source.text_of(error)[:400], move=None, held=None, split_first=self._split_goes_first())
         self._next = time.monotonic() + POLL_SECONDS
 
     def _split_goes_first(self) -> bool | None:
@@ -80,18 +81,18 @@ class Coordinator:
         has_begun = any(record.is_in_app and record.state != records.UNSPLIT for record in self._clusters.records)
         return (has_begun and not self._needs_migration) or None
 
-    def _step(self, settings: Settings) -> bool:
+    def _step(self, settings: contract.Sharding) -> bool:
         """True if there may be more to do at once."""
         clusters = self._clusters
-        clusters.refresh(settings["hosts"])
+        clusters.refresh(settings.hosts)
         if 0 in clusters.unreachable:
             raise Problem("cluster 0: " + clusters.unreachable[0])
         if setup.name_shards(clusters, settings):
             return True
         self._routing = setup.publish_routing(clusters, settings)
-        self._publish(**map_of(clusters, settings["logicalShards"]), split=split.requested(clusters[0]) is not None, move=None,
-                      splitFirst=self._split_goes_first())
-        if repair.repair(clusters, settings["backups"]) or setup.note_locations(clusters) or \
+        self.tag = dataclasses.replace(with_map(self.tag, clusters, settings.logical_shards), move=None,
+                                       split=split.requested(clusters[0]) is not None, split_first=self._split_goes_first())
+        if repair.repair(clusters, settings.backups) or setup.note_locations(clusters) or \
                 setup.enrol_databases(clusters, settings) or setup.create_empty_shard(clusters, settings):
             return True
         self._send_heartbeat(settings)
@@ -101,23 +102,23 @@ class Coordinator:
             self._routed = wanted
         self._upkeep.follow(clusters, settings)
         self._publish(findings=self._upkeep.findings or None)
-        moves = [] if settings["paused"] or settings["hold"] else self._possible_moves(settings)
-        self._publish(id=settings["id"], routed=wanted[1], held=settings["hold"], problem=self._move_problem if moves else None)
+        moves = [] if settings.paused or settings.hold else self._possible_moves(settings)
+        self._publish(id=settings.id, routed=wanted[1], held=settings.hold, problem=self._move_problem if moves else None)
         return time.monotonic() >= self._next_move and self._try_moves(settings, moves)
 
-    def _send_heartbeat(self, settings: Settings) -> None:
+    def _send_heartbeat(self, settings: contract.Sharding) -> None:
         """An idle cluster archives no WAL, and could not be restored to the same moment as the others."""
-        if settings["backups"] and time.monotonic() >= self._next_heartbeat:
+        if settings.backups and time.monotonic() >= self._next_heartbeat:
             self._next_heartbeat = time.monotonic() + HEARTBEAT_SECONDS
             for cluster in self._clusters.reachable.values():
                 cluster.update("touched = now()")
 
-    def _check_complete(self, settings: Settings) -> None:
+    def _check_complete(self, settings: contract.Sharding) -> None:
         clusters = self._clusters
         located = records.locate(clusters.records)
         if new := [record.name for record in clusters.records if record.state == records.NEW]:
             raise Problem(f"{some(new)} will be created when the clusters are ready")
-        lost = [name for name in map(shard_name, range(settings["logicalShards"])) if name not in located]
+        lost = [name for name in map(shard_name, range(settings.logical_shards)) if name not in located]
         lost += [name for name, record in located.items() if record.state == records.ELSEWHERE and record.cluster in clusters.reachable]
         if lost:
             raise Problem(f"no cluster has {some(lost)}: bring back the PVCs that had the data, or restore a backup")
@@ -125,19 +126,19 @@ class Coordinator:
     def _refresh_poolers(self) -> list[str]:
         return poolers.refresh(self._find_poolers, self._routing, len(records.locate(self._clusters.records)))
 
-    def _possible_moves(self, settings: Settings) -> list[tuple[Record, int]]:
+    def _possible_moves(self, settings: contract.Sharding) -> list[tuple[Record, int]]:
         located = records.locate(self._clusters.records)
         if any(record.state == records.ELSEWHERE for record in located.values()):
             return []  # a cluster with data is down
         moves = []
         for name, record in sorted(located.items(), key=lambda item: (len(item[0]), item[0])):
-            target = settings["target"].get(name)
-            is_due = self.tag["split"] if record.is_in_app else target != record.cluster
-            if is_due and target in settings["accepting"] and target in self._clusters.reachable:
+            target = settings.target.get(name)
+            is_due = self.tag.split if record.is_in_app else target != record.cluster
+            if is_due and target is not None and target in settings.accepting and target in self._clusters.reachable:
                 moves.append((record, target))
         return moves
 
-    def _try_moves(self, settings: Settings, moves: list[tuple[Record, int]]) -> bool:
+    def _try_moves(self, settings: contract.Sharding, moves: list[tuple[Record, int]]) -> bool:
         """A shard that is refused does not hold up the others, which may make room for it."""
         problems = []
         for record, target in moves:
@@ -145,7 +146,7 @@ class Coordinator:
                                         transfer.Supervisor(self._reporter(record, target), self._refresh_poolers))
             started = time.monotonic()
             try:
-                attempt.run(settings["tables"])
+                attempt.run(settings.tables)
             except transfer.Interrupted:
                 return True
             except (Problem, psycopg2.Error) as error:
@@ -156,8 +157,8 @@ class Coordinator:
                     break
                 continue
             self._failures, self._move_problem, self._needs_migration = 0, "", False
-            self._publish(last={"name": record.name, "cluster": target,
-                                "seconds": round(time.monotonic() - started), "pauseMilliseconds": round(attempt.pause_seconds * 1000)})
+            self._publish(last=contract.FinishedMove(record.name, target, seconds=round(time.monotonic() - started),
+                                                     pause_milliseconds=round(attempt.pause_seconds * 1000)))
             return True
         if problems:
             if problems[-1] != self._move_problem:
@@ -171,9 +172,9 @@ class Coordinator:
         def report(step: str, problem: str) -> None:
             settings = self._current()
             # A release waits for a move that makes progress, but not for one that is blocked.
-            if step != "Comparing" and (settings is None or settings["paused"] or settings["target"].get(record.name) != target or
-                                        (settings["hold"] and problem)):
+            if step != "Comparing" and (settings is None or settings.paused or settings.target.get(record.name) != target or
+                                        (settings.hold and problem)):
                 raise transfer.Interrupted
-            self._publish(move={"name": record.name, "to": target, "step": step}, problem=problem[:400])
+            self._publish(move=contract.RunningMove(record.name, target, step), problem=problem[:400])
 
         return report

@@ -1,7 +1,7 @@
 """What keeps a row out of the wrong database: a check of the key in each shard, and triggers on the copies that have to stay empty."""
 from typing import Any
 
-from .. import logins, sql
+from .. import contract, logins, sql
 from ..mover import catalog
 from . import APPLICATION, sequences, tables
 from .tables import Table
@@ -39,9 +39,9 @@ def add_key_check(cursor: Any, table: Table, shard: int, count: int) -> bool:
     return True
 
 
-def unsharded(cursor: Any, wanted: dict[str, Any]) -> dict[int, str]:
+def unsharded(cursor: Any, wanted: contract.Tables) -> dict[int, str]:
     """A table with a key check stays sharded, even if the spec no longer names it."""
-    named, checked = [*tables.sharded(cursor, wanted["sharded"]), *tables.copied(cursor, wanted)], with_key_check(cursor)
+    named, checked = [*tables.sharded(cursor, wanted.sharded), *tables.copied(cursor, wanted)], with_key_check(cursor)
     return {oid: name for oid, name in tables.others(cursor, named).items() if oid not in checked}
 
 
@@ -49,10 +49,10 @@ def refuses_unsharded(cursor: Any) -> bool:
     return bool(sql.rows(cursor, f"SELECT to_regproc('{SCHEMA}.refuse_unsharded') IS NOT NULL")[0][0])
 
 
-def close_unsharded(cursor: Any, wanted: dict[str, Any]) -> None:
+def close_unsharded(cursor: Any, wanted: contract.Tables) -> None:
     """For each statement, because an UPDATE of no row is a lost write too. Migrations connect directly, and may fill every copy.
     The function knows the spec's names, so that a table which is renamed to one of them takes writes at once."""
-    names = sorted(name if "." in name else "public." + name for name in (*(one["name"] for one in wanted["sharded"]), *wanted["copied"]))
+    names = sorted(name if "." in name else "public." + name for name in (*(one.name for one in wanted.sharded), *wanted.copied))
     body = (f"BEGIN IF TG_TABLE_SCHEMA || '.' || TG_TABLE_NAME = ANY(ARRAY[{', '.join(map(sequences.literal, names))}]::text[]) THEN "
             "RETURN NULL; END IF; RAISE object_not_in_prerequisite_state USING MESSAGE = TG_TABLE_NAME || ' is not sharded, so its rows "
             "are in the database app', HINT = 'Connect with DATABASE_URL, or add it to sharding.tables or sharding.copiedTables.'; END")

@@ -1,9 +1,9 @@
 """The size and the transactions a second of each shard, for the status. Not in the mover's thread: a move can take hours."""
 import contextlib
 import time
-from typing import Any
+from collections.abc import Mapping
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem
 from . import APPLICATION, records, tables
 from .clusters import Clusters
@@ -13,7 +13,7 @@ EVERY_SECONDS = 15
 SIZE_TOLERANCE, RATE_TOLERANCE = 0.05, 0.25
 
 
-def steady(before: dict[str, int], now: dict[str, int], tolerance: float) -> dict[str, int]:
+def steady(before: Mapping[str, int], now: dict[str, int], tolerance: float) -> dict[str, int]:
     return {name: before[name] if name in before and abs(value - before[name]) <= max(before[name] * tolerance, 1) else value
             for name, value in now.items()}
 
@@ -23,19 +23,19 @@ class Load:
         self._clusters = Clusters(exclusive=False)
         self._counts: dict[tuple[int, str], tuple[float, int]] = {}
         self._next = 0.0
-        self.tag: dict[str, dict[str, int]] = {}
+        self.tag: contract.ShardLoadTag | None = None
 
-    def follow(self, settings: dict[str, Any] | None) -> None:
+    def follow(self, settings: contract.Sharding | None) -> None:
         if settings is None:
             self._clusters.close()
-            self.tag = {}
+            self.tag = None
         elif time.monotonic() >= self._next:
             self._next = time.monotonic() + EVERY_SECONDS
-            self._clusters.refresh(settings["hosts"])
+            self._clusters.refresh(settings.hosts)
             with contextlib.suppress(Problem):  # a cluster has just gone
                 self._measure(settings)
 
-    def _measure(self, settings: dict[str, Any]) -> None:
+    def _measure(self, settings: contract.Sharding) -> None:
         located = records.locate(self._clusters.records)
         sizes, rates, counts = self._estimate_unsplit(settings, located), {}, {}
         for number, cluster in self._clusters.reachable.items():
@@ -46,13 +46,13 @@ class Load:
                 if (before := self._counts.get((number, name))) and count >= before[1]:
                     rates[name] = round((count - before[1]) / (time.monotonic() - before[0]))
         self._counts = counts
-        self.tag = {"sizeMiB": steady(self.tag.get("sizeMiB", {}), sizes, SIZE_TOLERANCE),
-                    "rate": steady(self.tag.get("rate", {}), rates, RATE_TOLERANCE)}
+        last = self.tag or contract.ShardLoadTag({}, {})
+        self.tag = contract.ShardLoadTag(steady(last.size_mib, sizes, SIZE_TOLERANCE), steady(last.rate, rates, RATE_TOLERANCE))
 
-    def _estimate_unsplit(self, settings: dict[str, Any], located: dict[str, records.Record]) -> dict[str, int]:
+    def _estimate_unsplit(self, settings: contract.Sharding, located: dict[str, records.Record]) -> dict[str, int]:
         names = [name for name, record in located.items() if record.is_in_app]
         if not names:
             return {}
         with self._clusters[0].connect(APPLICATION) as cursor:
-            size = tables.bytes_per_shard(cursor, tables.sharded(cursor, settings["tables"]["sharded"]), settings["logicalShards"])
+            size = tables.bytes_per_shard(cursor, tables.sharded(cursor, settings.tables.sharded), settings.logical_shards)
         return dict.fromkeys(names, size >> 20)

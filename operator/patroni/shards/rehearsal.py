@@ -1,12 +1,13 @@
 """The last part of `shards check`: the steps of a split, in a throw-away database with the first rows of each table."""
 from typing import Any
 
+from .. import contract
 from ..mover import Unfit, contents, schema, source, trial
 from . import APPLICATION, MOVE, copies, identity, split, tables
 from .clusters import Cluster
 
 
-def objections(first: Cluster, origin: Any, wanted: dict[str, Any], count: int) -> list[str]:
+def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int) -> list[str]:
     """origin: a cursor in `app`, where nothing changes but the mover's permission to read the tables of extensions."""
     original = first.database(APPLICATION)
     try:
@@ -24,10 +25,10 @@ def objections(first: Cluster, origin: Any, wanted: dict[str, Any], count: int) 
     return []
 
 
-def publish(cursor: Any, wanted: dict[str, Any], count: int) -> list[str]:
+def publish(cursor: Any, wanted: contract.Tables, count: int) -> list[str]:
     """As in `app`. Returns the tables that have rows to copy."""
     filters = {}
-    for table in tables.with_key(cursor, wanted["sharded"]):
+    for table in tables.with_key(cursor, wanted.sharded):
         identity.widen(cursor, table)
         filters.update(dict.fromkeys(table.leaves.values(), f"{table.shard_of(count)} = 0"))
     copied = {oid: leaf for table in tables.copied(cursor, wanted) for oid, leaf in table.leaves.items()}

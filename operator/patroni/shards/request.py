@@ -8,7 +8,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions
 
-from .. import logins, sql
+from .. import contract, logins, sql
 from ..mover import Problem, source
 from . import APPLICATION, check, number_of, records, rehearsal, repair
 from .clusters import Clusters
@@ -25,7 +25,7 @@ def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
     return found[0], found[1]
 
 
-def check_schema(clusters: Clusters, count: int, tables: dict[str, Any], then_split: bool) -> dict[str, Any]:
+def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_split: bool) -> dict[str, Any]:
     if not any(record.state == records.UNSPLIT for record in clusters.records):
         raise Problem("no shard is in the database `app`, so there is nothing to split")
     with clusters[0].connect(APPLICATION) as cursor:
@@ -83,12 +83,12 @@ def query_all(clusters: Clusters, routing: dict[str, Any], query: str) -> dict[s
 def answer(verb: str, *words: str) -> dict[str, Any]:
     routing, tables = read_settings()
     clusters = Clusters(exclusive=False)
-    clusters.refresh(routing["hosts"])
+    clusters.refresh({number: contract.parse(contract.Hosts, hosts) for number, hosts in routing["hosts"].items()})
     if verb == "sql":
         return query_all(clusters, routing, words[0])
     if verb == "discard":
         return discard(clusters)
-    return {**check_schema(clusters, routing["logicalShards"], tables, verb == "split"), "tables": tables}
+    return {**check_schema(clusters, routing["logicalShards"], contract.parse(contract.Tables, tables), verb == "split"), "tables": tables}
 
 
 def main() -> None:

@@ -1,18 +1,17 @@
 """What has to exist before anything moves: the first records, empty shards, and what the poolers read."""
 import hashlib
 import json
-from typing import Any
 
-from .. import logins, sql
+from .. import contract, logins, sql
 from ..mover import Problem, catalog
 from . import APPLICATION, copies, number_of, pooler_user, records, shard_name
 from .clusters import Cluster, Clusters
 from .records import Record
 
 
-def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:
+def name_shards(clusters: Clusters, settings: contract.Sharding) -> bool:
     """A database that has no tables to split gets empty shards. Otherwise every name leads to `app` at first."""
-    first, count = clusters[0], settings["logicalShards"]
+    first, count = clusters[0], settings.logical_shards
     present = [record for record in clusters.records if number_of(record.name) is not None]
     recorded = len({record.name for record in present})
     if present and any(record.state != records.UNSPLIT for record in present):
@@ -22,8 +21,8 @@ def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:
     if recorded == count:
         return False
     with first.connect(APPLICATION) as cursor:
-        is_empty = settings["createdSharded"] or not catalog.tables(cursor)
-    state = records.NEW if is_empty and not settings["tables"]["sharded"] else records.UNSPLIT
+        is_empty = settings.created_sharded or not catalog.tables(cursor)
+    state = records.NEW if is_empty and not settings.tables.sharded else records.UNSPLIT
     if state == records.NEW and clusters.unreachable:  # one of them may have the shards of an earlier cluster 0
         raise Problem(f"waiting for cluster {min(clusters.unreachable)}")
     with first.transaction():
@@ -35,25 +34,25 @@ def name_shards(clusters: Clusters, settings: dict[str, Any]) -> bool:
     return True
 
 
-def create_empty_shard(clusters: Clusters, settings: dict[str, Any]) -> bool:
+def create_empty_shard(clusters: Clusters, settings: contract.Sharding) -> bool:
     for record in clusters.records:
-        target = settings["target"].get(record.name)
-        if record.state == records.NEW and target in settings["ready"] and target in clusters.reachable:
+        target = settings.target.get(record.name)
+        if record.state == records.NEW and target is not None and target in settings.ready and target in clusters.reachable:
             copy = copies.create(clusters[target], record.name, 1, 0)
             with clusters[target].connect_as_superuser(record.name) as cursor:
                 cursor.execute("SET search_path = public")
-                for extension in settings["extensions"]:
+                for extension in settings.extensions:
                     sql.run(cursor, "CREATE EXTENSION IF NOT EXISTS {} CASCADE", extension)
             copies.activate(clusters[target], copy)
             return True
     return False
 
 
-def enrol_databases(clusters: Clusters, settings: dict[str, Any]) -> bool:
+def enrol_databases(clusters: Clusters, settings: contract.Sharding) -> bool:
     """One of `database.databases` is created on cluster 0, and moves from there."""
     known = {record.name for record in clusters.records}
     found = sql.rows(clusters[0].cursor, "SELECT datname FROM pg_database WHERE datname = ANY(%s::name[])",
-                     [name for name in settings["target"] if number_of(name) is None and name not in known])
+                     [name for name in settings.target if number_of(name) is None and name not in known])
     for name, in found:
         clusters[0].store(Record(0, name, 1, records.ACTIVE))
     return bool(found)
@@ -81,10 +80,10 @@ def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
         sql.set_password(cluster.cursor, user, logins.poolers_password())
 
 
-def publish_routing(clusters: Clusters, settings: dict[str, Any]) -> str:
+def publish_routing(clusters: Clusters, settings: contract.Sharding) -> str:
     """Every cluster has it, so that a pooler can start while cluster 0 is down. Returns its ID."""
     owners = sorted({record.name for record in clusters.records if number_of(record.name) is None})
-    routing = {"logicalShards": settings["logicalShards"], "hosts": settings["hosts"], "connections": settings["connections"],
+    routing = {"logicalShards": settings.logical_shards, "hosts": contract.encode(settings.hosts), "connections": settings.connections,
                "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
                                                               "AND rolname = ANY(%s::name[])", owners))}
     routing["id"] = hashlib.sha256(json.dumps(routing, sort_keys=True).encode()).hexdigest()[:16]
@@ -94,6 +93,6 @@ def publish_routing(clusters: Clusters, settings: dict[str, Any]) -> str:
         if clusters.routing[number] != routing:
             cluster.update("routing = %s", json.dumps(routing))
     # For `shards check` and `shards split`, which run in a process of their own.
-    if clusters[0].value("SELECT tables FROM public.scalableapp_sharding") != settings["tables"]:
-        clusters[0].update("tables = %s", json.dumps(settings["tables"]))
+    if clusters[0].value("SELECT tables FROM public.scalableapp_sharding") != (tables := contract.encode(settings.tables)):
+        clusters[0].update("tables = %s", json.dumps(tables))
     return str(routing["id"])

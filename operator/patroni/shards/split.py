@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, Unfit, catalog
 from . import APPLICATION, check, guards, identity, number_of, records, sequences, tables
 from .clusters import Cluster
@@ -15,10 +15,10 @@ from .tables import Table
 WRITERS_SECONDS = 1
 
 
-def requested(first: Cluster) -> dict[str, Any] | None:
+def requested(first: Cluster) -> contract.Tables | None:
     """The tables that `shards split` was run for."""
-    found: dict[str, Any] | None = first.value("SELECT split FROM public.scalableapp_sharding")
-    return found
+    found = first.value("SELECT split FROM public.scalableapp_sharding")
+    return None if found is None else contract.parse(contract.Tables, found)
 
 
 def departed(first: Cluster) -> set[int]:
@@ -34,10 +34,10 @@ def adopt_schema(first: Cluster, cursor: Any) -> None:
             superuser.execute(f"ALTER SCHEMA {SCHEMA} OWNER TO {APPLICATION}; ALTER FUNCTION {SCHEMA}.refuse OWNER TO {APPLICATION}")
 
 
-def strip_copy(target: Any, wanted: dict[str, Any]) -> list[Table]:
+def strip_copy(target: Any, wanted: contract.Tables) -> list[Table]:
     """Removes from a copy of the schema what the split has added to `app`. Returns the sharded tables."""
     target.execute(f"SET client_min_messages = warning; DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
-    sharded = tables.with_key(target, wanted["sharded"])
+    sharded = tables.with_key(target, wanted.sharded)
     for table in sharded:
         identity.narrow(target, table)
     catalog.check_comparable(target, [oid for table in sharded for oid in table.leaves])
@@ -48,11 +48,11 @@ class Split:
     def __init__(self, first: Cluster, cursor: Any) -> None:
         self._first, self._cursor = first, cursor
         self._count: int = first.read()[0]["logicalShards"]
-        self._wanted = requested(first) or {"sharded": [], "copied": []}
+        self._wanted = requested(first) or contract.Tables((), ())
 
     @property
     def sharded(self) -> list[Table]:
-        return tables.with_key(self._cursor, self._wanted["sharded"])
+        return tables.with_key(self._cursor, self._wanted.sharded)
 
     def filters(self, shard: int) -> dict[str, str]:
         """The condition for the shard's rows, by quoted table."""
@@ -64,21 +64,21 @@ class Split:
     def bytes_per_shard(self) -> int:
         return tables.bytes_per_shard(self._cursor, self.sharded, self._count) + tables.total_bytes(self._cursor, self.copied())
 
-    def follow_spec(self, wanted: dict[str, Any]) -> None:
+    def follow_spec(self, wanted: contract.Tables) -> None:
         """A migration may add a table in the middle of the split. Any other change would leave rows behind."""
         if found := check.objections(self._cursor, wanted, self._count, reads_rows=False):
             raise Unfit(found[0])
         if wanted == self._wanted:
             return
         if gone := sorted(departed(self._first)):
-            for one in self._wanted["sharded"]:
-                if one not in wanted["sharded"] and tables.find(self._cursor, one["name"]):
-                    raise Unfit(f"shards have already taken their rows of {one['name']}: put it back into `sharding.tables`, with "
-                                f"the key {one['key']}")
-            for table in tables.sharded(self._cursor, [one for one in wanted["sharded"] if one not in self._wanted["sharded"]]):
+            for one in self._wanted.sharded:
+                if one not in wanted.sharded and tables.find(self._cursor, one.name):
+                    raise Unfit(f"shards have already taken their rows of {one.name}: put it back into `sharding.tables`, with "
+                                f"the key {one.key}")
+            for table in tables.sharded(self._cursor, [one for one in wanted.sharded if one not in self._wanted.sharded]):
                 if sql.rows(self._cursor, f"SELECT FROM {table.quoted} WHERE {table.shard_of(self._count)} = ANY('{array(gone)}') LIMIT 1"):
                     raise Unfit(f"{table.name} has rows of shards that have already moved: remove it from `sharding.tables`")
-        self._first.cursor.execute("UPDATE public.scalableapp_sharding SET split = %s", (json.dumps(wanted),))
+        self._first.cursor.execute("UPDATE public.scalableapp_sharding SET split = %s", (json.dumps(contract.encode(wanted)),))
         self._wanted = wanted
 
     def prepare_source(self) -> None:
@@ -96,7 +96,7 @@ class Split:
 
     def separate_sequences(self, target: Any, shard: int) -> None:
         """After they were copied."""
-        for sequence in sequences.of_tables(target, tables.with_key(target, self._wanted["sharded"])).values():
+        for sequence in sequences.of_tables(target, tables.with_key(target, self._wanted.sharded)).values():
             if command := sequences.after_split(sequence, shard, self._count):
                 target.execute(command)
 

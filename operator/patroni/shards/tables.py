@@ -7,7 +7,7 @@ from typing import Any
 
 from psycopg2 import errors
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, catalog
 
 # Without them a framework would run all its migrations again in each shard.
@@ -53,13 +53,13 @@ def find(cursor: Any, name: str, key: str = "") -> Table | None:
     return Table(name, oid, quoted, dict(leaves), key, quoted_key, key_type)
 
 
-def sharded(cursor: Any, wanted: list[dict[str, str]]) -> list[Table]:
+def sharded(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table]:
     """Without those that do not exist."""
-    return [table for one in wanted if (table := find(cursor, one["name"], one["key"]))]
+    return [table for one in wanted if (table := find(cursor, one.name, one.key))]
 
 
-def copied(cursor: Any, wanted: dict[str, Any]) -> list[Table]:
-    found = {table.oid: table for name in (*BOOKKEEPING, *wanted["copied"]) if (table := find(cursor, name))}
+def copied(cursor: Any, wanted: contract.Tables) -> list[Table]:
+    found = {table.oid: table for name in (*BOOKKEEPING, *wanted.copied) if (table := find(cursor, name))}
     return list(found.values())
 
 
@@ -71,7 +71,7 @@ def bytes_per_shard(cursor: Any, found: list[Table], count: int) -> int:
     return total_bytes(cursor, (oid for table in found for oid in table.leaves)) // count
 
 
-def with_key(cursor: Any, wanted: list[dict[str, str]]) -> list[Table]:
+def with_key(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table]:
     return [table for table in sharded(cursor, wanted) if table.key_type in KEY_TYPES]
 
 

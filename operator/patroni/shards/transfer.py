@@ -9,7 +9,7 @@ from typing import Any
 
 from psycopg2 import errors
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
 from . import MOVE, copies, identity, member, number_of, poolers, records, split
 from .clusters import Cluster, Clusters
@@ -66,7 +66,7 @@ class Transfer:
         self.has_begun = False
         self.pause_seconds = 0.0
 
-    def run(self, tables: dict[str, Any]) -> None:
+    def run(self, tables: contract.Tables) -> None:
         """tables: those of the spec."""
         record = self._record
         with contextlib.ExitStack() as sessions:
@@ -91,7 +91,7 @@ class Transfer:
             copies.retire(self._origin, fenced, records.COMPARED, self._target.flush())
             self._target.cursor.execute("SELECT pg_switch_wal() WHERE current_setting('archive_command') LIKE '%archive-push%'")
 
-    def _check(self, old: End, tables: dict[str, Any]) -> None:
+    def _check(self, old: End, tables: contract.Tables) -> None:
         version = self._target.cursor.connection.server_version
         if self._origin.value("SHOW wal_level") != "logical":
             raise Problem(f"cluster {self._origin.number} has not restarted with wal_level=logical yet")

@@ -1,12 +1,11 @@
 """Keeps up the rules of a sharded database after migrations and changes of `sharding.tables`, and finds what it cannot correct."""
-import json
 import time
 from collections.abc import Callable
 from typing import Any
 
 import psycopg2
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem, catalog, some, source
 from . import APPLICATION, guards, number_of, records, sequences, shard_name, split, tables
 from .clusters import Clusters
@@ -41,9 +40,9 @@ def alter_sequences(cursor: Any, commands: list[str]) -> None:
 class Pass:
     """One look at `app` and at every shard that has left it."""
 
-    def __init__(self, clusters: Clusters, settings: dict[str, Any]) -> None:
-        self._clusters, self._wanted, self._count = clusters, settings["tables"], settings["logicalShards"]
-        self._may_change = not settings["hold"]  # a migration may be halfway through its steps
+    def __init__(self, clusters: Clusters, settings: contract.Sharding) -> None:
+        self._clusters, self._wanted, self._count = clusters, settings.tables, settings.logical_shards
+        self._may_change = not settings.hold  # a migration may be halfway through its steps
         self._located = {number: record for name, record in records.locate(clusters.records).items()
                          if (number := number_of(name)) is not None and record.state == records.ACTIVE}
         self._is_splitting = any(record.is_in_app for record in clusters.records)
@@ -83,7 +82,7 @@ class Pass:
                                                       "every shard, or undo it where it has run")
 
     def _look_at_app(self, cursor: Any) -> None:
-        sharded = tables.with_key(cursor, self._wanted["sharded"])
+        sharded = tables.with_key(cursor, self._wanted.sharded)
         self._in_app = sequences.of_tables(cursor, sharded)
         if self._is_splitting:
             self._compare(cursor, APPLICATION)
@@ -101,7 +100,7 @@ class Pass:
     def _look_at_shard(self, cursor: Any, number: int) -> None:
         name, checked = shard_name(number), guards.with_key_check(cursor)
         self._compare(cursor, name)
-        sharded = tables.with_key(cursor, self._wanted["sharded"])
+        sharded = tables.with_key(cursor, self._wanted.sharded)
         for table in sharded:
             if self._may_change and table.oid not in checked:
                 if guards.add_key_check(cursor, table, number, self._count):
@@ -121,18 +120,18 @@ class Pass:
 
 class Upkeep:
     def __init__(self) -> None:
-        self.findings: list[dict[str, str]] = []
+        self.findings: tuple[contract.Finding, ...] = ()
         self._done_for = ""
         self._next = 0.0
 
-    def follow(self, clusters: Clusters, settings: dict[str, Any]) -> None:
+    def follow(self, clusters: Clusters, settings: contract.Sharding) -> None:
         """At once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
-        wanted = "" if settings["hold"] else json.dumps([settings["tables"], any(record.is_in_app for record in clusters.records)])
+        wanted = "" if settings.hold else repr([settings.tables, any(record.is_in_app for record in clusters.records)])
         is_due, self._done_for = wanted not in ("", self._done_for) or time.monotonic() >= self._next, wanted
         if not is_due:
             return
         started, one = time.monotonic(), Pass(clusters, settings)
         one.run()
-        self.findings = [{"reason": reason, "message": message[:400]} for reason, message in sorted(one.findings.items())]
+        self.findings = tuple(contract.Finding(reason, message[:400]) for reason, message in sorted(one.findings.items()))
         pause = RETRY_SECONDS if INCOMPLETE in one.findings else EVERY_SECONDS
         self._next = time.monotonic() + max(pause, (time.monotonic() - started) / MOST_SHARE_OF_TIME)

@@ -7,21 +7,21 @@ from typing import Any
 
 import psycopg2
 
-from .. import data_directory, network
+from .. import contract, data_directory, network
 from ..backup import request
 from . import convert, job, old_programs
 
 USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has to stay free
 
 
-def rehearse(settings: dict[str, Any], data: str) -> None:
+def rehearse(settings: contract.UpgradeSettings, data: str) -> None:
     about = old_programs.activate()
-    network.await_server(settings["primary"], 5432)
+    network.await_server(settings.primary, 5432)
     job.run(os.path.join(about["programs"], "pg_basebackup"), "--pgdata=" + data, "--checkpoint=fast", "--no-sync", "--no-password",
-            "--host=" + settings["primary"], "--username=replicator",
+            "--host=" + settings.primary, "--username=replicator",
             env={**os.environ, "PGPASSWORD": os.environ["REPLICATION_PASSWORD"], "PGOPTIONS": "-c wal_sender_timeout=5min"})
     needed = 2 * data_directory.size_of(data) / USABLE_SHARE
-    if needed > settings["volumeGiB"] << 30:
+    if needed > settings.volume_gib << 30:
         raise job.Refusal(f"the volume has to hold the old and the new data: raise `database.storage.sizeGiB` to {(int(needed) >> 30) + 1}")
     os.chmod(data, 0o700)
     started = time.monotonic()
@@ -32,13 +32,13 @@ def rehearse(settings: dict[str, Any], data: str) -> None:
     logging.info("the copy was upgraded in %.0f s, without the time to copy its files", time.monotonic() - started)
 
 
-def check(settings: dict[str, Any], member: dict[str, Any]) -> None:
-    job.require_image(settings["to"], "`database.image`")
-    if int(settings["to"]) < int(settings["from"]):
+def check(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
+    job.require_image(settings.to, "`database.image`")
+    if int(settings.to) < int(settings.from_):
         return  # the way back has to work when nothing else does
     rehearse(settings, member["postgresql"]["data_dir"])
     try:
-        logging.info("took the backup %s", request.back_up(settings["backup"], full=False)["name"])
+        logging.info("took the backup %s", request.back_up(settings.backup, full=False)["name"])
     except OSError as error:
         raise job.Refusal(f"the backup failed: {error}") from None
 

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from .. import paths, programs
+from .. import contract, paths, programs
 
 UNCHANGED = 3  # the exit code that tells the operator that the database is as it was, and that a retry is useless
 MEMBER_SETTINGS = os.environ.get("SCALABLEAPP_MEMBER_SETTINGS", "/etc/patroni/patroni.yml")
@@ -33,14 +33,14 @@ def run(*words: str, **options: Any) -> str:
     return str(done.stdout)
 
 
-def main(program: Callable[[dict[str, Any], dict[str, Any]], None]) -> None:
+def main(program: Callable[[contract.UpgradeSettings, dict[str, Any]], None]) -> None:
     """`program` gets the operator's settings for the Job, and Patroni's of a member."""
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(128 + signal.SIGTERM))  # process 1 would ignore it
     with open(MEMBER_SETTINGS, encoding="utf-8") as file:
         member = json.load(file)
     try:
-        program(json.loads(sys.argv[1]), member)
+        program(contract.parse(contract.UpgradeSettings, json.loads(sys.argv[1])), member)
     except Refusal as refusal:
         logging.error("%s", refusal)
         paths.report_at_exit(str(refusal))

@@ -5,9 +5,8 @@ import logging
 import os
 import shutil
 from collections.abc import Callable
-from typing import Any
 
-from .. import data_directory, sql
+from .. import contract, data_directory, sql
 
 # On Patroni's NAME-config: the system identifiers of the clusters that an upgrade or a way back has replaced.
 REPLACED = "scalableapp.dev/replaced-systems"
@@ -26,10 +25,10 @@ def major_of(data: str) -> str | None:
     return None
 
 
-def tags(data: str) -> dict[str, Any]:
+def tags(data: str) -> contract.Tags:
     others = [path.removeprefix(path_of(data, "")) for path in glob.glob(path_of(glob.escape(data), "[0-9][0-9]"))]
-    majors = {"major": major_of(data), "keptMajor": min(others, default=None)}
-    return {name: int(major) for name, major in majors.items() if major}
+    major = major_of(data)
+    return contract.Tags(major=int(major) if major else None, kept_major=int(min(others)) if others else None)
 
 
 def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -> None:
@@ -43,10 +42,10 @@ def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -
 def discard_if_confirmed(data: str, confirmed: int | None) -> None:
     """The rename comes first, so that half a directory never counts as a way back."""
     known, trash = tags(data), data + ".confirmed"
-    if confirmed == known.get("major") and confirmed and "keptMajor" in known:
-        logger.info("deleting the data of PostgreSQL %s, because `upgradeTo` was removed", known["keptMajor"])
+    if confirmed == known.major and confirmed and known.kept_major is not None:
+        logger.info("deleting the data of PostgreSQL %s, because `upgradeTo` was removed", known.kept_major)
         shutil.rmtree(trash, ignore_errors=True)
-        os.rename(path_of(data, str(known["keptMajor"])), trash)
+        os.rename(path_of(data, str(known.kept_major)), trash)
     if os.path.exists(trash):
         shutil.rmtree(trash)
 

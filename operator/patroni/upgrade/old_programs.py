@@ -9,7 +9,7 @@ import shutil
 import subprocess
 from typing import Any
 
-from .. import collation
+from .. import collation, contract
 from . import job
 
 OLD = os.environ.get("SCALABLEAPP_OLD", "/old")
@@ -26,8 +26,8 @@ def system() -> str:
     return ""
 
 
-def copy(settings: dict[str, Any], _: dict[str, Any]) -> None:
-    job.require_image(settings["from"], "the running image")
+def copy(settings: contract.UpgradeSettings, _: dict[str, Any]) -> None:
+    job.require_image(settings.from_, "the running image")
     programs = os.path.dirname(os.path.realpath(shutil.which("postgres") or "/"))
     if not os.path.exists(os.path.join(programs, "pg_config")) or not shutil.which("ldd"):
         raise job.Refusal("the running image lacks pg_config or ldd: change to a complete image of the same version first")

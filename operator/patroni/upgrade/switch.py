@@ -7,7 +7,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import data_directory, first_member
+from .. import contract, data_directory, first_member
 from . import convert, job, kept, old_programs
 
 MOST_ATTEMPTS = 3
@@ -22,10 +22,10 @@ def endpoints(member: dict[str, Any], suffix: str) -> str:
     return f"namespaces/{member['kubernetes']['namespace']}/endpoints/{member['scope']}{suffix}"
 
 
-def require_last_primary(settings: dict[str, Any], member: dict[str, Any], data: str) -> None:
+def require_last_primary(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
     leader = first_member.call(endpoints(member, "-sync"))["metadata"].get("annotations", {}).get("leader")
-    if leader not in (None, "", settings["member"]) or os.path.exists(os.path.join(data, "standby.signal")):
-        raise job.Refusal(f"{settings['member']} was not the primary when it stopped, so it may lack writes")
+    if leader not in (None, "", settings.member) or os.path.exists(os.path.join(data, "standby.signal")):
+        raise job.Refusal(f"{settings.member} was not the primary when it stopped, so it may lack writes")
 
 
 def make_newer(data: str, target: str) -> None:
@@ -48,39 +48,39 @@ def make_newer(data: str, target: str) -> None:
     data_directory.remove_marker(attempts)
 
 
-def switch_directories(settings: dict[str, Any], member: dict[str, Any], data: str) -> None:
-    before, after = kept.path_of(data, settings["from"]), kept.path_of(data, settings["to"])
-    if kept.major_of(data) == settings["from"]:
+def switch_directories(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
+    before, after = kept.path_of(data, settings.from_), kept.path_of(data, settings.to)
+    if kept.major_of(data) == settings.from_:
         if not os.path.exists(after):
-            if int(settings["to"]) < int(settings["from"]):
-                raise job.Refusal(f"the volume of {settings['member']} no longer has the data of PostgreSQL {settings['to']}: "
+            if int(settings.to) < int(settings.from_):
+                raise job.Refusal(f"the volume of {settings.member} no longer has the data of PostgreSQL {settings.to}: "
                                   "restore a backup instead")
             require_last_primary(settings, member, data)
             make_newer(data, after)
         rename(data, before)
     if not os.path.exists(before):
-        raise job.Refusal(f"the volume of {settings['member']} has no data of PostgreSQL {settings['from']}")
+        raise job.Refusal(f"the volume of {settings.member} has no data of PostgreSQL {settings.from_}")
     if not os.path.exists(data):
         rename(after, data)
 
 
-def introduce(settings: dict[str, Any], member: dict[str, Any], data: str) -> None:
+def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
     """To Patroni this is another cluster, with positions and timelines of its own. Only the first member may lead it."""
     def annotate(suffix: str, annotations: dict[str, str | None]) -> None:
         first_member.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
 
     notes, identifier = first_member.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
-    replaced = {*notes.get(kept.REPLACED, "").split(), data_directory.system_identifier(kept.path_of(data, settings["from"])) or ""}
+    replaced = {*notes.get(kept.REPLACED, "").split(), data_directory.system_identifier(kept.path_of(data, settings.from_)) or ""}
     # No write could be acknowledged until a standby has cloned everything. The operator turns it on again after that.
     config = {**json.loads(notes["config"]), "synchronous_mode_strict": False}
     annotate("", dict.fromkeys(("leader", "optime", "slots", "retain_slots", "failsafe")))
-    annotate("-sync", {"leader": settings["member"], "sync_standby": None})
+    annotate("-sync", {"leader": settings.member, "sync_standby": None})
     annotate("-config", {first_member.NOTE: identifier, kept.REPLACED: " ".join(sorted(replaced - {identifier})), "history": None,
                          "config": json.dumps(config)})
 
 
-def switch(settings: dict[str, Any], member: dict[str, Any]) -> None:
-    job.require_image(settings["to"], "`database.image`")
+def switch(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
+    job.require_image(settings.to, "`database.image`")
     data = member["postgresql"]["data_dir"]
     switch_directories(settings, member, data)
     introduce(settings, member, data)

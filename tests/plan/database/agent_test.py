@@ -64,7 +64,7 @@ class Login(unittest.TestCase):
         with mock.patch.object(login_check, "check", side_effect=results):
             for turn in range(len(results)):
                 member.check(ha, turn * 10)
-                published.append(member.tags()["login"])
+                published.append(member.tags().login)
         self.assertEqual(published, ["Checking", "Works", "Works", "DatabaseMissing", "Works"])
 
     def test_an_error_becomes_a_fixed_word(self) -> None:

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from typing import Any
 
-from scalableapp import diverged_wal
+from scalableapp import contract, diverged_wal
 
 os.environ["PATH"] = os.pathsep.join([*glob.glob("/usr/lib/postgresql/*/bin"), os.environ["PATH"]])
 SEGMENT = 1 << 20
@@ -44,7 +44,7 @@ class DivergedWal(unittest.TestCase):
     def save(self, fork: int, limit: int = 8 * SEGMENT) -> Any:
         remote = diverged_wal.parse_history(f"1\t{self.forks[fork]}\tno recovery target specified\n", 2)
         diverged_wal.save(self.wal, self.root, ALONE, remote, limit)
-        return diverged_wal.tags(self.root)["divergedWal"]
+        return contract.encode(diverged_wal.tag(self.root))
 
     def segments(self) -> int:
         return len(glob.glob(os.path.join(self.root, "*", "0*")))
@@ -80,7 +80,7 @@ class DivergedWal(unittest.TestCase):
 
     def test_a_copy_that_was_cut_off_is_made_again(self) -> None:
         os.makedirs(os.path.join(self.root, ".partial"))
-        self.assertEqual(diverged_wal.tags(self.root), {})
+        self.assertIsNone(diverged_wal.tag(self.root))
         self.assertEqual(self.save(0)["commits"], 3)
 
     def test_the_fork_is_where_the_first_server_left_the_common_timeline(self) -> None:

@@ -223,7 +223,7 @@ class Behind(unittest.TestCase):
         for second in range(1, 100):
             measured.update(second, replace(east, position=second * 100), replace(west, position=min(second - 2, 50) * 100))
             self.assertEqual(measured.in_sync(second), 3 <= second <= 70, second)
-        self.assertEqual((measured.tag(99)["behindBytes"], measured.tag(130)["behindBytes"]), (4096, 4900))
+        self.assertEqual((measured.tag(99).behind_bytes, measured.tag(130).behind_bytes), (4096, 4900))
 
 
 if __name__ == "__main__":

@@ -16,23 +16,22 @@ class TimeZone(unittest.TestCase):
                 return dict(config)
 
         self.file = os.path.join(self.enterContext(tempfile.TemporaryDirectory()), "postgresql.conf")
-        self.tags: dict[str, str] = {}
-        time_zone.guard(Handler, self.file, self.tags)
+        self.unknown = time_zone.guard(Handler, self.file)
         self.parameters = Handler().get_server_parameters
 
     def test_an_unknown_one_leaves_the_present_one_until_it_is_corrected(self) -> None:
         with open(self.file, "w", encoding="ascii") as file:
             file.write("timezone = 'Asia/Tokyo'\n")
         self.assertEqual(self.parameters({"timezone": "Berlin", "jit": "off"}), {"timezone": "Asia/Tokyo", "jit": "off"})
-        self.assertEqual(self.tags, {"unknownTimeZone": "Berlin"})
+        self.assertEqual(self.unknown(), "Berlin")
         self.assertEqual(self.parameters({"timezone": "Europe/Berlin"}), {"timezone": "Europe/Berlin"})
-        self.assertEqual(self.tags, {})
+        self.assertIsNone(self.unknown())
 
     def test_a_new_database_starts_without_an_unknown_one(self) -> None:
         self.assertEqual(self.parameters({"timezone": "Berlin"}), {})
-        self.assertEqual(self.tags, {"unknownTimeZone": "Berlin"})
+        self.assertEqual(self.unknown(), "Berlin")
         self.assertEqual(self.parameters({}), {})
-        self.assertEqual(self.tags, {})
+        self.assertIsNone(self.unknown())
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ from unittest import mock
 
 sys.modules["psycopg2"] = mock.MagicMock(Error=ArithmeticError)  # only the bundle has it; the e2e tests run pg_upgrade
 
+from scalableapp import contract  # noqa: E402
 from scalableapp.upgrade import job, kept, switch  # noqa: E402
 
 
@@ -31,10 +32,10 @@ class Switch(unittest.TestCase):
                                  rename=lambda *paths: sys.exit() if next(renames) == killed_at else rename(*paths)), \
                 mock.patch.object(switch.convert, "convert", convert or (lambda _, new, *__: make(new, after, "new"))), \
                 contextlib.suppress(SystemExit):
-            switch.switch_directories({"from": before, "to": after, "member": "pg-0"}, {}, self.data)
+            switch.switch_directories(contract.UpgradeSettings(before, after, "pg-0", "pg-rw", "backup", 1), {}, self.data)
 
     def state(self) -> Any:
-        return pathlib.Path(self.data, "rows").read_text(), kept.tags(self.data)
+        return pathlib.Path(self.data, "rows").read_text(), contract.encode(kept.tags(self.data))
 
     def test_it_ends_the_same_in_both_directions(self) -> None:
         for killed_at in range(4):
@@ -57,7 +58,7 @@ class Switch(unittest.TestCase):
         self.switch("15", "17")
         for confirmed in (None, 15):
             kept.discard_if_confirmed(self.data, confirmed)
-            self.assertIn("keptMajor", kept.tags(self.data))
+            self.assertEqual(kept.tags(self.data).kept_major, 15)
         kept.discard_if_confirmed(self.data, 17)
         self.assertEqual(self.state(), ("new", {"major": 17}))
 

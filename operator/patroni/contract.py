@@ -1,0 +1,463 @@
+"""What the operator and the bundle tell each other: settings go to the bundle, and tags come back. tests/contract has examples of both.
+
+Pods keep their bundle when the operator is upgraded or rolled back, so each side meets older and newer versions of the other. Never
+rename a key or change its meaning, and give a new setting a default. A field's key is its name in camelCase. A field that is None is
+not sent."""
+import dataclasses
+import functools
+import json
+import re
+import types
+import typing
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, NoReturn, TypeVar
+
+Block = TypeVar("Block")
+
+
+# Settings of a repository of backups.
+
+@dataclass(frozen=True)
+class Bucket:
+    bucket: str
+    path: str
+    endpoint: str = ""  # empty: the provider's
+    secret_name: str = ""  # empty: the pod's own identity
+    region: str = ""  # S3
+    account: str = ""  # Azure
+
+
+@dataclass(frozen=True, kw_only=True)
+class Location:
+    """One bucket, or the host of a backup pod that has the repository on its volume."""
+    s3: Bucket | None = None
+    gcs: Bucket | None = None
+    azure: Bucket | None = None
+    host: str = ""
+    encryption_secret_name: str = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Repository(Location):
+    id: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestoreSource(Location):
+    ca_secret_name: str = ""
+    folder: str = ""  # of a further cluster of shards, below the bucket's path
+    own_uid: str = ""  # of the application that restores, whose own folder is no source
+
+
+@dataclass(frozen=True)
+class Restore:
+    source: RestoreSource
+    target_time: str  # empty: the end of the archive
+    for_: str  # the namespace and the name of the application that restores
+
+
+# Settings of a member's duties.
+
+@dataclass(frozen=True)
+class DeclaredDatabase:
+    name: str
+    extensions: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class DeclaredRole:
+    name: str
+    access: str
+
+
+@dataclass(frozen=True)
+class Objects:
+    id: str
+    owner: str  # the comment of a role whose password is this application's
+    extensions: tuple[str, ...]
+    preloaded: tuple[str, ...]
+    databases: tuple[DeclaredDatabase, ...]
+    roles: tuple[DeclaredRole, ...]
+    cluster: int = 0
+
+
+@dataclass(frozen=True)
+class Import:
+    id: str
+    request: str  # a cutover or a cancellation; empty: none
+
+
+@dataclass(frozen=True)
+class ShardedTable:
+    name: str
+    key: str
+
+
+@dataclass(frozen=True)
+class Tables:
+    """Also stored in the table scalableapp_sharding."""
+    sharded: tuple[ShardedTable, ...]
+    copied: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class Hosts:
+    """Also stored in the table scalableapp_sharding, where the poolers read it."""
+    write: str
+    read: str
+
+
+@dataclass(frozen=True)
+class Sharding:
+    id: str
+    logical_shards: int
+    created_sharded: bool
+    tables: Tables
+    extensions: tuple[str, ...]
+    hosts: Mapping[str, Hosts]  # by the cluster's number
+    target: Mapping[str, int]  # the cluster of each shard and database
+    ready: tuple[int, ...]
+    accepting: tuple[int, ...]  # the ready clusters to which data may move
+    paused: bool
+    hold: str  # the migration that moves wait for; empty: none
+    backups: bool
+    connections: int  # of one pooler to one cluster
+
+
+@dataclass(frozen=True)
+class Regions:
+    name: str
+    primary: str
+    term: int
+    peer: str = ""  # empty: this is the only region
+    host: str = ""
+    port: int = 0
+    force_term: int = field(default=0, metadata={"key": "force_term"})
+    discard_term: int = field(default=0, metadata={"key": "discard_term"})
+    drained: bool = False  # the operator has stopped the jobs for a handover
+    purge: str = ""
+    release: str = ""
+    migrated: bool = False
+
+
+# One document for each reader.
+
+@dataclass(frozen=True)
+class Settings:
+    """The base of every document."""
+
+
+@dataclass(frozen=True)
+class MemberSettings(Settings):
+    """JSON text under `scalableapp` in Patroni's dynamic configuration. It changes while the member runs."""
+    backup_server: bool = False
+    archive: Repository | None = None
+    most_waiting_mib: int | None = None  # WAL beyond it is discarded
+    objects: Objects | None = None
+    import_: Import | None = None
+    poolers: str = ""  # the label selector of those that can be paused
+    report_disk_usage: bool = False
+    cluster: int | None = None  # only with sharding
+    sharding: Sharding | None = None  # only on cluster 0
+    regions: Regions | None = None
+    confirmed_major: int | None = None
+
+
+@dataclass(frozen=True)
+class StartSettings(Settings):
+    """Under `scalableapp` in patroni.yml. A member reads it when it starts."""
+    tls_names: tuple[str, ...] = ("localhost",)
+    reindex: bool = False
+    restore: Restore | None = None
+
+
+@dataclass(frozen=True)
+class PoolerSettings(Settings):
+    mode: str
+    max_client_connections: int
+    pool_size: int
+    tls_required: bool
+    tls_names: tuple[str, ...]
+    write_host: str
+    read_host: str
+    second_host: str | None = None  # of cluster 1
+    peers_host: str | None = None
+    has_signer: bool = False
+    longest_pause_seconds: float | None = field(default=None, metadata={"only_in_tests": True})
+
+
+@dataclass(frozen=True)
+class BackupSettings(Settings):
+    repository: Repository
+    retention_days: int
+    members: str  # their headless Service
+    data_directory: str
+    sockets: str
+    volume_path: str
+    tls_names: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class RehearsalSettings(Settings):
+    repository: Repository
+    data_directory: str
+    query: str
+
+
+@dataclass(frozen=True)
+class UpgradeSettings(Settings):
+    from_: str
+    to: str
+    member: str  # whose volume is upgraded
+    primary: str
+    backup: str  # the backup pod's host
+    volume_gib: int
+
+
+# Tags.
+
+@dataclass(frozen=True)
+class ArchiveTag:
+    id: str | None = None  # of the repository that this primary archives to
+    error: str | None = None
+    keeps_serving: bool | None = None
+    discarded_at: int | None = None  # seconds since 1970, like stalled_since
+    stalled_since: int | None = None
+    minutes_left: int | None = None
+    credentials: str | None = None  # their kind
+
+
+@dataclass(frozen=True)
+class ObjectsTag:
+    id: str  # of the settings that it answers
+    reason: str | None = None
+    subject: str | None = None
+    message: str | None = None
+    need_password: tuple[str, ...] | None = None
+
+
+@dataclass(frozen=True)
+class RestoredTag:
+    """Also the content of restored.json."""
+    backup: str | None = None
+    last_transaction_at: str | None = None
+    for_: str | None = None
+    target_time: str | None = None
+    finished_at: str | None = None
+    seconds: int | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImportTag:
+    copies: int | None = None
+    request: str | None = None  # the last one that was answered
+    refusal: str | None = None
+    source_lost: bool | None = None
+    step: str
+    problem: str = ""
+    warning: str | None = None
+    slot: str | None = None
+    tables: int | None = None
+    copied_tables: int | None = None
+    lag_mib: int | None = None
+
+
+@dataclass(frozen=True)
+class KeptCopy:
+    name: str
+    cluster: int
+    why: str
+
+
+@dataclass(frozen=True)
+class Finding:
+    reason: str
+    message: str
+
+
+@dataclass(frozen=True)
+class RunningMove:
+    name: str
+    to: int
+    step: str
+
+
+@dataclass(frozen=True)
+class FinishedMove:
+    name: str
+    cluster: int
+    seconds: int
+    pause_milliseconds: int
+
+
+@dataclass(frozen=True)
+class ShardsTag:
+    shards: tuple[int, ...] | None = None  # the cluster of each; -1: still in `app`; -2: on no cluster
+    epochs: tuple[int, ...] | None = None
+    databases: Mapping[str, int] | None = None
+    empty: tuple[int, ...] | None = None  # clusters
+    type_changes: int | None = None
+    old_copies: bool | None = None
+    kept: tuple[KeptCopy, ...] | None = None
+    split: bool | None = None
+    split_first: bool | None = None
+    findings: tuple[Finding, ...] | None = None
+    id: str | None = None  # of the settings that it answers
+    routed: int | None = None  # how many names the poolers know
+    held: str | None = None
+    problem: str | None = None
+    move: RunningMove | None = None
+    last: FinishedMove | None = None
+
+
+@dataclass(frozen=True)
+class ShardLoadTag:
+    size_mib: Mapping[str, int]
+    rate: Mapping[str, int]  # transactions a second
+
+
+@dataclass(frozen=True)
+class CollationTag:
+    """Also the content of collation.json."""
+    libc: str | None = None
+    icu: str | None = None
+    uses: tuple[str, ...] | None = None
+
+
+@dataclass(frozen=True)
+class RegionTag:
+    state: str | None = None
+    writable: bool | None = None
+    peer_writes: bool | None = None
+    reason: str | None = None
+    message: str | None = None
+    in_sync: bool | None = None
+    behind_bytes: int | None = None
+    last_caught_up: int | None = None  # seconds since 1970
+    primary: str | None = None
+    term: int | None = None
+    forced: int | None = None
+    peer_purge: str | None = None
+    release: str | None = None
+
+
+@dataclass(frozen=True)
+class DivergedWalTag:
+    """Also the content of the summary.json beside that WAL."""
+    path: str
+    timeline: int
+    fork_lsn: str
+    bytes: int
+    kept_bytes: int
+    commits: int | None = None
+
+
+@dataclass(frozen=True)
+class Tags:
+    """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
+    bundle: str | None = None
+    unknown_time_zone: str | None = None
+    waiting: str | None = None  # what Patroni waits for while no member leads
+    no_data: bool | None = None
+    login: str | None = None
+    stalled: bool | None = None
+    tls: str | None = None
+    archive: ArchiveTag | None = None
+    backup_server: bool | None = None
+    used_mib: int | None = None
+    overridden: tuple[str, ...] | None = None
+    objects: ObjectsTag | None = None
+    restored: RestoredTag | None = None
+    import_: ImportTag | None = None
+    major: int | None = None
+    kept_major: int | None = None
+    shards: ShardsTag | None = None
+    shard_load: ShardLoadTag | None = None
+    collation: CollationTag | None = None
+    reindex: str | None = None
+    region: RegionTag | None = None
+    diverged_wal: DivergedWalTag | None = None
+    disk_full: bool | None = None
+
+
+# From JSON and to it.
+
+class MissingKey(ValueError):
+    pass
+
+
+class _Incomplete:
+    """Stands for an optional block that lacks a key. It fails where it is used, so that the member's other duties go on. None would
+    be wrong: a member without `regions` promotes without asking."""
+
+    def __init__(self, error: MissingKey) -> None:
+        self._message = str(error)
+
+    def __getattr__(self, _: str) -> NoReturn:
+        raise MissingKey(self._message)
+
+
+@functools.cache
+def fields_of(kind: Any) -> dict[str, "dataclasses.Field[Any]"]:
+    """By key. A name that is a Python keyword ends with an underscore."""
+    def key_of(name: str) -> str:
+        return re.sub(r"_([a-z]*)", lambda word: {"mib": "MiB", "gib": "GiB"}.get(word[1], word[1].capitalize()), name)
+
+    return {one.metadata.get("key", key_of(one.name)): one for one in dataclasses.fields(kind)}
+
+
+def _value(kind: Any, value: Any) -> Any:
+    origin, arguments = typing.get_origin(kind), typing.get_args(kind)
+    if isinstance(kind, types.UnionType):  # with None
+        try:
+            return None if value == {} and dataclasses.is_dataclass(arguments[0]) else _value(arguments[0], value)
+        except MissingKey as error:
+            return _Incomplete(error)
+    if origin is tuple:
+        return tuple(_value(arguments[0], item) for item in value)
+    if origin is Mapping:
+        return {name: _value(arguments[1], item) for name, item in value.items()}
+    return parse(kind, value) if dataclasses.is_dataclass(kind) else value
+
+
+def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
+    """Ignores unknown keys, which a later version may send."""
+    found = {}
+    for key, one in fields_of(typing.cast(Any, kind)).items():
+        if values.get(key) is not None:
+            found[one.name] = _value(one.type, values[key])
+        elif one.default is dataclasses.MISSING:
+            raise MissingKey(f"`{key}` is missing in {kind.__name__}: use the operator and the bundle of one release")
+    return kind(**found)
+
+
+def encode(value: Any) -> Any:
+    """For json.dumps. An optional block without any value is left out, like None."""
+    if isinstance(value, (tuple, list)):
+        return [encode(item) for item in value]
+    if isinstance(value, Mapping):
+        return {name: encode(item) for name, item in value.items()}
+    if value is None or isinstance(value, (str, int, float)):
+        return value
+    out = {}
+    for key, one in fields_of(value.__class__).items():
+        item = getattr(value, one.name)
+        if (encoded := encode(item)) is not None and not (encoded == {} and dataclasses.is_dataclass(item)):
+            out[key] = encoded
+    return out
+
+
+def load(kind: type[Block], path: str) -> Block:
+    with open(path, encoding="utf-8") as file:
+        return parse(kind, json.load(file))
+
+
+@functools.lru_cache(maxsize=4)
+def _member_settings(text: str) -> MemberSettings:
+    return parse(MemberSettings, json.loads(text))
+
+
+def member_settings(config: Mapping[str, Any]) -> MemberSettings:
+    """config: Patroni's dynamic configuration. Several threads ask every second, and the text is parsed once."""
+    return _member_settings(config.get("scalableapp") or "{}")
