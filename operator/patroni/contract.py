@@ -6,6 +6,7 @@ not sent."""
 import dataclasses
 import functools
 import json
+import logging
 import re
 import types
 import typing
@@ -13,7 +14,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
 
+# Rises when the other side has to know that this one can do something new. Release 0.2 and older ones send none, which counts as 0.
+PROTOCOL = 1
+
 Block = TypeVar("Block")
+
+logger = logging.getLogger(__name__)
 
 
 # Settings of a repository of backups.
@@ -146,6 +152,7 @@ class Regions:
 @dataclass(frozen=True)
 class Settings:
     """The base of every document."""
+    protocol: int = field(default=0, kw_only=True)
 
 
 @dataclass(frozen=True)
@@ -356,6 +363,7 @@ class DivergedWalTag:
 @dataclass(frozen=True)
 class Tags:
     """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
+    protocol: int | None = None
     bundle: str | None = None
     unknown_time_zone: str | None = None
     waiting: str | None = None  # what Patroni waits for while no member leads
@@ -421,6 +429,12 @@ def _value(kind: Any, value: Any) -> Any:
     return parse(kind, value) if dataclasses.is_dataclass(kind) else value
 
 
+@functools.cache  # so that it is logged once
+def _log_newer(protocol: int) -> None:
+    logger.warning("the operator's settings have protocol %d, and this bundle has %d: settings that it does not know are ignored until "
+                   "this pod is replaced", protocol, PROTOCOL)
+
+
 def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
     """Ignores unknown keys, which a later version may send."""
     found = {}
@@ -429,7 +443,10 @@ def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
             found[one.name] = _value(one.type, values[key])
         elif one.default is dataclasses.MISSING:
             raise MissingKey(f"`{key}` is missing in {kind.__name__}: use the operator and the bundle of one release")
-    return kind(**found)
+    block = kind(**found)
+    if isinstance(block, Settings) and block.protocol > PROTOCOL:
+        _log_newer(block.protocol)
+    return block
 
 
 def encode(value: Any) -> Any:

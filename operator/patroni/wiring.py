@@ -32,8 +32,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
     """Patroni's tags reach the operator, which cannot see how full a volume is."""
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
         tags = dict(configured(ha))
-        own = contract.Tags(bundle=release.VERSION, unknown_time_zone=unknown_time_zone(), region=region.tag if region else None,
-                            diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
+        own = contract.Tags(protocol=contract.PROTOCOL, bundle=release.VERSION, unknown_time_zone=unknown_time_zone(),
+                            region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
                             disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None)
         for part in (own, checks.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
