@@ -36,3 +36,7 @@ bundle_test(Twin twin ENVIRONMENT SEEDS=1-2)
 bundle_test(Twin.Seeds twin ENVIRONMENT SEEDS=3-22)
 bundle_test(Twin.Seeds.On17 twin ENVIRONMENT SEEDS=23-42 POSTGRESQL=17)
 bundle_test(Twin.Seeds.On18 twin ENVIRONMENT SEEDS=43-62 POSTGRESQL=18)
+
+# With the machine's Python: it needs neither the bundle nor a server.
+add_test(NAME unit.Contract.OfTheBundle COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/contract_test.py)
+set_tests_properties(unit.Contract.OfTheBundle PROPERTIES LABELS unit TIMEOUT 60)
