@@ -4,7 +4,7 @@ import os
 import unittest
 from typing import Any
 
-from lab import Lab, Pod
+from lab import Lab, Pod, sh
 from scalableapp import contract, release
 
 INSTALL = """
@@ -36,6 +36,12 @@ try:
 except patching.PatchError as error:
     result = str(error)
 """
+PREPARE = """
+import runpy, sys
+from scalableapp import certificates, first_member
+first_member.read_notes = lambda _: {}  # there is no API server
+runpy.run_path(sys.argv[1])["prepare"](sys.argv[2])
+print(certificates.OWN)"""
 ROUTES = {"RestApiHandler.do_" + name
           for name in ("GET_fenced", "GET_health", "GET_reads", "GET_writes", "POST_password", "POST_reconnect")}
 
@@ -107,6 +113,25 @@ class Programs(Lab):
             with self.subTest(name):  # without arguments, each fails in its own code
                 traceback = pod.run(self.python, "-I", "-m", name).stderr
                 self.assertRegex(traceback, f'scalableapp/{name.replace(".", "/")}.py", line .*, in <module>')
+
+    def test_the_scripts_run_from_the_copy_in_a_pod(self) -> None:
+        pod = Pod(self, "pg")
+        self.assertEqual(pod.run(self.python, "-I", self.bundle + "/lib/install.py", pod.path("copy")).stderr, "")
+        python, scripts = pod.path("copy/bin/python3"), pod.path("copy/lib/")
+        pod.environment.update(PATRONI_NAME="pg-0", PATRONI_RESTAPI_USERNAME="operator", PATRONI_RESTAPI_PASSWORD="p", REWIND_PASSWORD="p",
+                               APPLICATION_USERNAME="app", APPLICATION_DATABASE="app", APPLICATION_PASSWORD="p")
+        self.assertRegex(pod.run(python, "-I", scripts + "leave.py").stderr, "^switchover: .*refused")
+        pod.initdb()
+        pod.start_postgres()
+        self.assertEqual(pod.run(python, "-I", scripts + "create_database.py").stderr, "")
+        self.assertEqual(pod.sql("SELECT current_database()"), "app")
+        pod.stop_postgres()
+        config = pod.write("patroni.yml", json.dumps({
+            "scope": "pg", "kubernetes": {"namespace": "shop"}, "scalableapp": {"tlsNames": ["$POD.pg"]},
+            "postgresql": {"data_dir": pod.data, "parameters": {"unix_socket_directories": pod.folder}}}))
+        done = pod.run(python, "-I", "-c", PREPARE, scripts + "member.py", config)
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        self.assertIn("DNS:pg-0.pg", sh("openssl", "x509", "-noout", "-text", "-in", done.stdout.strip()))
 
     def test_the_plugins_script_finds_its_imports(self) -> None:
         with open(os.path.join(os.path.dirname(__file__), "../../operator/cli/load/pgbouncer.py"), encoding="utf-8") as file:
