@@ -66,7 +66,6 @@ struct Database {
     std::optional<Import> import;
     std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
     std::optional<Sharding> sharding;
-    int64_t cluster = 0;  // not a field: which cluster is meant (plan/database/sharding/clusters.h)
     bool operator==(const Database&) const = default;
 };
 

@@ -17,7 +17,7 @@ sa_test(processes_test
 target_compile_definitions(processes_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds" EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                                   SOURCES="${PROJECT_SOURCE_DIR}/operator")
 sa_test(default_images_test SOURCES default_images_test.cpp LINK sa_plan)
-sa_test(kept_template_test SOURCES kept_template_test.cpp member_set_test.cpp LINK sa_plan)
+sa_test(kept_template_test SOURCES kept_template_test.cpp member_set_test.cpp merge_test.cpp LINK sa_plan)
 add_subdirectory(cache)
 add_subdirectory(database)
 add_subdirectory(queue)

@@ -61,7 +61,8 @@ int64_t writePortOf(const Server& server, const base::Json& pod) {
 kube::ApiResult<std::string> primaryAddress(const Target& target) {
     static const kube::ResourceType kEndpoints{"", "v1", "endpoints", "Endpoints", true};
     auto found = target.client.get(
-        kEndpoints, {target.app.namespace_, plan::databaseWriteName(target.app)}, {});
+        kEndpoints, {target.app.namespace_, plan::databaseWriteName(target.app, target.cluster)},
+        {});
     if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
         return base::failWith(found.error());
     }
@@ -116,12 +117,12 @@ kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube
     return out;
 }
 
-base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind) {
+base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind,
+                              int64_t cluster) {
     if (kind == plan::kDatabaseTier && app.database) {
-        const auto members = plan::clusterOf(app) == 0
-                                 ? tierSelector(kind)
-                                 : tierSelector(plan::kShardingTier) + "," + api::kSetLabel + "=" +
-                                       plan::clusterId(app);
+        const auto members = cluster == 0 ? tierSelector(kind)
+                                          : tierSelector(plan::kShardingTier) + "," +
+                                                api::kSetLabel + "=" + plan::clusterId(cluster);
         return Server{.kind = kind,
                       .selector = members + "," + api::kRoleLabel + "=primary",
                       .secret = plan::databaseBindingName(app)};
@@ -194,7 +195,7 @@ base::Result<Target> atCluster(const Target& target, int64_t cluster) {
                           ": see `kubectl scalableapp shards " + app.name + "`");
     }
     return Target{
-        .client = target.client, .app = plan::forCluster(app, cluster), .kubectl = target.kubectl};
+        .client = target.client, .app = app, .kubectl = target.kubectl, .cluster = cluster};
 }
 
 base::Result<base::Json> askBundle(const Target& target, const std::string& pod,

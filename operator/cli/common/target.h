@@ -27,6 +27,7 @@ struct Target {
     kube::Client& client;
     api::ScalableApp app;
     Kubectl kubectl;
+    int64_t cluster = 0;  // of a sharded database
 };
 
 // Connects, reads the ScalableApp, finds kubectl and catches interrupts. Returns the exit code of
@@ -51,7 +52,8 @@ struct Server {
 };
 
 // Error: the application has none of that kind.
-base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind);
+base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind,
+                              int64_t cluster = 0);
 
 // Where a client can write.
 struct Endpoint {
@@ -66,7 +68,7 @@ kube::ApiResult<std::vector<Endpoint>> endpointsOf(const Target& target, const S
 base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
                                      std::chrono::seconds timeout);
 
-// The same application, with `database` meaning that cluster. Error: it has no such cluster.
+// The same application, at that cluster of its database. Error: it has no such cluster.
 base::Result<Target> atCluster(const Target& target, int64_t cluster);
 
 // Runs a module of the bundle (operator/patroni) in a pod, and returns the JSON that it prints.

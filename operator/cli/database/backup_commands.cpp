@@ -10,6 +10,7 @@
 #include "cli/common/table.h"
 #include "cli/common/target.h"
 #include "plan/backup/repository.h"
+#include "plan/database/sharding/clusters.h"
 
 namespace cli {
 namespace {
@@ -32,12 +33,19 @@ std::string sizeAt(const Json& object, const char* pointer) {
     return text.data();
 }
 
+// `pointer`: into the status of the target's cluster.
+std::string clusterStatusAt(const Target& target, const char* pointer) {
+    const auto& status = target.app.lastStatus;
+    const auto* own = target.cluster == 0 ? &status : plan::clusterStatus(status, target.cluster);
+    return own == nullptr ? "" : base::textAt(*own, pointer);
+}
+
 base::Result<Json> askBackupPod(const Target& target, const char* verb) {
     const auto& app = target.app;
     if (!app.database || !app.database->backup) {
         return base::fail(app.name + " has no backups: add `backup: {}` to `spec.database`");
     }
-    const auto pod = base::textAt(app.lastStatus, "/backup/pod");
+    const auto pod = clusterStatusAt(target, "/backup/pod");
     if (pod.empty()) {
         return base::fail(app.name + " has no backup pod yet: see `kubectl scalableapp status " +
                           app.name + "`");
@@ -62,7 +70,7 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
                 return failWith(answer.error());
             }
             if (std::string_view(verb) == "list") {
-                (*answer)["location"] = base::textAt(cluster->app.lastStatus, "/backup/location");
+                (*answer)["location"] = clusterStatusAt(*cluster, "/backup/location");
             }
             if (globals.output == "text") {
                 std::cout << (numbers.size() > 1 ? "Cluster " + std::to_string(number) + ": " : "")

@@ -9,7 +9,6 @@
 #include "cli/common/target.h"
 #include "cli/database/shards_view.h"
 #include "plan/database/names.h"
-#include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/map.h"
 
 namespace cli {
@@ -83,7 +82,7 @@ int printKey(const Globals& globals, const api::ScalableApp& app, const ShardsFl
         out["cluster"] = *shard.cluster;
         out["database"] = shard.inApp ? "app" : shard.name;
         where = "on cluster " + std::to_string(*shard.cluster) + " (" +
-                plan::databaseName(plan::forCluster(app, *shard.cluster)) + ")" +
+                plan::databaseName(app, *shard.cluster) + ")" +
                 (shard.inApp ? ", still in the database `app`" : "");
     }
     std::cout << (globals.output == "text"

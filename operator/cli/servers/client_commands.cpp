@@ -29,7 +29,7 @@ struct ClientProgram {
 };
 
 int runClient(const Target& target, const ClientFlags& flags, const ClientProgram& client) {
-    auto server = serverOf(target.app, client.kind);
+    auto server = serverOf(target.app, client.kind, target.cluster);
     if (!server) {
         return failWith(server.error());
     }

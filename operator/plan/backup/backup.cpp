@@ -21,10 +21,6 @@ using base::Json;
 
 constexpr std::chrono::seconds kPollEvery{15};
 
-bool wanted(const ScalableApp& app) {
-    return app.database && app.database->backup && writesHere(app);
-}
-
 // A region that follows takes no backups, and keeps those that it has.
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
     if (!app.database || !app.database->backup) {
@@ -36,13 +32,13 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     return out;
 }
 
-Json serviceOf(const ScalableApp& app) {
+Json serviceOf(const Cluster& db) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"port", number}, {"targetPort", number}, {"protocol", "TCP"}};
     };
-    Json selector = selectorFor(app, backupTierOf(app));
+    Json selector = selectorFor(db.app, backupTierOf(db));
     selector[api::kRoleLabel] = kRepositoryRole;
-    Json out = childOf(app, "v1", "Service", repositoryName(app), backupTierOf(app));
+    Json out = childOf(db.app, "v1", "Service", repositoryName(db), backupTierOf(db));
     out["spec"] = {
         {"selector", std::move(selector)},
         {"ports", Json::array({port("admin", kPatroniPort), port("pgbackrest", kPgBackRestPort)})}};
@@ -50,54 +46,57 @@ Json serviceOf(const ScalableApp& app) {
 }
 
 // Members of other applications in the namespace may restore from it, with this application's CA.
-Json policyOf(const ScalableApp& app, const Observed& observed) {
+Json policyOf(const Cluster& db, const Observed& observed) {
     return openOnly(
-        app, repositoryName(app), backupTierOf(app),
-        {{.from = podsWith(selectorFor(app, backupTierOf(app)))},
-         {.ports = {kPgBackRestPort},
-          .from = podsWith({{api::kTierLabel, tierIn(memberTier(app))}})},
+        db.app, repositoryName(db), backupTierOf(db),
+        {{.from = podsWith(selectorFor(db.app, backupTierOf(db)))},
+         {.ports = {kPgBackRestPort}, .from = podsWith({{api::kTierLabel, tierIn(db.tier())}})},
          {.ports = {kPatroniPort}, .from = operatorPods(observed.environment.operatorNamespace)}});
 }
 
-bool backupIsRunning(const ScalableApp& app, const Observed& observed) {
-    const auto report = repositoryReport(app, observed);
+bool backupIsRunning(const Cluster& db, const Observed& observed) {
+    const auto report = repositoryReport(db, observed);
     return report && base::boolAt(*report, "/running").value_or(false);
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+}  // namespace
+
+bool takesBackups(const ScalableApp& app) {
+    return app.database && app.database->backup && writesHere(app);
+}
+
+TierIntents backupIntents(const Cluster& db, const Observed& observed) {
     TierIntents out;
-    const auto set = backupSet(app);
+    const auto set = backupSet(db);
     const auto view = observeSet(set, observed);
-    const auto name = backupName(app.name);
-    if (app.database->backup->encryptionSecretName.empty() &&
+    const auto name = backupName(db.app.name);
+    if (db.spec.backup->encryptionSecretName.empty() &&
         secretMayBeMissing(observed, "StatefulSet", set.name, name)) {
         out.secrets.push_back(
-            secretOf(app, name, kBackupTier, {{"passphrase", "${password:backup}"}}));
+            secretOf(db.app, name, kBackupTier, {{"passphrase", "${password:backup}"}}));
     }
-    auto workloads = backupWorkloads(app, observed);
+    auto workloads = backupWorkloads(db, observed);
     if (!workloads) {
         out.problem = invalidPatch(workloads.error().message);
         return out;
     }
-    out.objects = {serviceOf(app), policyOf(app, observed)};
+    out.objects = {serviceOf(db), policyOf(db, observed)};
     for (auto& workload : *workloads) {
         out.objects.push_back(std::move(workload));
     }
     growVolumes(set, view, observed, out);
-    if (!backupIsRunning(app, observed)) {
+    if (!backupIsRunning(db, observed)) {
         out.replaced = outdatedMembers(view);
     }
     return out;
 }
 
-std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
-    auto pods = observeSet(backupSet(app), observed).pods;
+std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed) {
+    auto pods = observeSet(backupSet(db), observed).pods;
     std::erase_if(pods, [](const Json* pod) { return !isReadyPod(*pod); });
     return pollEach(
         pods, {.id = kBackupPoll, .port = kPatroniPort, .path = "/status", .every = kPollEvery});
 }
-
-}  // namespace
 
 Tier backupTier() {
     constexpr const char* kSeeLog = "see why: kubectl -n $NS logs -l $PODS --prefix";
@@ -105,11 +104,11 @@ Tier backupTier() {
             .condition = kBackupCondition,
             .field = "database.backup",
             .alsoSets = {kArchiveCondition, kRehearsalCondition},
-            .wanted = wanted,
-            .intents = intents,
-            .state = backupState,
+            .wanted = takesBackups,
+            .intents = ofFirstCluster<backupIntents>,
+            .state = ofFirstCluster<backupState>,
             .lingering = lingering,
-            .polls = polls,
+            .polls = ofFirstCluster<backupPolls>,
             .conditionMetrics =
                 {{kBackupCondition, "scalableapp_backup_current",
                   "1 while the database has a backup that is as recent as its schedule asks."},

@@ -9,15 +9,14 @@
 namespace plan {
 namespace {
 
-using api::ScalableApp;
 using base::Json;
 
 constexpr int64_t kStartingDeadlineSeconds = 3600;
 // A finished pod keeps its PVC, which for a rehearsal is a full copy of the data.
 constexpr int64_t kKeepRehearsalSeconds = 3600;
 
-Json labelsOf(const ScalableApp& app, const char* role) {
-    Json out = labelsFor(app, backupTierOf(app));
+Json labelsOf(const Cluster& db, const char* role) {
+    Json out = labelsFor(db.app, backupTierOf(db));
     out[api::kRoleLabel] = role;
     return out;
 }
@@ -27,17 +26,17 @@ Json dataMount() {
 }
 
 // The members' ServiceAccount, so that one cloud identity covers every pod that uses the bucket.
-api::Overrides overridesOf(const ScalableApp& app) {
-    auto out = app.database->backup->overrides;
+api::Overrides overridesOf(const Cluster& db) {
+    auto out = db.spec.backup->overrides;
     if (out.serviceAccountName.empty()) {
-        out.serviceAccountName = databaseName(app);
+        out.serviceAccountName = db.name();
     }
     return out;
 }
 
-base::Result<Json> repositoryPod(const ScalableApp& app, const std::string& image) {
-    const auto& backup = *app.database->backup;
-    auto secrets = bucketMounts(app);
+base::Result<Json> repositoryPod(const Cluster& db, const std::string& image) {
+    const auto& backup = *db.spec.backup;
+    auto secrets = bucketMounts(db);
     Json container{
         {"ports",
          Json::array({{{"name", "admin"}, {"containerPort", kPatroniPort}, {"protocol", "TCP"}}})},
@@ -46,76 +45,75 @@ base::Result<Json> repositoryPod(const ScalableApp& app, const std::string& imag
     if (!backup.bucket) {
         container["volumeMounts"] = dataMount();
         secrets.push_back({.name = "encryption",
-                           .secret = encryptionSecretName(app),
+                           .secret = encryptionSecretName(db.app),
                            .optional = !backup.encryptionSecretName.empty()});
     }
-    secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
-    return bundlePod(app, {.labels = labelsOf(app, kRepositoryRole),
-                           .image = image,
-                           .container = kBackupContainer,
-                           .module = "backup.repository",
-                           .settings = {{"repository", repositorySettings(app)},
-                                        {"retentionDays", backup.retentionDays},
-                                        {"members", hostOf(app, databaseName(app))},
-                                        {"dataDirectory", kDataDirectory},
-                                        {"sockets", kSocketDirectory},
-                                        {"volumePath", "/data/repository"},
-                                        {"tlsNames", tlsNamesOf(app, repositoryName(app))}},
-                           .resources = proxyResources(backup.resources),
-                           .secrets = std::move(secrets),
-                           .containerFields = std::move(container),
-                           .overrides = overridesOf(app)});
+    secrets.push_back({.name = "ca", .secret = databaseCaName(db.app)});
+    return bundlePod(db.app, {.labels = labelsOf(db, kRepositoryRole),
+                              .image = image,
+                              .container = kBackupContainer,
+                              .module = "backup.repository",
+                              .settings = {{"repository", repositorySettings(db)},
+                                           {"retentionDays", backup.retentionDays},
+                                           {"members", hostOf(db.app, db.name())},
+                                           {"dataDirectory", kDataDirectory},
+                                           {"sockets", kSocketDirectory},
+                                           {"volumePath", "/data/repository"},
+                                           {"tlsNames", tlsNamesOf(db.app, repositoryName(db))}},
+                              .resources = proxyResources(backup.resources),
+                              .secrets = std::move(secrets),
+                              .containerFields = std::move(container),
+                              .overrides = overridesOf(db)});
 }
 
-base::Result<Json> schedulePod(const ScalableApp& app, const std::string& image) {
-    const auto& backup = *app.database->backup;
-    return bundlePod(app, {.labels = labelsOf(app, kScheduleRole),
-                           .image = image,
-                           .container = kBackupContainer,
-                           .module = "backup.request",
-                           .arguments = {hostOf(app, repositoryName(app)), "now"},
-                           .resources = proxyResources(backup.resources),
-                           .podFields = {{"restartPolicy", "Never"}},
-                           .overrides = overridesOf(app)});
+base::Result<Json> schedulePod(const Cluster& db, const std::string& image) {
+    const auto& backup = *db.spec.backup;
+    return bundlePod(db.app, {.labels = labelsOf(db, kScheduleRole),
+                              .image = image,
+                              .container = kBackupContainer,
+                              .module = "backup.request",
+                              .arguments = {hostOf(db.app, repositoryName(db)), "now"},
+                              .resources = proxyResources(backup.resources),
+                              .podFields = {{"restartPolicy", "Never"}},
+                              .overrides = overridesOf(db)});
 }
 
-base::Result<Json> rehearsalPod(const ScalableApp& app, const std::string& image,
+base::Result<Json> rehearsalPod(const Cluster& db, const std::string& image,
                                 const Observed& observed) {
-    const auto& backup = *app.database->backup;
-    auto secrets = bucketMounts(app);
-    if (!bundleSignsApart(app, observed)) {
-        secrets.push_back({.name = "ca", .secret = databaseCaName(app)});
+    const auto& backup = *db.spec.backup;
+    auto secrets = bucketMounts(db);
+    if (!bundleSignsApart(db, observed)) {
+        secrets.push_back({.name = "ca", .secret = databaseCaName(db.app)});
     } else if (!backup.bucket) {
-        secrets.push_back({.name = "restore-ca", .secret = databaseCaName(app)});
+        secrets.push_back({.name = "restore-ca", .secret = databaseCaName(db.app)});
     }
-    return bundlePod(app,
-                     {.labels = labelsOf(app, kRehearsalRole),
+    return bundlePod(db.app,
+                     {.labels = labelsOf(db, kRehearsalRole),
                       .image = image,
                       .container = kBackupContainer,
                       .module = "backup.rehearsal",
-                      .settings = {{"repository", repositorySettings(app)},
+                      .settings = {{"repository", repositorySettings(db)},
                                    {"dataDirectory", kDataDirectory},
                                    {"query", backup.rehearsal.query}},
-                      .postgresImage = memberImage(app, observed),
+                      .postgresImage = memberImage(db, observed),
                       .resources = proxyResources(backup.resources),
                       .secrets = std::move(secrets),
                       .containerFields = {{"volumeMounts", dataMount()}},
                       .podFields = {{"restartPolicy", "Never"},
-                                    {"volumes", Json::array({temporaryDataVolume(app, observed)})}},
-                      .overrides = overridesOf(app)});
+                                    {"volumes", Json::array({temporaryDataVolume(db, observed)})}},
+                      .overrides = overridesOf(db)});
 }
 
-Json cronJobOf(const ScalableApp& app, const std::string& name, const std::string& schedule,
-               Json job) {
+Json cronJobOf(const Cluster& db, const std::string& name, const std::string& schedule, Json job) {
     const Json labels = job["template"]["metadata"]["labels"];
-    Json out = childOf(app, "batch/v1", "CronJob", name, backupTierOf(app));
+    Json out = childOf(db.app, "batch/v1", "CronJob", name, backupTierOf(db));
     out["spec"] = {{"schedule", schedule},
                    {"concurrencyPolicy", "Forbid"},
                    {"startingDeadlineSeconds", kStartingDeadlineSeconds},
                    {"successfulJobsHistoryLimit", 1},
                    {"failedJobsHistoryLimit", 1},
                    {"jobTemplate", {{"metadata", {{"labels", labels}}}, {"spec", std::move(job)}}}};
-    if (const auto& zone = app.database->backup->timeZone; !zone.empty()) {
+    if (const auto& zone = db.spec.backup->timeZone; !zone.empty()) {
         out["spec"]["timeZone"] = zone;
     }
     return out;
@@ -132,11 +130,11 @@ const char* suffixOf(const api::Backup& backup) {
 
 }  // namespace
 
-MemberSet backupSet(const ScalableApp& app) {
-    const auto& backup = *app.database->backup;
-    return {.tier = backupTierOf(app),
+MemberSet backupSet(const Cluster& db) {
+    const auto& backup = *db.spec.backup;
+    return {.tier = backupTierOf(db),
             .id = kRepositoryRole,
-            .name = repositoryName(app) + suffixOf(backup),
+            .name = repositoryName(db) + suffixOf(backup),
             .binding = "",
             .size = 1,
             .storageGiB = backup.bucket ? 0 : backup.storage.sizeGiB,
@@ -144,40 +142,39 @@ MemberSet backupSet(const ScalableApp& app) {
             .labels = {{api::kRoleLabel, kRepositoryRole}}};
 }
 
-std::string rehearsalName(const ScalableApp& app) {
-    return app.name + "-rehearsal" + numberInNames(app);
+std::string rehearsalName(const Cluster& db) {
+    return db.app.name + "-rehearsal" + numberInNames(db);
 }
 
-base::Result<std::vector<Json>> backupWorkloads(const ScalableApp& app, const Observed& observed) {
-    const auto& backup = *app.database->backup;
-    const auto image = bundleImage(app, observed);
-    auto repository = repositoryPod(app, image);
-    auto schedule = schedulePod(app, image);
-    auto rehearsal = rehearsalPod(app, image, observed);
+base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observed& observed) {
+    const auto& backup = *db.spec.backup;
+    const auto image = bundleImage(db, observed);
+    auto repository = repositoryPod(db, image);
+    auto schedule = schedulePod(db, image);
+    auto rehearsal = rehearsalPod(db, image, observed);
     for (const auto* pod : {&repository, &schedule, &rehearsal}) {
         if (!*pod) {
             return base::fail(pod->error().message);
         }
     }
-    followServiceAccount(app, *repository);
-    const auto set = backupSet(app);
+    followServiceAccount(db.app, *repository);
+    const auto set = backupSet(db);
     Json members =
-        statefulSet(app, set, observeSet(set, observed),
+        statefulSet(db.app, set, observeSet(set, observed),
                     {.replicas = 1, .pod = std::move(*repository), .keepsTemplate = false});
     // Whatever `deletionPolicy` says: after the database's PVCs are deleted it has the only copy.
     if (!backup.bucket) {
         members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
     }
-    Json rehearsals = cronJobOf(app, rehearsalName(app), backup.rehearsal.schedule,
+    Json rehearsals = cronJobOf(db, rehearsalName(db), backup.rehearsal.schedule,
                                 {{"backoffLimit", 0},
                                  {"activeDeadlineSeconds", backup.rehearsal.timeoutSeconds},
                                  {"ttlSecondsAfterFinished", kKeepRehearsalSeconds},
                                  {"template", std::move(*rehearsal)}});
-    const bool hasBackup =
-        observed.assumeServing || base::at(app.lastStatus, "/backup/last") != nullptr;
+    const bool hasBackup = observed.assumeServing || base::at(db.status, "/backup/last") != nullptr;
     rehearsals["spec"]["suspend"] = !backup.rehearsal.enabled || !hasBackup;
     return std::vector<Json>{std::move(members),
-                             cronJobOf(app, repositoryName(app), backup.schedule,
+                             cronJobOf(db, repositoryName(db), backup.schedule,
                                        {{"backoffLimit", 3}, {"template", std::move(*schedule)}}),
                              std::move(rehearsals)};
 }

@@ -1,6 +1,6 @@
 // The backup pod and the CronJobs.
 //
-//   auto workloads = plan::backupWorkloads(app, observed);
+//   auto workloads = plan::backupWorkloads(db, observed);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "plan/database/cluster.h"
 #include "plan/stateful/member_set.h"
 
 namespace plan {
@@ -19,12 +20,11 @@ inline constexpr const char* kScheduleRole = "schedule";
 inline constexpr const char* kRehearsalRole = "rehearsal";
 
 // A set of one pod. With `s3` it has no PVC and another name, because claim templates are immutable.
-MemberSet backupSet(const api::ScalableApp& app);
+MemberSet backupSet(const Cluster& db);
 
-std::string rehearsalName(const api::ScalableApp& app);
+std::string rehearsalName(const Cluster& db);
 
 // Error: `backup.overrides` cannot be applied.
-base::Result<std::vector<base::Json>> backupWorkloads(const api::ScalableApp& app,
-                                                      const Observed& observed);
+base::Result<std::vector<base::Json>> backupWorkloads(const Cluster& db, const Observed& observed);
 
 }  // namespace plan

@@ -64,10 +64,10 @@ Json resultOf(const Json& job, const Observed& observed) {
 
 }  // namespace
 
-Json lastRehearsal(const api::ScalableApp& app, const Observed& observed) {
-    const auto* recorded = base::at(app.lastStatus, "/backup/rehearsal");
+Json lastRehearsal(const Cluster& db, const Observed& observed) {
+    const auto* recorded = base::at(db.status, "/backup/rehearsal");
     Json out = recorded == nullptr ? Json() : *recorded;
-    for (const auto* job : jobsOf(observed, backupTierOf(app))) {
+    for (const auto* job : jobsOf(observed, backupTierOf(db))) {
         if (textAt(*job, "/metadata/labels/scalableapp.dev~1role") != kRehearsalRole ||
             !isFinished(*job)) {
             continue;

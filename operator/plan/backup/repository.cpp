@@ -39,15 +39,19 @@ std::string caOfSource(const api::Restore& restore) {
 }
 
 // Within that of cluster 0, so that one path restores all clusters.
-std::string folderOf(const ScalableApp& app) {
-    return clusterOf(app) == 0 ? "" : "/" + clusterId(app);
+std::string folderOf(const Cluster& db) {
+    return db.number == 0 ? "" : "/" + db.id();
 }
 
 }  // namespace
 
 std::string bucketPath(const ScalableApp& app, const api::Bucket& bucket) {
     return (bucket.path.empty() ? "" : bucket.path + "/") + app.namespace_ + "/" + app.name +
-           (app.uid.empty() ? "" : "/" + app.uid) + folderOf(app);
+           (app.uid.empty() ? "" : "/" + app.uid);
+}
+
+std::string repositoryPath(const Cluster& db, const api::Bucket& bucket) {
+    return bucketPath(db.app, bucket) + folderOf(db);
 }
 
 std::string encryptionSecretName(const ScalableApp& app) {
@@ -55,45 +59,44 @@ std::string encryptionSecretName(const ScalableApp& app) {
     return name.empty() ? backupName(app.name) : name;
 }
 
-Json repositorySettings(const ScalableApp& app) {
-    Json out{{"encryptionSecretName", encryptionSecretName(app)}};
-    if (const auto& bucket = app.database->backup->bucket) {
-        out[api::fieldOf(bucket->store)] = bucketSettings(*bucket, bucketPath(app, *bucket));
+Json repositorySettings(const Cluster& db) {
+    Json out{{"encryptionSecretName", encryptionSecretName(db.app)}};
+    if (const auto& bucket = db.spec.backup->bucket) {
+        out[api::fieldOf(bucket->store)] = bucketSettings(*bucket, repositoryPath(db, *bucket));
     } else {
-        out["host"] = hostOf(app, repositoryName(app));
+        out["host"] = hostOf(db.app, repositoryName(db));
     }
     const std::string id = intentHash(out);
     out["id"] = id;
     return out;
 }
 
-std::vector<SecretMount> bucketMounts(const ScalableApp& app) {
+std::vector<SecretMount> bucketMounts(const Cluster& db) {
     std::vector<SecretMount> out;
-    if (const auto& bucket = app.database->backup->bucket) {
-        addBucketMounts("", *bucket, encryptionSecretName(app), out);
+    if (const auto& bucket = db.spec.backup->bucket) {
+        addBucketMounts("", *bucket, encryptionSecretName(db.app), out);
     }
     return out;
 }
 
-std::optional<Json> repositoryReport(const ScalableApp& app, const Observed& observed) {
+std::optional<Json> repositoryReport(const Cluster& db, const Observed& observed) {
     for (const auto& [pod, answer] : answersTo(observed, kBackupPoll)) {
         auto report = base::parseJson(answer->body);
-        if (report &&
-            base::textAt(*report, "/id") == base::textAt(repositorySettings(app), "/id")) {
+        if (report && base::textAt(*report, "/id") == base::textAt(repositorySettings(db), "/id")) {
             return std::make_optional<Json>(std::move(report).value());
         }
     }
     return std::nullopt;
 }
 
-bool repositoryIsWritable(const ScalableApp& app, const Observed& observed) {
-    const auto report = repositoryReport(app, observed);
+bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
+    const auto report = repositoryReport(db, observed);
     return report && base::boolAt(*report, "/writable").value_or(false);
 }
 
-std::vector<SecretMount> memberBackupMounts(const ScalableApp& app) {
-    auto out = app.database->backup ? bucketMounts(app) : std::vector<SecretMount>();
-    if (const auto& restore = app.database->restore) {
+std::vector<SecretMount> memberBackupMounts(const Cluster& db) {
+    auto out = db.spec.backup ? bucketMounts(db) : std::vector<SecretMount>();
+    if (const auto& restore = db.spec.restore) {
         if (restore->bucket) {
             addBucketMounts("restore-", *restore->bucket, restore->encryptionSecretName, out);
         } else {
@@ -103,21 +106,21 @@ std::vector<SecretMount> memberBackupMounts(const ScalableApp& app) {
     return out;
 }
 
-Json restoreSettings(const ScalableApp& app) {
-    const auto& restore = *app.database->restore;
-    Json source{{"host", hostOf(app, backupName(restore.application) + numberInNames(app))},
+Json restoreSettings(const Cluster& db) {
+    const auto& restore = *db.spec.restore;
+    Json source{{"host", hostOf(db.app, backupName(restore.application) + numberInNames(db))},
                 {"caSecretName", caOfSource(restore)}};
     if (restore.bucket) {
         source = {{api::fieldOf(restore.bucket->store),
                    bucketSettings(*restore.bucket, restore.bucket->path)},
                   {"encryptionSecretName", restore.encryptionSecretName}};
-        if (clusterOf(app) != 0) {
-            source["folder"] = folderOf(app);
+        if (db.number != 0) {
+            source["folder"] = folderOf(db);
         }
     }
     return {{"source", std::move(source)},
             {"targetTime", restore.targetTime},
-            {"for", app.namespace_ + "/" + app.name}};
+            {"for", db.app.namespace_ + "/" + db.app.name}};
 }
 
 }  // namespace plan

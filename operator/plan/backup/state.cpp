@@ -86,9 +86,9 @@ std::string urlOfBucket(const api::Bucket& bucket) {
 }
 
 // As each pod has found them: a webhook may have changed one pod and not the other.
-void reportCredentials(const ScalableApp& app, const Observed& observed,
+void reportCredentials(const Cluster& db, const Observed& observed,
                        const std::optional<Json>& report, TierState& out) {
-    const Json ofPrimary = primaryTag(app, observed, "archive").value_or(Json());
+    const Json ofPrimary = primaryTag(db, observed, "archive").value_or(Json());
     for (const auto& [field, from] :
          {std::pair{"backupPod", report.value_or(Json())}, {"primary", ofPrimary}}) {
         if (const auto kind = textAt(from, "/credentials"); !kind.empty()) {
@@ -98,17 +98,17 @@ void reportCredentials(const ScalableApp& app, const Observed& observed,
 }
 
 // While the pod cannot list the repository, the status keeps what it listed last.
-Json summaryOf(const ScalableApp& app, const std::optional<Json>& report) {
-    const auto set = backupSet(app);
-    const auto& bucket = app.database->backup->bucket;
-    const std::string path = bucket ? bucketPath(app, *bucket) : "";
+Json summaryOf(const Cluster& db, const std::optional<Json>& report) {
+    const auto set = backupSet(db);
+    const auto& bucket = db.spec.backup->bucket;
+    const std::string path = bucket ? repositoryPath(db, *bucket) : "";
     const std::string location =
         bucket ? urlOfBucket(*bucket) + "/" + path : "PVC data-" + set.name + "-0";
     Json out = Json::object();
     if (report && report->contains("count")) {
         out = catalogIn(*report);
-    } else if (textAt(app.lastStatus, "/backup/location") == location) {
-        out = catalogIn(app.lastStatus.at("backup"));
+    } else if (textAt(db.status, "/backup/location") == location) {
+        out = catalogIn(db.status.at("backup"));
     }
     out["location"] = location;
     out["pod"] = set.name + "-0";
@@ -135,24 +135,23 @@ std::optional<Cause> reportedProblem(const Json& report) {
     return out;
 }
 
-std::optional<Cause> overdue(const ScalableApp& app, const Observed& observed, TierState& out) {
+std::optional<Cause> overdue(const Cluster& db, const Observed& observed, TierState& out) {
     const auto started = timeAt(out.summary, "/last/startedAt");
     if (!started || out.summary.contains("running")) {
         return std::nullopt;
     }
     // An hour more, for a daily backup with a retention of one day.
-    auto due = *started + 24h * app.database->backup->retentionDays + 1h;
+    auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
     std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
-    const auto* cronJob = findChild(observed, "CronJob", repositoryName(app));
+    const auto* cronJob = findChild(observed, "CronJob", repositoryName(db));
     const auto scheduled =
         cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
     if (scheduled && *scheduled > *started + kClockSkew) {
         // From the first run that was missed, or a frequent schedule would never be overdue.
         const bool wasOverdue =
-            textAt(app.lastStatus, "/backup/missedSince") > textAt(out.summary, "/last/startedAt");
-        const auto missed = wasOverdue
-                                ? timeAt(app.lastStatus, "/backup/missedSince").value_or(*scheduled)
-                                : *scheduled;
+            textAt(db.status, "/backup/missedSince") > textAt(out.summary, "/last/startedAt");
+        const auto missed =
+            wasOverdue ? timeAt(db.status, "/backup/missedSince").value_or(*scheduled) : *scheduled;
         out.summary["missedSince"] = base::formatTime(missed);
         due = missed + kStartGrace;
         why = "is from before the scheduled run of " + base::formatTime(missed);
@@ -209,15 +208,15 @@ std::string timeLeftIn(const Json& tag) {
                : ", and at this rate the volume is full and the database stops in " + span;
 }
 
-ExtraCondition archiveOf(const ScalableApp& app, const Observed& observed, TierState& out) {
-    const Json tag = primaryTag(app, observed, "archive").value_or(Json());
+ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState& out) {
+    const Json tag = primaryTag(db, observed, "archive").value_or(Json());
     const auto error = messageAt(tag, "/error");
-    if (app.database->backup->keepsServing && tag.contains("id") && !tag.contains("keepsServing")) {
+    if (db.spec.backup->keepsServing && tag.contains("id") && !tag.contains("keepsServing")) {
         out.warnings.push_back(
             {.reason = "WhenStalledNotInForce",
              .message = "the primary does not apply `whenStalled: KeepServing`; if that lasts: "
                         "kubectl scalableapp restart " +
-                        app.name + " -n " + app.namespace_ + " --tier database"});
+                        db.app.name + " -n " + db.app.namespace_ + " --tier database"});
     }
     // The backup pod cannot see that gap while the repository is away.
     if (const auto dropped = base::intAt(tag, "/discardedAt");
@@ -238,7 +237,7 @@ ExtraCondition archiveOf(const ScalableApp& app, const Observed& observed, TierS
     if (auto gap = recentGap(observed.now, out)) {
         return *gap;
     }
-    const bool archives = textAt(tag, "/id") == textAt(repositorySettings(app), "/id");
+    const bool archives = textAt(tag, "/id") == textAt(repositorySettings(db), "/id");
     return {.type = kArchiveCondition,
             .value = archives,
             .reason = archives ? "Archiving" : "NotArchivingYet",
@@ -259,14 +258,13 @@ ExtraCondition rehearsalOf(const Json& last) {
                               : "Job " + textAt(last, "/job") + ": " + textAt(last, "/message")};
 }
 
-std::string progressOf(const ScalableApp& app, const Json& summary,
-                       const std::optional<Json>& report) {
+std::string progressOf(const Cluster& db, const Json& summary, const std::optional<Json>& report) {
     if (!summary.contains("last")) {
         const auto waiting = report ? messageAt(*report, "/waiting") : "waiting for the backup pod";
         return "no backup yet, " + (waiting.empty() ? "taking the first one" : waiting);
     }
     return "last backup " + textAt(summary, "/last/finishedAt") +
-           (app.database->backup->bucket ? "" : ", on a PVC that does not survive the cluster");
+           (db.spec.backup->bucket ? "" : ", on a PVC that does not survive the cluster");
 }
 
 // Ready stays True, so these are the only events about backups.
@@ -279,11 +277,11 @@ void warnOnce(const ScalableApp& app, const char* type, const std::string& reaso
     }
 }
 
-std::optional<Cause> causeOf(const ScalableApp& app, const Observed& observed,
+std::optional<Cause> causeOf(const Cluster& db, const Observed& observed,
                              const std::optional<Json>& report, TierState& out) {
-    const auto set = backupSet(app);
-    const auto late = overdue(app, observed, out);
-    auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, backupTierOf(app))));
+    const auto set = backupSet(db);
+    const auto late = overdue(db, observed, out);
+    auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, backupTierOf(db))));
     if (ofPod && !ofPod->starting) {
         return ofPod;
     }
@@ -310,33 +308,33 @@ void warnOfReplacedDatabase(const ScalableApp& app, TierState& out) {
 
 }  // namespace
 
-TierState backupState(const ScalableApp& app, const Observed& observed) {
-    const auto report = repositoryReport(app, observed);
+TierState backupState(const Cluster& db, const Observed& observed) {
+    const auto report = repositoryReport(db, observed);
     TierState out;
     out.settled = true;
-    out.summary = summaryOf(app, report);
-    reportCredentials(app, observed, report, out);
-    out.progress = progressOf(app, out.summary, report);
-    out.cause = causeOf(app, observed, report, out);
+    out.summary = summaryOf(db, report);
+    reportCredentials(db, observed, report, out);
+    out.progress = progressOf(db, out.summary, report);
+    out.cause = causeOf(db, observed, report, out);
     out.serving = out.summary.contains("last") && !out.cause;
     if (!out.summary.contains("last")) {
         out.doing = "WaitingForFirstBackup";
     }
     if (out.cause) {
-        warnOnce(app, kBackupCondition, out.cause->reason, out.cause->text(kBackupTier), out);
+        warnOnce(db.app, kBackupCondition, out.cause->reason, out.cause->text(kBackupTier), out);
     } else if (!out.serving || out.summary.contains("running")) {
         out.pollEvery = 2s;
     }
-    out.conditions.push_back(archiveOf(app, observed, out));
-    warnOfReplacedDatabase(app, out);
-    if (const Json last = lastRehearsal(app, observed); !last.is_null()) {
+    out.conditions.push_back(archiveOf(db, observed, out));
+    warnOfReplacedDatabase(db.app, out);
+    if (const Json last = lastRehearsal(db, observed); !last.is_null()) {
         out.summary["rehearsal"] = last;
         out.conditions.push_back(rehearsalOf(last));
     }
     for (const auto& condition : out.conditions) {
         if (!condition.value && !condition.unknown) {
-            warnOnce(app, condition.type.c_str(), condition.reason, "backup: " + condition.message,
-                     out);
+            warnOnce(db.app, condition.type.c_str(), condition.reason,
+                     "backup: " + condition.message, out);
         }
     }
     return out;

@@ -104,8 +104,8 @@ std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& s
             hostOf(app, service) + ".cluster.local"};
 }
 
-std::string bundleImage(const ScalableApp& app, const Observed& observed) {
-    if (const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+std::string bundleImage(const Cluster& db, const Observed& observed) {
+    if (const auto* members = findChild(observed, "StatefulSet", db.name());
         members != nullptr && hasDuties(*members)) {
         for (const auto& container :
              base::arrayAt(*members, "/spec/template/spec/initContainers")) {
@@ -117,29 +117,27 @@ std::string bundleImage(const ScalableApp& app, const Observed& observed) {
     return newestBundleImage(observed);
 }
 
-bool bundleSignsApart(const ScalableApp& app, const Observed& observed) {
-    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+bool bundleSignsApart(const Cluster& db, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", db.name());
     return members == nullptr || !hasDuties(*members) ||
            !annotationOf(members->at("spec").at("template"), kBundleAnnotation).empty();
 }
 
-std::string memberImage(const ScalableApp& app, const Observed& observed) {
-    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
-    return app.database->upgradeTo && members != nullptr
-               ? serverImage(members->at("spec").at("template"))
-               : app.database->image;
+std::string memberImage(const Cluster& db, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", db.name());
+    return db.spec.upgradeTo && members != nullptr ? serverImage(members->at("spec").at("template"))
+                                                   : db.spec.image;
 }
 
-int64_t memberVolumeGiB(const ScalableApp& app, const Observed& observed) {
-    return std::max(app.database->storage.sizeGiB,
-                    largestGiB(volumesOf(observed, memberTier(app))));
+int64_t memberVolumeGiB(const Cluster& db, const Observed& observed) {
+    return std::max(db.spec.storage.sizeGiB, largestGiB(volumesOf(observed, db.tier())));
 }
 
-Json temporaryDataVolume(const ScalableApp& app, const Observed& observed) {
-    const auto size = std::to_string(memberVolumeGiB(app, observed)) + "Gi";
+Json temporaryDataVolume(const Cluster& db, const Observed& observed) {
+    const auto size = std::to_string(memberVolumeGiB(db, observed)) + "Gi";
     Json claim{{"accessModes", {"ReadWriteOnce"}},
                {"resources", {{"requests", {{"storage", size}}}}}};
-    if (const auto& name = app.database->storage.storageClassName; !name.empty()) {
+    if (const auto& name = db.spec.storage.storageClassName; !name.empty()) {
         claim["storageClassName"] = name;
     }
     return {{"name", "data"},
@@ -200,9 +198,9 @@ SecretIntent loginSecret(const ScalableApp& app, const DatabaseLogin& login) {
                                       "&password=" + password}});
 }
 
-std::optional<Json> primaryTag(const ScalableApp& app, const Observed& observed,
+std::optional<Json> primaryTag(const Cluster& db, const Observed& observed,
                                const std::string& name) {
-    const auto cluster = databaseCluster(app, observed);
+    const auto cluster = databaseCluster(db, observed);
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
         return std::nullopt;

@@ -1,7 +1,7 @@
 // What other tiers need of the database tier: its names, the addresses of its shards, and pods that
 // run a program of the bundle (operator/patroni).
 //
-//   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(app, observed),
+//   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(db, observed),
 //                                    .module = "pooler.main", .settings = settings});
 //
 // Thread safety: pure functions.
@@ -15,6 +15,7 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "base/result.h"
+#include "plan/database/cluster.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/plan.h"
@@ -55,19 +56,19 @@ inline SecretMount regionsMount(const api::ScalableApp& app) {
 std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
 
 // The image that the members have, because both ends of pgBackRest must have the same version.
-std::string bundleImage(const api::ScalableApp& app, const Observed& observed);
+std::string bundleImage(const Cluster& db, const Observed& observed);
 
 // Whether bundleImage() is of 0.3 or later, whose poolers and rehearsals need no CA key.
-bool bundleSignsApart(const api::ScalableApp& app, const Observed& observed);
+bool bundleSignsApart(const Cluster& db, const Observed& observed);
 
 // The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
-std::string memberImage(const api::ScalableApp& app, const Observed& observed);
+std::string memberImage(const Cluster& db, const Observed& observed);
 
 // The size of the members' PVCs, which may have grown by themselves.
-int64_t memberVolumeGiB(const api::ScalableApp& app, const Observed& observed);
+int64_t memberVolumeGiB(const Cluster& db, const Observed& observed);
 
 // The volume `data` of a Job that works on a copy of the database.
-base::Json temporaryDataVolume(const api::ScalableApp& app, const Observed& observed);
+base::Json temporaryDataVolume(const Cluster& db, const Observed& observed);
 
 struct BundlePod {
     base::Json labels;
@@ -103,7 +104,7 @@ struct DatabaseLogin {
 SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login);
 
 // A tag of the primary (operator/patroni/duties.py); null if it has none. Empty: no primary answers.
-std::optional<base::Json> primaryTag(const api::ScalableApp& app, const Observed& observed,
+std::optional<base::Json> primaryTag(const Cluster& db, const Observed& observed,
                                      const std::string& name);
 
 int64_t maxConnections(const api::Database& database);

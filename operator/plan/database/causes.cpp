@@ -48,15 +48,15 @@ std::optional<std::chrono::milliseconds> untilCausesChange(
     return out;
 }
 
-std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
-        if (member.diskFull && app.database) {
+        if (member.diskFull) {
             return Cause{.reason = "DiskFull",
                          .subject = "data-" + member.name,
                          .detail =
                              "less than 32 MiB are free: raise `database.storage.sizeGiB`, "
                              "which is " +
-                             std::to_string(app.database->storage.sizeGiB),
+                             std::to_string(db.spec.storage.sizeGiB),
                          .since = "",
                          .needsHelp = true};
         }
@@ -91,15 +91,15 @@ std::optional<Cause> stoppedServer(const DatabaseCluster& cluster) {
     return std::nullopt;
 }
 
-std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
         return std::nullopt;
     }
     const std::string psql =
-        "`kubectl scalableapp psql " + app.name + " -n " + app.namespace_ +
-        (clusterOf(app) == 0 ? "" : " --cluster " + std::to_string(clusterOf(app))) + " -- ";
-    const std::string secret = "the Secret `" + databaseBindingName(app) + "`";
+        "`kubectl scalableapp psql " + db.app.name + " -n " + db.app.namespace_ +
+        (db.number == 0 ? "" : " --cluster " + std::to_string(db.number)) + " -- ";
+    const std::string secret = "the Secret `" + databaseBindingName(db.app) + "`";
     const std::map<std::string, std::string> details{
         {"DatabaseMissing", "the database in " + secret +
                                 " does not exist; to create an empty one: " + psql +
@@ -120,7 +120,7 @@ std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseClus
                      .detail = secret +
                                " has another password than the primary region: apply the output "
                                "of `kubectl scalableapp region secret " +
-                               app.name + "` from there",
+                               db.app.name + "` from there",
                      .since = ""};
     }
     auto found = details.find(primary->login);
@@ -130,19 +130,18 @@ std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseClus
     return Cause{.reason = found->first, .subject = "", .detail = found->second, .since = ""};
 }
 
-std::optional<Cause> lostData(const api::ScalableApp& app, const DatabaseCluster& cluster,
-                              int64_t size) {
+std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster, int64_t size) {
     if (std::ssize(cluster.members) < size ||
         !std::ranges::all_of(cluster.members, &DatabaseMember::noData)) {
         return std::nullopt;
     }
-    const auto scope = databaseWriteName(app);
+    const auto scope = db.writeName();
     return Cause{.reason = "DataMissing",
                  .subject = "",
                  .detail =
                      "the database had data, and every member's volume is empty; restore a "
                      "PVC, or start with an empty database: `kubectl -n " +
-                     app.namespace_ + " delete endpoints " + scope + " " + scope + "-sync " +
+                     db.app.namespace_ + " delete endpoints " + scope + " " + scope + "-sync " +
                      scope + "-config`",
                  .since = "",
                  .needsHelp = true};

@@ -1,6 +1,6 @@
 // Faults of a member whose pod runs: Patroni reports them, Kubernetes does not.
 //
-//   if (auto cause = plan::fullDisk(app, cluster)) { ... }
+//   if (auto cause = plan::fullDisk(db, cluster)) { ... }
 //
 // Thread safety: pure functions.
 #pragma once
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/root_cause.h"
 
@@ -18,7 +19,7 @@ namespace plan {
 // The one reason of brokenLogin() with which the open connections still work.
 inline constexpr const char* kTooManyConnections = "TooManyConnections";
 
-std::optional<Cause> fullDisk(const api::ScalableApp& app, const DatabaseCluster& cluster);
+std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster);
 
 // The members go on with the time zone that they had.
 std::optional<Cause> unknownTimeZone(const api::Database& database, const DatabaseCluster& cluster);
@@ -26,11 +27,10 @@ std::optional<Cause> unknownTimeZone(const api::Database& database, const Databa
 std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
 
 // The primary runs, and the application's login does not work.
-std::optional<Cause> brokenLogin(const api::ScalableApp& app, const DatabaseCluster& cluster);
+std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& cluster);
 
 // The cluster once had data, and now all `size` members have an empty volume.
-std::optional<Cause> lostData(const api::ScalableApp& app, const DatabaseCluster& cluster,
-                              int64_t size);
+std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster, int64_t size);
 
 // A standby that has found that it receives no WAL, and so is not ready.
 std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster);

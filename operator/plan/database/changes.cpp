@@ -12,7 +12,6 @@
 namespace plan {
 namespace {
 
-using api::ScalableApp;
 using base::Json;
 
 std::string nameOf(const Json& pod) {
@@ -61,7 +60,7 @@ int restartTurnOf(const DatabaseCluster& cluster, const DatabaseMember& member) 
     return turnOf(cluster, member.name) + (waits ? kAfterPrimary : 0);
 }
 
-std::optional<PodRequest> restart(const ScalableApp& app, const Observed& observed,
+std::optional<PodRequest> restart(const Cluster& db, const Observed& observed,
                                   const DatabaseCluster& cluster) {
     const DatabaseMember* next = nullptr;
     for (const auto& member : cluster.members) {
@@ -75,20 +74,20 @@ std::optional<PodRequest> restart(const ScalableApp& app, const Observed& observ
         return std::nullopt;
     }
     // A restart is shorter than a switchover, after which this member would restart all the same.
-    return databaseCommand(app, observed, next->name, "POST", "/restart",
+    return databaseCommand(db, observed, next->name, "POST", "/restart",
                            {{"restart_pending", true}});
 }
 
 // The way out when the primary is gone for good and no standby qualifies. The request is removed as
 // soon as there is a leader, so that it cannot act in a later failure.
-void promote(const ScalableApp& app, const SetView& view, const Observed& observed,
+void promote(const Cluster& db, const SetView& view, const Observed& observed,
              const DatabaseCluster& cluster, DatabaseStep& out) {
     for (const auto* pod : view.pods) {
         auto request = annotationOf(*pod, kPromoteAnnotation);
         if (!request.empty() && cluster.hasLeader()) {
             out.answered.push_back(annotationPatch(*pod, kPromoteAnnotation, ""));
         } else if (request == kAcceptDataLoss && cluster.find(nameOf(*pod)) != nullptr) {
-            out.command = databaseCommand(app, observed, nameOf(*pod), "POST", "/failover",
+            out.command = databaseCommand(db, observed, nameOf(*pod), "POST", "/failover",
                                           {{"candidate", nameOf(*pod)}});
         }
     }
@@ -141,14 +140,14 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
                                                                                       : count;
 }
 
-DatabaseStep nextStep(const ScalableApp& app, const SetView& view, const Observed& observed) {
+DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed) {
     if (view.statefulSet == nullptr) {
         return {};
     }
-    auto cluster = databaseCluster(app, observed);
+    auto cluster = databaseCluster(db, observed);
     bool well =
         allWell(cluster, view.pods, base::intAt(*view.statefulSet, "/spec/replicas").value_or(0));
-    auto switchover = switchoverOf(app, view, cluster, observed);
+    auto switchover = switchoverOf(db, view, cluster, observed);
     DatabaseStep out{.command = std::move(switchover.command),
                      .answered = std::move(switchover.removedRequests),
                      .allSynchronous = switchover.allSynchronous};
@@ -158,9 +157,9 @@ DatabaseStep nextStep(const ScalableApp& app, const SetView& view, const Observe
             out.replaced = pod;
             return out;
         }
-        out.command = well ? restart(app, observed, cluster) : std::nullopt;
+        out.command = well ? restart(db, observed, cluster) : std::nullopt;
     }
-    promote(app, view, observed, cluster, out);
+    promote(db, view, observed, cluster, out);
     return out;
 }
 

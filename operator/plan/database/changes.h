@@ -1,6 +1,6 @@
 // One change at a time: which member may be made anew, restart or go now.
 //
-//   auto step = plan::nextStep(app, view, observed);
+//   auto step = plan::nextStep(db, view, observed);
 //   if (step.replaced != nullptr) { ... delete that pod ... }
 //
 // Standbys first, each until it follows again; the primary last, which hands over as it leaves
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/json.h"
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/plan.h"
 #include "plan/stateful/member_set.h"
@@ -35,6 +36,6 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
 // server runs in them, so all of them can be replaced at once.
 std::vector<const base::Json*> strandedMembers(const SetView& view);
 
-DatabaseStep nextStep(const api::ScalableApp& app, const SetView& view, const Observed& observed);
+DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed);
 
 }  // namespace plan

@@ -31,33 +31,29 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-base::Result<Json> members(const ScalableApp& app, const MemberSet& set, const SetView& view,
-                           const Observed& observed, int64_t replicas) {
+base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetView& view,
+                           const Observed& observed, int64_t replicas, const std::string& image) {
     const auto* present = view.statefulSet;
-    bool ran = present != nullptr && hasRun(app, *present);
-    auto pod = databasePod(app, observed, present, ran);
+    bool ran = present != nullptr && hasRun(db, *present);
+    auto pod = databasePod(db, image, observed, present, ran);
     if (!pod) {
         return pod;
     }
-    Json out =
-        statefulSet(app, set, view,
-                    {.replicas = replicas,
-                     .pod = std::move(pod).value(),
-                     .keepsTemplate = ran && (hasDuties(*present) || !needsDuties(*app.database)),
-                     .inputs = memberInputs(app)});
-    recordZones(app, present, out);
+    Json out = statefulSet(db.app, set, view,
+                           {.replicas = replicas,
+                            .pod = std::move(pod).value(),
+                            .keepsTemplate = ran && (hasDuties(*present) || !needsDuties(db.spec)),
+                            .inputs = memberInputs(db, image)});
+    recordZones(db.app, present, out);
     return out;
 }
 
-base::Result<Json> membersDuring(const Upgrade& upgrade, const ScalableApp& app,
-                                 const SetView& view, const DatabaseCluster& cluster,
-                                 const Observed& observed) {
-    auto set = databaseSet(app);
+base::Result<Json> membersDuring(const Upgrade& upgrade, const Cluster& db, const SetView& view,
+                                 const DatabaseCluster& cluster, const Observed& observed) {
+    auto set = databaseSet(db);
     set.size = upgrade.mostMembers.value_or(set.size);
     const int64_t replicas = set.size == 0 ? 0 : membersNow(set, view, cluster);
-    return upgrade.image == app.database->image
-               ? members(app, set, view, observed, replicas)
-               : members(withMemberImage(app, upgrade.image), set, view, observed, replicas);
+    return members(db, set, view, observed, replicas, upgrade.image);
 }
 
 // The primary as a rule. Any member can store settings, which matters when they are what keeps
@@ -75,9 +71,8 @@ std::string keeperOfSettings(const DatabaseCluster& cluster, const Observed& obs
 }
 
 // `alone`: the standbys are leaving on purpose.
-void changeSettings(const ScalableApp& app, const Observed& observed,
-                    const DatabaseCluster& cluster, const DatabaseStep& step, bool alone,
-                    TierIntents& out) {
+void changeSettings(const Cluster& db, const Observed& observed, const DatabaseCluster& cluster,
+                    const DatabaseStep& step, bool alone, TierIntents& out) {
     const auto keeper = keeperOfSettings(cluster, observed);
     auto present = presentSettings(observed, keeper);
     // The first primary stores the first settings itself.
@@ -85,80 +80,39 @@ void changeSettings(const ScalableApp& app, const Observed& observed,
         return;
     }
     constexpr const char* kStrict = "synchronous_mode_strict";
-    Json wanted = wantedSettings(app, observed, cluster, *present);
+    Json wanted = wantedSettings(db, observed, cluster, *present);
     // The first standby has to copy everything before any write could wait for it.
     if (alone || (cluster.synchronous() == nullptr && !present->value(kStrict, false))) {
         wanted[kStrict] = false;
     }
     if (step.allSynchronous) {
-        wanted["synchronous_node_count"] = app.database->replicas;
+        wanted["synchronous_node_count"] = db.spec.replicas;
     }
     auto patch = settingsPatch(*present, wanted);
     if (patch.empty()) {
         return;
     }
-    if (auto command = databaseCommand(app, observed, keeper, "PATCH", "/config", patch)) {
+    if (auto command = databaseCommand(db, observed, keeper, "PATCH", "/config", patch)) {
         out.commands.push_back(std::move(*command));
     }
 }
 
-std::vector<SecretIntent> secretsOf(const ScalableApp& app, const Observed& observed) {
+std::vector<SecretIntent> secretsOf(const Cluster& db, const Observed& observed) {
     std::vector<SecretIntent> out;
-    for (const auto& secret : {databaseName(app), databaseBindingName(app)}) {
-        if (secretMayBeMissing(observed, "StatefulSet", databaseName(app), secret)) {
-            out = databaseSecrets(app);
+    for (const auto& secret : {databaseSecretName(db.app), databaseBindingName(db.app)}) {
+        if (secretMayBeMissing(observed, "StatefulSet", db.name(), secret)) {
+            out = databaseSecrets(db.app);
         }
     }
-    for (auto& secret : declaredSecrets(app, observed)) {
+    for (auto& secret : declaredSecrets(db, observed)) {
         out.push_back(std::move(secret));
     }
     // A region that follows has the primary's roles, whose passwords its operator cannot derive.
-    if (!writesHere(app)) {
+    if (!writesHere(db.app)) {
         std::erase_if(out, [&](const SecretIntent& secret) {
-            return base::viewAt(secret.object, "/metadata/name") != databaseSecretName(app);
+            return base::viewAt(secret.object, "/metadata/name") != databaseSecretName(db.app);
         });
     }
-    return out;
-}
-
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
-    TierIntents out;
-    out.secrets = secretsOf(app, observed);
-    const auto set = databaseSet(app);
-    const auto view = observeSet(set, observed);
-    const auto cluster = databaseCluster(app, observed);
-    const auto upgrade = upgradeOf(app, view, cluster, observed);
-    auto object = membersDuring(upgrade, app, view, cluster, observed);
-    const bool getsCa = object && hasDuties(*object) && view.statefulSet != nullptr &&
-                        !hasDuties(*view.statefulSet);
-    if (getsCa || secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(app))) {
-        out.secrets.push_back(databaseAuthority(app));
-    }
-    out.problem = object ? specProblem(*app.database) : invalidPatch(object.error().message);
-    if (out.problem) {
-        return out;
-    }
-    out.objects = databaseAccess(app);
-    for (auto& service : databaseServices(app, observed)) {
-        out.objects.push_back(std::move(service));
-    }
-    out.objects.push_back(memberBudget(app, set, set.name));
-    out.objects.push_back(databasePolicy(app, observed));
-    out.objects.push_back(std::move(object).value());
-    growVolumes(withRoomToGrow(app, set, view, cluster), view, observed, out);
-    auto step = nextStep(app, view, observed);
-    out.commands = passwordCommands(app, observed, cluster);
-    changeSettings(app, observed, cluster, step, upgrade.mostMembers.has_value(), out);
-    out.replaced = strandedMembers(view);
-    if (out.replaced.empty() && step.replaced != nullptr) {
-        out.replaced.push_back(step.replaced);
-    }
-    if (step.command) {
-        out.commands.push_back(std::move(*step.command));
-    }
-    out.annotations = std::move(step.answered);
-    removeAnsweredRequest(app, view, out);
-    addUpgradeJobs(app, upgrade, view, observed, out);
     return out;
 }
 
@@ -166,15 +120,8 @@ bool wanted(const ScalableApp& app) {
     return app.database.has_value();
 }
 
-// As long as there is data that they are about.
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
-    std::vector<const Json*> out;
-    for (const auto* child : childrenOf(observed, memberTier(app))) {
-        if (remembersData(app, *child) && !volumesOf(observed, memberTier(app)).empty()) {
-            out.push_back(child);
-        }
-    }
-    return out;
+    return notesAboutData(app, 0, observed);
 }
 
 std::vector<std::string> databaseAddresses(const ScalableApp& app) {
@@ -184,7 +131,7 @@ std::vector<std::string> databaseAddresses(const ScalableApp& app) {
     };
     const int64_t clusters = app.database->sharding ? app.database->sharding->clusters : 1;
     for (int64_t cluster = 0; cluster < clusters; ++cluster) {
-        add(writeNameOf(app, cluster));
+        add(databaseWriteName(app, cluster));
     }
     if (poolerIsBound(app)) {
         add(poolerName(app));
@@ -217,18 +164,71 @@ std::vector<Binding> bindings(const ScalableApp& app) {
 
 }  // namespace
 
+TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
+    TierIntents out;
+    out.secrets = secretsOf(db, observed);
+    const auto set = databaseSet(db);
+    const auto view = observeSet(set, observed);
+    const auto cluster = databaseCluster(db, observed);
+    const auto upgrade = upgradeOf(db, view, cluster, observed);
+    auto object = membersDuring(upgrade, db, view, cluster, observed);
+    const bool getsCa = object && hasDuties(*object) && view.statefulSet != nullptr &&
+                        !hasDuties(*view.statefulSet);
+    if (getsCa || secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(db.app))) {
+        out.secrets.push_back(databaseAuthority(db.app));
+    }
+    out.problem = object ? specProblem(db.spec) : invalidPatch(object.error().message);
+    if (out.problem) {
+        return out;
+    }
+    out.objects = databaseAccess(db);
+    for (auto& service : databaseServices(db, observed)) {
+        out.objects.push_back(std::move(service));
+    }
+    out.objects.push_back(memberBudget(db.app, set, set.name));
+    out.objects.push_back(databasePolicy(db, observed));
+    out.objects.push_back(std::move(object).value());
+    growVolumes(withRoomToGrow(db, set, view, cluster), view, observed, out);
+    auto step = nextStep(db, view, observed);
+    out.commands = passwordCommands(db, observed, cluster);
+    changeSettings(db, observed, cluster, step, upgrade.mostMembers.has_value(), out);
+    out.replaced = strandedMembers(view);
+    if (out.replaced.empty() && step.replaced != nullptr) {
+        out.replaced.push_back(step.replaced);
+    }
+    if (step.command) {
+        out.commands.push_back(std::move(*step.command));
+    }
+    out.annotations = std::move(step.answered);
+    removeAnsweredRequest(db, view, out);
+    addUpgradeJobs(db, upgrade, view, observed, out);
+    return out;
+}
+
+std::vector<const Json*> notesAboutData(const ScalableApp& app, int64_t cluster,
+                                        const Observed& observed) {
+    std::vector<const Json*> out;
+    const auto tier = memberTier(cluster);
+    for (const auto* child : childrenOf(observed, tier)) {
+        if (remembersData(app, cluster, *child) && !volumesOf(observed, tier).empty()) {
+            out.push_back(child);
+        }
+    }
+    return out;
+}
+
 Tier databaseTier() {
     return {
         .name = kDatabaseTier,
         .condition = kDatabaseCondition,
         .alsoSets = {"ReplicationHealthy", kImportCondition},
         .wanted = wanted,
-        .intents = intents,
-        .state = databaseState,
+        .intents = ofFirstCluster<clusterIntents>,
+        .state = ofFirstCluster<databaseState>,
         .lingering = lingering,
         .hop = databaseHop,
         .probePort = "patroni",
-        .polls = databasePolls,
+        .polls = ofFirstCluster<databasePolls>,
         .bindings = bindings,
         .remedies = {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},

@@ -8,10 +8,19 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include "plan/database/cluster.h"
 #include "plan/tier.h"
 
 namespace plan {
 
 Tier databaseTier();
+
+// The tier's work for one cluster. Sharding calls it for the further ones.
+TierIntents clusterIntents(const Cluster& db, const Observed& observed);
+
+// The Services with Patroni's notes on a cluster's data, which stay as long as its PVCs do. Does not
+// require `database`.
+std::vector<const base::Json*> notesAboutData(const api::ScalableApp& app, int64_t cluster,
+                                              const Observed& observed);
 
 }  // namespace plan

@@ -46,10 +46,10 @@ std::string purposeOf(const std::string& role) {
 }
 
 // Null until the primary has seen the spec as it is now.
-const Json* resultOf(const ScalableApp& app, const DatabaseCluster& cluster) {
+const Json* resultOf(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/objects");
-    return tag != nullptr && base::textAt(*tag, "/id") == base::textAt(objectSettings(app), "/id")
+    return tag != nullptr && base::textAt(*tag, "/id") == base::textAt(objectSettings(db), "/id")
                ? tag
                : nullptr;
 }
@@ -96,21 +96,21 @@ std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects
     return out;
 }
 
-Json objectSettings(const ScalableApp& app) {
-    const auto& objects = app.database->objects;
+Json objectSettings(const Cluster& db) {
+    const auto& objects = db.spec.objects;
     Json out{{"extensions", objects.extensions},
              {"preloaded", preloadedExtensions(objects)},
              {"databases", Json::array()},
              {"roles", Json::array()},
-             {"owner", "ScalableApp " + app.name + " " + app.uid}};
+             {"owner", "ScalableApp " + db.app.name + " " + db.app.uid}};
     for (const auto& database : objects.databases) {
         out["databases"].push_back({{"name", database.name}, {"extensions", database.extensions}});
     }
     for (const auto& role : objects.roles) {
         out["roles"].push_back({{"name", role.name}, {"access", role.access}});
     }
-    if (clusterOf(app) != 0) {
-        out["cluster"] = clusterOf(app);
+    if (db.number != 0) {
+        out["cluster"] = db.number;
     }
     const std::string id = intentHash(out);
     out["id"] = id;
@@ -135,43 +135,43 @@ std::vector<Binding> declaredBindings(const ScalableApp& app) {
     return out;
 }
 
-std::vector<SecretIntent> declaredSecrets(const ScalableApp& app, const Observed& observed) {
+std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed) {
     std::vector<SecretIntent> out;
-    const auto& made = base::arrayAt(app.lastStatus, "/database/secrets");
-    for (const auto& login : loginsOf(app.database->objects)) {
-        const auto name = secretNameOf(app, login.role);
+    const auto& made = base::arrayAt(db.status, "/database/secrets");
+    for (const auto& login : loginsOf(db.spec.objects)) {
+        const auto name = secretNameOf(db.app, login.role);
         if (std::find(made.begin(), made.end(), Json(name)) == made.end() ||
-            secretMayBeMissing(observed, "StatefulSet", databaseName(app), name)) {
-            out.push_back(loginSecret(app, {.secret = name,
-                                            .tier = kDatabaseTier,
-                                            .host = hostOf(app, databaseWriteName(app)),
-                                            .readHost = hostOf(app, databaseReadName(app)),
-                                            .user = login.role,
-                                            .purpose = purposeOf(login.role),
-                                            .database = login.database,
-                                            .readDatabase = login.database}));
+            secretMayBeMissing(observed, "StatefulSet", db.name(), name)) {
+            out.push_back(loginSecret(db.app, {.secret = name,
+                                               .tier = kDatabaseTier,
+                                               .host = hostOf(db.app, db.writeName()),
+                                               .readHost = hostOf(db.app, db.readName()),
+                                               .user = login.role,
+                                               .purpose = purposeOf(login.role),
+                                               .database = login.database,
+                                               .readDatabase = login.database}));
         }
     }
     return out;
 }
 
-std::vector<PodRequest> passwordCommands(const ScalableApp& app, const Observed& observed,
+std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& observed,
                                          const DatabaseCluster& cluster) {
     std::vector<PodRequest> out;
-    const auto* result = resultOf(app, cluster);
+    const auto* result = resultOf(db, cluster);
     if (result == nullptr) {
         return out;
     }
     const auto& lacking = base::arrayAt(*result, "/needPassword");
     // By the spec, because a pod's answer must not choose which password it is sent.
-    for (const auto& login : loginsOf(app.database->objects)) {
+    for (const auto& login : loginsOf(db.spec.objects)) {
         if (std::find(lacking.begin(), lacking.end(), Json(login.role)) == lacking.end()) {
             continue;
         }
         const Json body{{"role", login.role},
                         {"password", "${password:" + purposeOf(login.role) + "}"}};
-        if (auto command = databaseCommand(app, observed, cluster.primary()->name, "POST",
-                                           "/password", body)) {
+        if (auto command =
+                databaseCommand(db, observed, cluster.primary()->name, "POST", "/password", body)) {
             command->id += "/" + login.role;
             command->passwordAt = "/password";
             out.push_back(std::move(*command));
@@ -180,16 +180,16 @@ std::vector<PodRequest> passwordCommands(const ScalableApp& app, const Observed&
     return out;
 }
 
-void reportDeclared(const ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
-    if (app.database->objects.empty()) {
+void reportDeclared(const Cluster& db, const DatabaseCluster& cluster, TierState& out) {
+    if (db.spec.objects.empty()) {
         return;
     }
-    if (app.management == api::Management::Manage) {
-        for (const auto& login : loginsOf(app.database->objects)) {
-            out.summary["secrets"].push_back(secretNameOf(app, login.role));
+    if (db.app.management == api::Management::Manage) {
+        for (const auto& login : loginsOf(db.spec.objects)) {
+            out.summary["secrets"].push_back(secretNameOf(db.app, login.role));
         }
     }
-    const auto* result = resultOf(app, cluster);
+    const auto* result = resultOf(db, cluster);
     if (cluster.follows ||
         (result != nullptr && !result->contains("reason") && !result->contains("needPassword"))) {
         return;

@@ -1,7 +1,7 @@
 // The extensions, further databases and roles of the spec, which the primary's agent creates
 // (operator/patroni/declared_objects.py).
 //
-//   duties["objects"] = plan::objectSettings(app);
+//   duties["objects"] = plan::objectSettings(db);
 //   plan::declaredIntents(app, observed, cluster, intents);
 //
 // Thread safety: pure functions.
@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/tier.h"
 
@@ -18,17 +19,17 @@ namespace plan {
 // Those that only work with their library in `shared_preload_libraries`.
 std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects);
 
-base::Json objectSettings(const api::ScalableApp& app);
+base::Json objectSettings(const Cluster& db);
 
 std::vector<Binding> declaredBindings(const api::ScalableApp& app);
 
 // The Secrets of the further logins.
-std::vector<SecretIntent> declaredSecrets(const api::ScalableApp& app, const Observed& observed);
+std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed);
 
 // Sends the passwords that the primary lacks.
-std::vector<PodRequest> passwordCommands(const api::ScalableApp& app, const Observed& observed,
+std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& observed,
                                          const DatabaseCluster& cluster);
 
-void reportDeclared(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out);
+void reportDeclared(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
 }  // namespace plan

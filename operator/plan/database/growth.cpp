@@ -15,9 +15,9 @@ constexpr double kStep = 1.5;
 
 // Usage is compared with the requested size, not with the file system's, so a resize that takes time
 // causes no further step.
-MemberSet withRoomToGrow(const api::ScalableApp& app, MemberSet set, const SetView& view,
+MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
                          const DatabaseCluster& cluster) {
-    const auto& database = *app.database;
+    const auto& database = db.spec;
     if (!database.maxSizeGiB) {
         return set;
     }

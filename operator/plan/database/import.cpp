@@ -36,8 +36,8 @@ std::string requestOn(const SetView& view) {
                : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestWord);
 }
 
-Operation resume(const ScalableApp& app, const Operation& operation, const Json* tag) {
-    if (!app.database->import) {
+Operation resume(const Cluster& db, const Operation& operation, const Json* tag) {
+    if (!db.spec.import) {
         return operation.at(kFailed, "`database.import` was removed");
     }
     if (tag == nullptr || base::textAt(*tag, "/request") != operation.parameter("request")) {
@@ -101,29 +101,29 @@ bool usesImportSource(const ScalableApp& app) {
 }
 
 // A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.
-Json importSettings(const ScalableApp& app, const Observed& observed) {
-    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
-    if (!app.database->import || members == nullptr) {
+Json importSettings(const Cluster& db, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", db.name());
+    if (!db.spec.import || members == nullptr) {
         return nullptr;
     }
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto recorded = recordedOperation(db.app, db.name());
     const bool asked = recorded && recorded->running() && isOfImport(*recorded);
     return {{"id", base::textAt(*members, "/metadata/uid")},
             {"request", asked ? recorded->parameter("request") : ""}};
 }
 
-std::optional<Progress> importOperation(const ScalableApp& app, const SetView& view,
+std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                                         const DatabaseCluster& cluster, base::WallTime now) {
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto recorded = recordedOperation(db.app, db.name());
     if (recorded && recorded->running()) {
         if (!isOfImport(*recorded)) {
             return std::nullopt;
         }
-        return advance(recorded, resume(app, *recorded, tagOf(cluster)), now);
+        return advance(recorded, resume(db, *recorded, tagOf(cluster)), now);
     }
     const auto request = requestOn(view);
     const auto kind = request.substr(0, request.find(' '));
-    if (!app.database->import || app.management == api::Management::Observe ||
+    if (!db.spec.import || db.app.management == api::Management::Observe ||
         (kind != kCutover && kind != kCancelImport) ||
         (recorded && recorded->parameter("request") == request)) {
         return std::nullopt;
@@ -131,7 +131,7 @@ std::optional<Progress> importOperation(const ScalableApp& app, const SetView& v
     const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
     return advance(recorded,
                    Operation{.kind = kind,
-                             .set = databaseName(app),
+                             .set = db.name(),
                              .step = "Requested",
                              .message = "waiting for the primary's answer",
                              .startedAt = second,
@@ -140,23 +140,23 @@ std::optional<Progress> importOperation(const ScalableApp& app, const SetView& v
                    now);
 }
 
-void removeAnsweredRequest(const ScalableApp& app, const SetView& view, TierIntents& out) {
+void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out) {
     const auto request = requestOn(view);
     if (request.empty()) {
         return;
     }
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto recorded = recordedOperation(db.app, db.name());
     if (recorded && !recorded->running() && recorded->parameter("request") == request) {
         out.annotations.push_back(annotationPatch(*view.statefulSet, kImportRequest, ""));
     }
 }
 
-void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
-    if (!app.database->import) {
+void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& out) {
+    if (!db.spec.import) {
         return;
     }
     const auto* tag = tagOf(cluster);
-    const auto* before = base::at(app.lastStatus, "/database/import");
+    const auto* before = base::at(db.status, "/database/import");
     const Json status = tag != nullptr      ? statusOf(*tag)
                         : before != nullptr ? *before
                                             : Json{{"step", kCheckingImport}};
@@ -172,7 +172,7 @@ void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierSt
                                        : step == "Cancelled" ? "Cancelled"
                                        : checks              ? "CheckingSource"
                                                              : "CuttingOver",
-                             .message = progressOf(app, status)};
+                             .message = progressOf(db.app, status)};
     if (auto why = tag == nullptr ? "" : lineAt(*tag, "/problem", kLongestImportMessage);
         !why.empty()) {
         condition.reason = "ImportBlocked";
@@ -187,7 +187,7 @@ void reportImport(const ScalableApp& app, const DatabaseCluster& cluster, TierSt
         out.warnings.push_back({.reason = "ImportNeedsAttention", .message = std::move(note)});
     }
     // The pods get the new binding in the next reconcile, and Ready has to wait for that.
-    if (done && usesImportSource(app) && out.doing.empty()) {
+    if (done && usesImportSource(db.app) && out.doing.empty()) {
         out.doing = "CuttingOver";
     }
 }

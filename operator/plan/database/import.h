@@ -2,7 +2,7 @@
 // (operator/patroni/mover), and the cutover is an Operation.
 //
 //   if (plan::usesImportSource(app)) { ... the application's pods get the source's Secret ... }
-//   auto progress = plan::importOperation(app, view, cluster, now);
+//   auto progress = plan::importOperation(db, view, cluster, now);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/stateful/member_set.h"
 #include "plan/stateful/operation.h"
@@ -26,15 +27,15 @@ inline constexpr const char* kCancelImport = "CancelImport";
 bool usesImportSource(const api::ScalableApp& app);
 
 // For the agent. Null: there is no import.
-base::Json importSettings(const api::ScalableApp& app, const Observed& observed);
+base::Json importSettings(const Cluster& db, const Observed& observed);
 
 // Empty unless a cutover or a cancellation begins, runs or ends now.
-std::optional<Progress> importOperation(const api::ScalableApp& app, const SetView& view,
+std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                                         const DatabaseCluster& cluster, base::WallTime now);
 
 // Removes a request whose operation is over, so that it cannot act again.
-void removeAnsweredRequest(const api::ScalableApp& app, const SetView& view, TierIntents& out);
+void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out);
 
-void reportImport(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out);
+void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
 }  // namespace plan

@@ -2,6 +2,7 @@
 //
 //   plan::databaseName(app);     // "shop-pg": its StatefulSet, whose pods are shop-pg-0, ...
 //   plan::databaseWriteName(app);  // "shop-pg-rw": the Service that leads to the primary
+//   plan::databaseName(app, 2);  // "shop-pg-s2": cluster 2 of a sharded database
 //
 // Thread safety: pure functions.
 #pragma once
@@ -41,19 +42,14 @@ inline constexpr const char* kPatroniLabel = "scalableapp.dev/patroni";
 // The further clusters of a sharded database, with their backups.
 inline constexpr const char* kShardingTier = "sharding";
 
-// Which cluster of a sharded database is meant (sharding/clusters.h).
-inline int64_t clusterOf(const api::ScalableApp& app) {
-    return app.database ? app.database->cluster : 0;
-}
-
 // "s2"; "main" for cluster 0.
-inline std::string clusterId(const api::ScalableApp& app) {
-    return clusterOf(app) == 0 ? "main" : "s" + std::to_string(clusterOf(app));
+inline std::string clusterId(int64_t cluster) {
+    return cluster == 0 ? "main" : "s" + std::to_string(cluster);
 }
 
 // The selectors of cluster 0 are immutable and take the whole tier, so the others are in another.
-inline std::string memberTier(const api::ScalableApp& app) {
-    return clusterOf(app) == 0 ? kDatabaseTier : kShardingTier + ("/" + clusterId(app));
+inline std::string memberTier(int64_t cluster) {
+    return cluster == 0 ? kDatabaseTier : kShardingTier + ("/" + clusterId(cluster));
 }
 
 // The Secret with the passwords of PostgreSQL's own users, which all clusters share.
@@ -61,16 +57,16 @@ inline std::string databaseSecretName(const api::ScalableApp& app) {
     return app.name + "-pg";
 }
 
-inline std::string databaseName(const api::ScalableApp& app) {
-    return app.name + "-pg" + (clusterOf(app) == 0 ? "" : "-" + clusterId(app));
+inline std::string databaseName(const api::ScalableApp& app, int64_t cluster = 0) {
+    return app.name + "-pg" + (cluster == 0 ? "" : "-" + clusterId(cluster));
 }
 
-inline std::string databaseWriteName(const api::ScalableApp& app) {
-    return databaseName(app) + "-rw";
+inline std::string databaseWriteName(const api::ScalableApp& app, int64_t cluster = 0) {
+    return databaseName(app, cluster) + "-rw";
 }
 
-inline std::string databaseReadName(const api::ScalableApp& app) {
-    return databaseName(app) + "-ro";
+inline std::string databaseReadName(const api::ScalableApp& app, int64_t cluster = 0) {
+    return databaseName(app, cluster) + "-ro";
 }
 
 // The Secret with the CA that signs the certificates of members, poolers and the backup pod.

@@ -26,8 +26,8 @@ constexpr int64_t kMostMembers = 5;
 
 // What Patroni writes down: who leads (the Endpoints of the Service itself), which settings hold,
 // which standby has every write, and a switchover that was asked for.
-std::vector<std::string> dcsEndpoints(const ScalableApp& app) {
-    auto scope = databaseWriteName(app);
+std::vector<std::string> dcsEndpoints(const Cluster& db) {
+    auto scope = db.writeName();
     return {scope, scope + "-config", scope + "-sync", scope + "-failover"};
 }
 
@@ -40,30 +40,30 @@ Json rule(const char* resource, const std::vector<std::string>& verbs,
     return out;
 }
 
-Json roleOf(const ScalableApp& app) {
+Json roleOf(const Cluster& db) {
     std::vector<std::string> pods;
     for (int64_t i = 0; i < kMostMembers; ++i) {
-        pods.push_back(databaseName(app) + "-" + std::to_string(i));
+        pods.push_back(db.name() + "-" + std::to_string(i));
     }
-    Json out = childOf(app, std::string(kRbac) + "/v1", "Role", databaseName(app), memberTier(app));
+    Json out = childOf(db.app, std::string(kRbac) + "/v1", "Role", db.name(), db.tier());
     // What is made, listed or watched cannot be narrowed by name.
     out["rules"] = Json::array({rule("endpoints", {"create", "list", "watch"}),
-                                rule("endpoints", {"get", "patch"}, dcsEndpoints(app)),
+                                rule("endpoints", {"get", "patch"}, dcsEndpoints(db)),
                                 rule("pods", {"list", "watch"}), rule("pods", {"patch"}, pods)});
     return out;
 }
 
-Json bindingOf(const ScalableApp& app) {
-    auto name = databaseName(app);
-    Json out = childOf(app, std::string(kRbac) + "/v1", "RoleBinding", name, memberTier(app));
+Json bindingOf(const Cluster& db) {
+    auto name = db.name();
+    Json out = childOf(db.app, std::string(kRbac) + "/v1", "RoleBinding", name, db.tier());
     out["roleRef"] = {{"apiGroup", kRbac}, {"kind", "Role"}, {"name", name}};
-    out["subjects"] =
-        Json::array({{{"kind", "ServiceAccount"}, {"name", name}, {"namespace", app.namespace_}}});
+    out["subjects"] = Json::array(
+        {{{"kind", "ServiceAccount"}, {"name", name}, {"namespace", db.app.namespace_}}});
     return out;
 }
 
-Json serviceOf(const ScalableApp& app, const std::string& name, Json spec) {
-    Json out = childOf(app, "v1", "Service", name, memberTier(app));
+Json serviceOf(const Cluster& db, const std::string& name, Json spec) {
+    Json out = childOf(db.app, "v1", "Service", name, db.tier());
     if (spec.value("clusterIP", "") != "None" || spec.contains("selector")) {
         spec["ports"] = Json::array({{{"name", "postgresql"},
                                       {"port", kPostgresPort},
@@ -76,9 +76,9 @@ Json serviceOf(const ScalableApp& app, const std::string& name, Json spec) {
 
 // Kubernetes removes Endpoints whose Service goes. Without these two notes nobody would know after a
 // return which of the volumes has every write: the volumes own them too, so that they stay together.
-Json rememberingService(const ScalableApp& app, const std::string& name,
+Json rememberingService(const Cluster& db, const std::string& name,
                         const std::vector<const Json*>& claims) {
-    Json out = serviceOf(app, name, {{"clusterIP", "None"}});
+    Json out = serviceOf(db, name, {{"clusterIP", "None"}});
     for (const auto* claim : claims) {
         out["metadata"]["ownerReferences"].push_back(
             {{"apiVersion", "v1"},
@@ -91,12 +91,12 @@ Json rememberingService(const ScalableApp& app, const std::string& name,
 
 // Without a selector: Patroni says whom it leads to. The other region uses it too, because a Service
 // that selects by label could lead to a former primary.
-Json writeService(const ScalableApp& app) {
-    Json out = serviceOf(app, databaseWriteName(app), Json::object());
-    if (!app.geo || api::peerOf(app.geo) == nullptr) {
+Json writeService(const Cluster& db) {
+    Json out = serviceOf(db, db.writeName(), Json::object());
+    if (!db.app.geo || api::peerOf(db.app.geo) == nullptr) {
         return out;
     }
-    const auto& exposed = app.geo->service;
+    const auto& exposed = db.app.geo->service;
     out["spec"]["type"] = exposed.type;
     if (!exposed.sourceRanges.empty()) {
         out["spec"]["loadBalancerSourceRanges"] = exposed.sourceRanges;
@@ -111,9 +111,9 @@ Json writeService(const ScalableApp& app) {
 }
 
 // Standbys, as long as one is ready: reading goes on at the primary otherwise.
-Json readSelector(const ScalableApp& app, const Observed& observed) {
-    Json out = selectorFor(app, memberTier(app));
-    auto pods = childrenOf(observed, memberTier(app));
+Json readSelector(const Cluster& db, const Observed& observed) {
+    Json out = selectorFor(db.app, db.tier());
+    auto pods = childrenOf(observed, db.tier());
     bool standbys = std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
         return base::textAt(*pod, "/kind") == "Pod" && isReadyPod(*pod) &&
                (*pod)["metadata"]["labels"].value(api::kRoleLabel, "") == "replica";
@@ -126,33 +126,33 @@ Json readSelector(const ScalableApp& app, const Observed& observed) {
 
 }  // namespace
 
-std::vector<Json> databaseAccess(const ScalableApp& app) {
-    Json account = childOf(app, "v1", "ServiceAccount", databaseName(app), memberTier(app));
-    for (const auto& annotation : app.database->serviceAccount.annotations) {
+std::vector<Json> databaseAccess(const Cluster& db) {
+    Json account = childOf(db.app, "v1", "ServiceAccount", db.name(), db.tier());
+    for (const auto& annotation : db.spec.serviceAccount.annotations) {
         account["metadata"]["annotations"][annotation.name] = annotation.value;
     }
-    for (const auto& label : app.database->serviceAccount.labels) {
+    for (const auto& label : db.spec.serviceAccount.labels) {
         account["metadata"]["labels"][label.name] = label.value;
     }
-    return {std::move(account), roleOf(app), bindingOf(app)};
+    return {std::move(account), roleOf(db), bindingOf(db)};
 }
 
-std::vector<Json> databaseServices(const ScalableApp& app, const Observed& observed) {
-    auto claims = volumesOf(observed, memberTier(app));
-    auto scope = databaseWriteName(app);
-    return {serviceOf(app, databaseName(app),
+std::vector<Json> databaseServices(const Cluster& db, const Observed& observed) {
+    auto claims = volumesOf(observed, db.tier());
+    auto scope = db.writeName();
+    return {serviceOf(db, db.name(),
                       {{"clusterIP", "None"},
                        {"publishNotReadyAddresses", true},
-                       {"selector", selectorFor(app, memberTier(app))}}),
-            writeService(app),
-            serviceOf(app, databaseReadName(app), {{"selector", readSelector(app, observed)}}),
-            serviceOf(app, scope + "-failover", {{"clusterIP", "None"}}),
-            rememberingService(app, scope + "-config", claims),
-            rememberingService(app, scope + "-sync", claims)};
+                       {"selector", selectorFor(db.app, db.tier())}}),
+            writeService(db),
+            serviceOf(db, db.readName(), {{"selector", readSelector(db, observed)}}),
+            serviceOf(db, scope + "-failover", {{"clusterIP", "None"}}),
+            rememberingService(db, scope + "-config", claims),
+            rememberingService(db, scope + "-sync", claims)};
 }
 
-bool remembersData(const ScalableApp& app, const Json& child) {
-    auto scope = databaseWriteName(app);
+bool remembersData(const ScalableApp& app, int64_t cluster, const Json& child) {
+    auto scope = databaseWriteName(app, cluster);
     auto name = base::textAt(child, "/metadata/name");
     return base::textAt(child, "/kind") == "Service" &&
            (name == scope + "-config" || name == scope + "-sync");
@@ -177,20 +177,20 @@ SecretIntent databaseAuthority(const ScalableApp& app) {
     return out;
 }
 
-Json databasePolicy(const ScalableApp& app, const Observed& observed) {
+Json databasePolicy(const Cluster& db, const Observed& observed) {
     AllowedPorts ports{
         .application = {kPostgresPort}, .operator_ = {kPatroniPort}, .metrics = {kPatroniPort}};
-    if (app.database->backup) {
+    if (db.spec.backup) {
         ports.further.push_back({.ports = {kPatroniPort, kPgBackRestPort},
-                                 .from = podsWith(selectorFor(app, backupTierOf(app)))});
+                                 .from = podsWith(selectorFor(db.app, backupTierOf(db)))});
     }
-    if (api::peerOf(app.geo) != nullptr) {
+    if (api::peerOf(db.app.geo) != nullptr) {
         // From anywhere, because a node replaces the other region's address with its own.
         ports.further.push_back({.ports = {kPostgresPort}});
         ports.further.push_back(
-            {.ports = {kPatroniPort}, .from = podsWith(selectorFor(app, kBalancerTier))});
+            {.ports = {kPatroniPort}, .from = podsWith(selectorFor(db.app, kBalancerTier))});
     }
-    return closedTo(app, databaseName(app), memberTier(app), ports, observed.environment);
+    return closedTo(db.app, db.name(), db.tier(), ports, observed.environment);
 }
 
 }  // namespace plan

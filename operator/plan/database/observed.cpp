@@ -8,7 +8,6 @@
 namespace plan {
 namespace {
 
-using api::ScalableApp;
 using base::Json;
 
 constexpr std::chrono::seconds kMoment{10};
@@ -22,9 +21,9 @@ struct Place {
     bool primary = false;  // by its label, which may be a moment old
 };
 
-std::vector<Place> places(const ScalableApp& app, const Observed& observed) {
+std::vector<Place> places(const Cluster& db, const Observed& observed) {
     std::vector<Place> out;
-    for (const auto* child : observeSet(databaseSet(app), observed).pods) {
+    for (const auto* child : observeSet(databaseSet(db), observed).pods) {
         auto address = base::textAt(*child, "/status/podIP");
         // The address of a terminating pod may already belong to another team's pod.
         if (!address.empty() && base::at(*child, "/metadata/deletionTimestamp") == nullptr &&
@@ -71,9 +70,9 @@ const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
 
 }  // namespace
 
-std::vector<PodRequest> databasePolls(const ScalableApp& app, const Observed& observed) {
+std::vector<PodRequest> databasePolls(const Cluster& db, const Observed& observed) {
     std::vector<PodRequest> out;
-    auto all = places(app, observed);
+    auto all = places(db, observed);
     bool led = std::any_of(all.begin(), all.end(), [](const Place& one) { return one.primary; });
     for (const auto& place : all) {
         out.emplace_back(requestTo(place, "cluster")).digest = clusterDigest;
@@ -84,9 +83,9 @@ std::vector<PodRequest> databasePolls(const ScalableApp& app, const Observed& ob
     return out;
 }
 
-DatabaseCluster databaseCluster(const ScalableApp& app, const Observed& observed) {
+DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed) {
     DatabaseCluster out;
-    for (const auto& place : places(app, observed)) {
+    for (const auto& place : places(db, observed)) {
         const auto* answer = answerOf(observed, idOf(place.member, "cluster"));
         if (answer == nullptr) {
             continue;
@@ -113,19 +112,19 @@ std::optional<Json> presentSettings(const Observed& observed, const std::string&
                                              : std::nullopt;
 }
 
-size_t silentMembers(const ScalableApp& app, const Observed& observed) {
+size_t silentMembers(const Cluster& db, const Observed& observed) {
     size_t out = 0;
-    for (const auto& place : places(app, observed)) {
+    for (const auto& place : places(db, observed)) {
         auto since = observed.silentSince.find(idOf(place.member, "cluster"));
         out += since != observed.silentSince.end() && observed.now - since->second >= kMoment;
     }
     return out;
 }
 
-std::optional<PodRequest> databaseCommand(const ScalableApp& app, const Observed& observed,
+std::optional<PodRequest> databaseCommand(const Cluster& db, const Observed& observed,
                                           const std::string& member, const std::string& method,
                                           const std::string& path, const Json& body) {
-    for (const auto& place : places(app, observed)) {
+    for (const auto& place : places(db, observed)) {
         if (place.member == member) {
             return PodRequest{.id = idOf(member, (method + " " + path).c_str()),
                               .address = place.address,

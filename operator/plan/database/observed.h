@@ -1,7 +1,7 @@
 // What Patroni said of the database's members, for the plan and for its status.
 //
-//   auto polls = plan::databasePolls(app, observed);    // asked before each plan
-//   plan::DatabaseCluster cluster = plan::databaseCluster(app, observed);
+//   auto polls = plan::databasePolls(db, observed);    // asked before each plan
+//   plan::DatabaseCluster cluster = plan::databaseCluster(db, observed);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -9,24 +9,25 @@
 #include <optional>
 #include <vector>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/plan.h"
 
 namespace plan {
 
-std::vector<PodRequest> databasePolls(const api::ScalableApp& app, const Observed& observed);
+std::vector<PodRequest> databasePolls(const Cluster& db, const Observed& observed);
 
 // As the primary sees it; where none answers, as any member does. Without members: nobody answered.
-DatabaseCluster databaseCluster(const api::ScalableApp& app, const Observed& observed);
+DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed);
 
 // The settings that hold now, as that member has them; nothing: not known.
 std::optional<base::Json> presentSettings(const Observed& observed, const std::string& member);
 
 // Members that were asked for longer than a moment and have not answered.
-size_t silentMembers(const api::ScalableApp& app, const Observed& observed);
+size_t silentMembers(const Cluster& db, const Observed& observed);
 
 // An order to the Patroni of a member; nothing: its address is not known.
-std::optional<PodRequest> databaseCommand(const api::ScalableApp& app, const Observed& observed,
+std::optional<PodRequest> databaseCommand(const Cluster& db, const Observed& observed,
                                           const std::string& member, const std::string& method,
                                           const std::string& path, const base::Json& body);
 

@@ -9,7 +9,6 @@
 namespace plan {
 namespace {
 
-using api::ScalableApp;
 using base::Json;
 
 constexpr size_t kLongestRestoreMessage = 400;
@@ -35,7 +34,7 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
     return "";
 }
 
-void reportFirstStart(const ScalableApp& app, const SetView& view, TierState& out) {
+void reportFirstStart(const Cluster& db, const SetView& view, TierState& out) {
     if (auto why = lastWords(view, "restore failed: "); !why.empty()) {
         out.cause = Cause{.reason = "RestoreFailed",
                           .subject = "",
@@ -45,14 +44,15 @@ void reportFirstStart(const ScalableApp& app, const SetView& view, TierState& ou
     } else if (why = lastWords(view, "initdb failed: "); !why.empty()) {
         out.cause = Cause{
             .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
-    } else if (app.database->restore && out.doing == "WaitingForPrimary") {
+    } else if (db.spec.restore && out.doing == "WaitingForPrimary") {
         out.doing = "Restoring";
     }
 }
 
-void reportRestore(const ScalableApp& app, const DatabaseMember& primary, TierState& out) {
+void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& out) {
     const auto* record = base::at(primary.duties, "/restored");
-    if (record != nullptr && base::textAt(*record, "/for") == app.namespace_ + "/" + app.name) {
+    if (record != nullptr &&
+        base::textAt(*record, "/for") == db.app.namespace_ + "/" + db.app.name) {
         for (const char* field : {"backup", "targetTime", "lastTransactionAt", "finishedAt"}) {
             if (auto value = base::textAt(*record, std::string("/") + field); !value.empty()) {
                 out.summary["restored"][field] = value.substr(0, kLongestValue);
@@ -61,7 +61,7 @@ void reportRestore(const ScalableApp& app, const DatabaseMember& primary, TierSt
         out.summary["restored"]["seconds"] =
             std::max<int64_t>(base::intAt(*record, "/seconds").value_or(0), 0);
     }
-    const auto& restore = app.database->restore;
+    const auto& restore = db.spec.restore;
     if (restore && (!out.summary.contains("restored") ||
                     base::textAt(out.summary, "/restored/targetTime") != restore->targetTime)) {
         out.doing = out.doing.empty() ? "Restoring" : out.doing;
@@ -78,20 +78,20 @@ void reportRestore(const ScalableApp& app, const DatabaseMember& primary, TierSt
 
 }  // namespace
 
-void reportOrigin(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<Json>& settings, TierState& out) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
-        if (base::intAt(app.lastStatus, "/database/timeline").value_or(0) == 0) {
-            reportFirstStart(app, view, out);
+        if (base::intAt(db.status, "/database/timeline").value_or(0) == 0) {
+            reportFirstStart(db, view, out);
         }
         return;
     }
-    reportRestore(app, *primary, out);
+    reportRestore(db, *primary, out);
     const auto locale = settings && !settings->empty() ? localeIn(*settings) : "";
-    if (!locale.empty() && locale != app.database->locale && !out.cause) {
+    if (!locale.empty() && locale != db.spec.locale && !out.cause) {
         out.cause = Cause{.reason = "LocaleFixed",
-                          .subject = app.database->locale,
+                          .subject = db.spec.locale,
                           .detail = "the database was created with " +
                                     base::oneLine(locale.substr(0, kLongestValue)) +
                                     ", which cannot change: set `database.locale` back",

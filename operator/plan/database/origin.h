@@ -1,13 +1,14 @@
 // Whether the data is what the spec asked for when the database was created: restored from a backup,
 // or new and with a locale.
 //
-//   plan::reportOrigin(app, view, cluster, settings, state);
+//   plan::reportOrigin(db, view, cluster, settings, state);
 //
 // Thread safety: pure function.
 #pragma once
 
 #include <optional>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/stateful/member_set.h"
 #include "plan/tier.h"
@@ -15,7 +16,7 @@
 namespace plan {
 
 // `settings`: those in force, if a primary has answered.
-void reportOrigin(const api::ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, TierState& out);
 
 }  // namespace plan

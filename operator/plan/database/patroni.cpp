@@ -12,7 +12,6 @@ namespace plan {
 namespace {
 
 using api::Durability;
-using api::ScalableApp;
 using base::Json;
 
 constexpr int64_t kMostFailoverLagBytes = 1 << 20;
@@ -201,14 +200,14 @@ Json patroniSettings(const api::Database& database) {
           {"pg_hba", accessRules()}}}};
 }
 
-Json patroniFile(const ScalableApp& app) {
+Json patroniFile(const Cluster& db) {
     return {
-        {"scope", databaseWriteName(app)},
+        {"scope", db.writeName()},
         {"log", {{"level", "INFO"}, {"deduplicate_heartbeat_logs", true}}},
         // The lock of the primary is the Endpoints object of the Service that writes go to: they
         // cannot disagree.
         {"kubernetes",
-         {{"namespace", app.namespace_},
+         {{"namespace", db.app.namespace_},
           {"use_endpoints", true},
           {"labels", Json::object()},
           {"scope_label", kPatroniLabel},
@@ -218,7 +217,7 @@ Json patroniFile(const ScalableApp& app) {
           {"ports", Json::array({{{"name", "postgresql"}, {"port", kPostgresPort}}})}}},
         {"restapi", {{"listen", "0.0.0.0:" + std::to_string(kPatroniPort)}}},
         {"bootstrap",
-         {{"initdb", initdbOptions(app.database->locale)},
+         {{"initdb", initdbOptions(db.spec.locale)},
           {"post_bootstrap", "/patroni/bin/python3 -I /patroni/lib/create_database.py"}}},
         {"postgresql",
          {{"listen", "*:" + std::to_string(kPostgresPort)},

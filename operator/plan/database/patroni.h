@@ -1,6 +1,6 @@
 // Patroni, which runs PostgreSQL in each member: what it is told, and what it answers.
 //
-//   Json file = plan::patroniFile(app);       // patroni.yml of each member, without any password
+//   Json file = plan::patroniFile(db);       // patroni.yml of each member, without any password
 //   auto cluster = plan::clusterFrom(answer.body);
 //   if (const auto* primary = cluster.primary()) { ... primary->timeline }
 //
@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/database/cluster.h"
 
 namespace plan {
 
@@ -22,7 +22,7 @@ namespace plan {
 api::Durability durabilityOf(const api::Database& database);
 
 // Without `bootstrap.dcs`, the first settings (settings.h).
-base::Json patroniFile(const api::ScalableApp& app);
+base::Json patroniFile(const Cluster& db);
 
 // What all members agree on, whenever the database was created. settings.h adds the rest.
 base::Json patroniSettings(const api::Database& database);

@@ -94,7 +94,7 @@ Json mount(const char* volume, const char* path, bool readOnly = false) {
     return out;
 }
 
-Json postgresContainer(const ScalableApp& app) {
+Json postgresContainer(const Cluster& db, const std::string& image) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
@@ -102,11 +102,11 @@ Json postgresContainer(const ScalableApp& app) {
     passwd["subPath"] = "passwd";
     return {
         {"name", kPostgresContainer},
-        {"image", app.database->image},
+        {"image", image},
         {"command", Json::array({"/patroni/bin/patroni", "/etc/patroni/patroni.yml"})},
-        {"env", environment(app)},
+        {"env", environment(db.app)},
         {"ports", Json::array({port("postgresql", kPostgresPort), port("patroni", kPatroniPort)})},
-        {"resources", memberResources(app.database->resources)},
+        {"resources", memberResources(db.spec.resources)},
         {"startupProbe", probe("/liveness", 2, 5, 300)},
         {"readinessProbe", probe("/health", 2, 3, 5)},
         {"livenessProbe", liveness()},
@@ -140,15 +140,15 @@ Json volumes(const ScalableApp& app) {
                         empty("shared", true), settingsVolume(), bindingVolume(app)});
 }
 
-std::vector<SecretMount> secretMounts(const ScalableApp& app) {
-    auto out = certificateMounts(app);
-    for (auto& mount : memberBackupMounts(app)) {
+std::vector<SecretMount> secretMounts(const Cluster& db) {
+    auto out = certificateMounts(db.app);
+    for (auto& mount : memberBackupMounts(db)) {
         out.push_back(std::move(mount));
     }
-    if (api::hasRegions(app.geo)) {
-        out.push_back(regionsMount(app));
+    if (api::hasRegions(db.app.geo)) {
+        out.push_back(regionsMount(db.app));
     }
-    if (const auto& import = app.database->import) {
+    if (const auto& import = db.spec.import) {
         const auto& own = import->replicationSecretName;
         out.push_back(
             {.name = "import", .secret = own.empty() ? import->secretName : own, .optional = true});
@@ -157,21 +157,21 @@ std::vector<SecretMount> secretMounts(const ScalableApp& app) {
 }
 
 // Read by operator/patroni/member.py, and ignored by Patroni.
-Json ownSettings(const ScalableApp& app) {
-    Json names = Json::array({"$POD." + hostOf(app, databaseName(app)), "localhost"});
-    for (const auto& service : {databaseWriteName(app), databaseReadName(app)}) {
-        for (const auto& name : tlsNamesOf(app, service)) {
+Json ownSettings(const Cluster& db) {
+    Json names = Json::array({"$POD." + hostOf(db.app, db.name()), "localhost"});
+    for (const auto& service : {db.writeName(), db.readName()}) {
+        for (const auto& name : tlsNamesOf(db.app, service)) {
             names.push_back(name);
         }
     }
     Json out{{"tlsNames", std::move(names)}};
-    if (app.database->reindexes) {
+    if (db.spec.reindexes) {
         out["reindex"] = true;
     }
-    if (app.database->restore) {
-        out["restore"] = restoreSettings(app);
+    if (db.spec.restore) {
+        out["restore"] = restoreSettings(db);
         // Not an input of the template. Its folder in the bucket is not one to restore from.
-        out["restore"]["source"]["ownUid"] = app.uid;
+        out["restore"]["source"]["ownUid"] = db.app.uid;
     }
     return out;
 }
@@ -203,10 +203,10 @@ std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
 
 // Only the first primary reads `bootstrap.dcs`, and later settings are sent to the running members.
 // So they must not change the template, which would report a pending restart.
-std::string settingsFile(const ScalableApp& app, const Json* running) {
-    Json file = patroniFile(app);
-    file["bootstrap"]["dcs"] = firstSettings(app);
-    file["scalableapp"] = ownSettings(app);
+std::string settingsFile(const Cluster& db, const Json* running) {
+    Json file = patroniFile(db);
+    file["bootstrap"]["dcs"] = firstSettings(db);
+    file["scalableapp"] = ownSettings(db);
     const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
     auto before =
         base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kPatroniConfigAnnotation));
@@ -238,24 +238,24 @@ std::string passwdOf(const Json& pod, const Json& server) {
 }
 
 // Empty if Patroni can work in the patched pod.
-std::string patchProblem(const ScalableApp& app, const Json& pod) {
+std::string patchProblem(const Cluster& db, const Json& pod) {
     if (named(pod, "/spec/containers", kPostgresContainer) == nullptr ||
         named(pod, "/spec/initContainers", kInstallContainer) == nullptr) {
         return "must keep the container `postgres` and the init container `patroni`";
     }
-    if (base::textAt(pod, "/spec/serviceAccountName") != databaseName(app) ||
+    if (base::textAt(pod, "/spec/serviceAccountName") != db.name() ||
         !base::boolAt(pod, "/spec/automountServiceAccountToken").value_or(true)) {
         return "must keep the ServiceAccount and its token, which Patroni needs";
     }
     return "";
 }
 
-base::Result<Json> withUsersOverrides(const ScalableApp& app, const Json& plain) {
-    auto pod = withOverrides(plain, app.database->overrides, plain["metadata"]["labels"]);
+base::Result<Json> withUsersOverrides(const Cluster& db, const Json& plain) {
+    auto pod = withOverrides(plain, db.spec.overrides, plain["metadata"]["labels"]);
     if (!pod) {
         return pod;
     }
-    if (auto problem = patchProblem(app, *pod); !problem.empty()) {
+    if (auto problem = patchProblem(db, *pod); !problem.empty()) {
         return base::fail("`overrides.podTemplatePatch` " + problem);
     }
     auto& annotations = (*pod)["metadata"]["annotations"];
@@ -278,8 +278,8 @@ bool isRestoredBy(const Json& statefulSet) {
     return file && base::at(*file, "/scalableapp/restore") != nullptr;
 }
 
-bool hasRun(const ScalableApp& app, const Json& statefulSet) {
-    return base::intAt(app.lastStatus, "/database/timeline") > 0 ||
+bool hasRun(const Cluster& db, const Json& statefulSet) {
+    return base::intAt(db.status, "/database/timeline") > 0 ||
            base::intAt(statefulSet, "/status/readyReplicas") > 0;
 }
 
@@ -288,21 +288,16 @@ std::string serverImage(const Json& pod) {
     return server == nullptr ? "" : base::textAt(*server, "/image");
 }
 
-ScalableApp withMemberImage(ScalableApp app, const std::string& image) {
-    app.database->image = image;
-    return app;
-}
-
-Json memberInputs(const ScalableApp& app) {
-    const auto& database = *app.database;
-    Json out = templateInputs(database.image, database.resources, database.overrides);
-    for (const auto& mount : secretMounts(app)) {
+Json memberInputs(const Cluster& db, const std::string& image) {
+    const auto& database = db.spec;
+    Json out = templateInputs(image, database.resources, database.overrides);
+    for (const auto& mount : secretMounts(db)) {
         if (mount.optional) {  // those that the spec names
             out["secrets"][mount.name] = mount.secret;
         }
     }
     if (database.restore) {
-        out["restore"] = restoreSettings(app);
+        out["restore"] = restoreSettings(db);
     }
     for (const auto& annotation : database.serviceAccount.annotations) {
         out["serviceAccount"][annotation.name] = Json::array({annotation.value});
@@ -315,7 +310,7 @@ Json memberInputs(const ScalableApp& app) {
     if (database.reindexes) {
         out["reindex"] = true;
     }
-    addExporterInput(app, out);
+    addExporterInput(db.app, out);
     return out;
 }
 
@@ -358,44 +353,44 @@ void recordZones(const ScalableApp& app, const Json* present, Json& statefulSet)
         base::dumpJson(zonesOf(app, present));
 }
 
-base::Result<Json> databasePod(const ScalableApp& app, const Observed& observed,
-                               const Json* present, bool ran) {
-    Json labels = labelsFor(app, memberTier(app));
-    labels[kPatroniLabel] = databaseWriteName(app);
-    int64_t user = userOf(app.database->image);
-    Json spec{{"serviceAccountName", databaseName(app)},
-              {"enableServiceLinks", false},
-              {"terminationGracePeriodSeconds", 60},
-              {"securityContext",
-               {{"runAsNonRoot", true},
-                {"runAsUser", user},
-                {"runAsGroup", user},
-                {"fsGroup", user},
-                // At each start PostgreSQL refuses a data folder that its group may write.
-                {"fsGroupChangePolicy", "OnRootMismatch"},
-                {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
-              {"topologySpreadConstraints",
-               spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, memberTier(app)))},
-              {"initContainers",
-               Json::array({installContainer(newestBundleImage(observed),
-                                             memberResources(app.database->resources))})},
-              {"containers", Json::array({postgresContainer(app)})},
-              {"volumes", volumes(app)}};
-    if (auto zones = zonesOf(app, present); !zones.empty()) {
+base::Result<Json> databasePod(const Cluster& db, const std::string& image,
+                               const Observed& observed, const Json* present, bool ran) {
+    Json labels = labelsFor(db.app, db.tier());
+    labels[kPatroniLabel] = db.writeName();
+    int64_t user = userOf(image);
+    Json spec{
+        {"serviceAccountName", db.name()},
+        {"enableServiceLinks", false},
+        {"terminationGracePeriodSeconds", 60},
+        {"securityContext",
+         {{"runAsNonRoot", true},
+          {"runAsUser", user},
+          {"runAsGroup", user},
+          {"fsGroup", user},
+          // At each start PostgreSQL refuses a data folder that its group may write.
+          {"fsGroupChangePolicy", "OnRootMismatch"},
+          {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
+        {"topologySpreadConstraints",
+         spreadOver({kZoneDomain, kNodeDomain}, selectorFor(db.app, db.tier()))},
+        {"initContainers", Json::array({installContainer(newestBundleImage(observed),
+                                                         memberResources(db.spec.resources))})},
+        {"containers", Json::array({postgresContainer(db, image)})},
+        {"volumes", volumes(db.app)}};
+    if (auto zones = zonesOf(db.app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
     }
-    if (app.monitoring.exporters) {
+    if (db.app.monitoring.exporters) {
         spec["containers"].push_back(exporterContainer(
             "postgres", newestBundleImage(observed), {.volume = "run", .path = kSocketDirectory}));
     }
-    Json annotations{{kPatroniConfigAnnotation, settingsFile(app, ran ? present : nullptr)},
+    Json annotations{{kPatroniConfigAnnotation, settingsFile(db, ran ? present : nullptr)},
                      {kBundleAnnotation, base::version()}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
-    mountSecrets(secretMounts(app), pod);
+    mountSecrets(secretMounts(db), pod);
     signInInitContainer(pod);
-    followServiceAccount(app, pod);
-    return withUsersOverrides(app, pod);
+    followServiceAccount(db.app, pod);
+    return withUsersOverrides(db, pod);
 }
 
 }  // namespace plan

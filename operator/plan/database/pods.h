@@ -1,6 +1,6 @@
 // The database's pods: an unmodified PostgreSQL image, into which an init container brings Patroni.
 //
-//   auto pod = plan::databasePod(app, observed, statefulSet, ran);
+//   auto pod = plan::databasePod(db, db.spec.image, observed, statefulSet, ran);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -8,13 +8,15 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "base/result.h"
+#include "plan/database/cluster.h"
 #include "plan/plan.h"
 
 namespace plan {
 
+// `image`: of PostgreSQL; during a major upgrade it differs from the spec's.
 // `present`: the StatefulSet in the cluster, or null. Error: `database.overrides` cannot be applied.
-base::Result<base::Json> databasePod(const api::ScalableApp& app, const Observed& observed,
-                                     const base::Json* present, bool ran);
+base::Result<base::Json> databasePod(const Cluster& db, const std::string& image,
+                                     const Observed& observed, const base::Json* present, bool ran);
 
 // Notes on `statefulSet` the zones that the database was created in, for later calls of databasePod.
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
@@ -24,15 +26,13 @@ void recordZones(const api::ScalableApp& app, const base::Json* present, base::J
 bool hasDuties(const base::Json& statefulSet);
 
 // Until then Patroni's image or the first settings may be what needs correcting.
-bool hasRun(const api::ScalableApp& app, const base::Json& statefulSet);
+bool hasRun(const Cluster& db, const base::Json& statefulSet);
 
 // The image of PostgreSQL in a member or in its template.
 std::string serverImage(const base::Json& pod);
 
-api::ScalableApp withMemberImage(api::ScalableApp app, const std::string& image);
-
 // What shapes the template apart from the operator's code (stateful/kept_template.h).
-base::Json memberInputs(const api::ScalableApp& app);
+base::Json memberInputs(const Cluster& db, const std::string& image);
 
 // The init container that copies the bundle into the volume `patroni`.
 base::Json installContainer(const std::string& image, const base::Json& resources);

@@ -1,11 +1,11 @@
 // The database as a replicated set.
 //
-//   SetView view = plan::observeSet(plan::databaseSet(app), observed);
+//   SetView view = plan::observeSet(plan::databaseSet(db), observed);
 //
 // Thread safety: pure function.
 #pragma once
 
-#include "plan/database/names.h"
+#include "plan/database/cluster.h"
 #include "plan/pooler/binding.h"
 #include "plan/stateful/member_set.h"
 
@@ -16,14 +16,14 @@ inline std::string applicationBindingName(const api::ScalableApp& app) {
     return poolerIsBound(app) ? poolerName(app) : databaseBindingName(app);
 }
 
-inline MemberSet databaseSet(const api::ScalableApp& app) {
-    return {.tier = memberTier(app),
-            .id = clusterId(app),
-            .name = databaseName(app),
-            .binding = applicationBindingName(app),
-            .size = app.database->replicas + 1,
-            .storageGiB = app.database->storage.sizeGiB,
-            .storageClass = app.database->storage.storageClassName};
+inline MemberSet databaseSet(const Cluster& db) {
+    return {.tier = db.tier(),
+            .id = db.id(),
+            .name = db.name(),
+            .binding = applicationBindingName(db.app),
+            .size = db.spec.replicas + 1,
+            .storageGiB = db.spec.storage.sizeGiB,
+            .storageClass = db.spec.storage.storageClassName};
 }
 
 }  // namespace plan

@@ -17,7 +17,6 @@
 namespace plan {
 namespace {
 
-using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kDuties = "scalableapp";
@@ -112,13 +111,13 @@ Json withEncryptedReplication(const Json& rules) {
 }
 
 // `duties`: those that depend on what is observed. `hasTls`: every member serves it.
-Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool hasTls) {
-    const auto& database = *app.database;
+Json settingsOf(const Cluster& db, const Json& present, Json duties, bool hasTls) {
+    const auto& database = db.spec;
     Json out = patroniSettings(database);
     if (database.tls && database.tls->required && hasTls) {
         out["postgresql"]["pg_hba"].back() = kTlsRule;
     }
-    if (api::peerOf(app.geo) != nullptr && hasTls) {
+    if (api::peerOf(db.app.geo) != nullptr && hasTls) {
         out["postgresql"]["pg_hba"] = withEncryptedReplication(out["postgresql"]["pg_hba"]);
     }
     auto& parameters = out["postgresql"]["parameters"];
@@ -134,7 +133,7 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool h
             duties.contains("archive"), parameters);
     preload(database, present, parameters);
     // The source may send nothing for a while as it decodes a large transaction.
-    if (usesImportSource(app) || database.sharding) {
+    if (usesImportSource(db.app) || database.sharding) {
         parameters["wal_receiver_timeout"] = "60s";
     }
     if (database.backup) {
@@ -144,16 +143,16 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool h
         duties["mostWaitingMiB"] = database.storage.sizeGiB * 1024 / 2;
     }
     if (!database.objects.empty()) {
-        duties["objects"] = objectSettings(app);
+        duties["objects"] = objectSettings(db);
     }
     if (database.pooler && database.pooler->mode == api::kTransactionMode) {
-        duties["poolers"] = poolerSelector(app);
+        duties["poolers"] = poolerSelector(db.app);
     }
     if (database.maxSizeGiB) {
         duties["reportDiskUsage"] = true;
     }
     if (database.sharding) {
-        duties["cluster"] = database.cluster;
+        duties["cluster"] = db.number;
         // Patroni drops the slots that it does not know, also those of a move.
         out["ignore_slots"] = Json::array({{{"type", "logical"}, {"plugin", "pgoutput"}}});
     }
@@ -163,12 +162,12 @@ Json settingsOf(const ScalableApp& app, const Json& present, Json duties, bool h
 
 // WAL that cannot be archived fills the volume, so the members keep their repository until the
 // backup pod has written to the new one.
-Json repositoryInForce(const ScalableApp& app, const Observed& observed, const Json& present) {
-    if (!app.database->backup) {
+Json repositoryInForce(const Cluster& db, const Observed& observed, const Json& present) {
+    if (!db.spec.backup) {
         return nullptr;
     }
-    if (repositoryIsWritable(app, observed)) {
-        return repositorySettings(app);
+    if (repositoryIsWritable(db, observed)) {
+        return repositorySettings(db);
     }
     auto duties = base::parseJson(base::textAt(present, std::string("/") + kDuties));
     const auto* before = duties ? base::at(*duties, "/archive") : nullptr;
@@ -184,48 +183,48 @@ bool hasTlsRule(const Json& settings) {
 
 }  // namespace
 
-Json firstSettings(const ScalableApp& app) {
-    Json created{{"locale", app.database->restore ? "" : app.database->locale}};
-    if (app.database->sharding && !app.database->restore) {
+Json firstSettings(const Cluster& db) {
+    Json created{{"locale", db.spec.restore ? "" : db.spec.locale}};
+    if (db.spec.sharding && !db.spec.restore) {
         created["sharded"] = true;
     }
     Json origin{{kCreated, created}};
     origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
     Json duties = Json::object();
-    if (api::hasRegions(app.geo) && clusterOf(app) == 0) {
-        duties["regions"] = firstRegionSettings(app);
+    if (api::hasRegions(db.app.geo) && db.number == 0) {
+        duties["regions"] = firstRegionSettings(db.app);
     }
-    Json out = settingsOf(app, origin, std::move(duties), true);
+    Json out = settingsOf(db, origin, std::move(duties), true);
     out[kCreated] = created;
     return out;
 }
 
-Json wantedSettings(const ScalableApp& app, const Observed& observed,
-                    const DatabaseCluster& cluster, const Json& present) {
+Json wantedSettings(const Cluster& db, const Observed& observed, const DatabaseCluster& cluster,
+                    const Json& present) {
     // A member without TLS would refuse every client.
     const bool allHaveTls = cluster.primary() != nullptr &&
                             std::ranges::all_of(cluster.members, [](const DatabaseMember& member) {
                                 return member.duties.contains("tls");
                             });
     Json duties = Json::object();
-    if (Json repository = repositoryInForce(app, observed, present); !repository.is_null()) {
+    if (Json repository = repositoryInForce(db, observed, present); !repository.is_null()) {
         duties["archive"] = std::move(repository);
     }
-    if (Json import = importSettings(app, observed); !import.is_null()) {
+    if (Json import = importSettings(db, observed); !import.is_null()) {
         duties["import"] = std::move(import);
     }
-    if (app.database->sharding && clusterOf(app) == 0) {
-        duties["sharding"] = moverSettings(app, observed);
+    if (db.spec.sharding && db.number == 0) {
+        duties["sharding"] = moverSettings(db.app, observed);
         duties["sharding"]["createdSharded"] =
             base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false);
     }
-    if (api::hasRegions(app.geo) && clusterOf(app) == 0) {
-        duties["regions"] = regionSettings(app, observed);
+    if (api::hasRegions(db.app.geo) && db.number == 0) {
+        duties["regions"] = regionSettings(db.app, observed);
     }
-    if (const int64_t major = confirmedMajor(app, cluster, observed); major > 0) {
+    if (const int64_t major = confirmedMajor(db, cluster, observed); major > 0) {
         duties["confirmedMajor"] = major;
     }
-    return settingsOf(app, present, std::move(duties), allHaveTls || hasTlsRule(present));
+    return settingsOf(db, present, std::move(duties), allHaveTls || hasTlsRule(present));
 }
 
 bool requiresTls(const Json& settings) {

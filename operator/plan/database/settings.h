@@ -1,7 +1,7 @@
 // Patroni's dynamic configuration, which all members share: what depends on when the database was
 // created and on how far a change has got.
 //
-//   Json wanted = plan::wantedSettings(app, observed, cluster, present);
+//   Json wanted = plan::wantedSettings(db, observed, cluster, present);
 //   Json patch = plan::settingsPatch(present, wanted);
 //
 // Its key `scalableapp` has the settings of operator/patroni/duties.py as JSON text, so that a patch
@@ -10,17 +10,17 @@
 
 #include <string>
 
-#include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/plan.h"
 
 namespace plan {
 
 // Those that a new database starts with.
-base::Json firstSettings(const api::ScalableApp& app);
+base::Json firstSettings(const Cluster& db);
 
-base::Json wantedSettings(const api::ScalableApp& app, const Observed& observed,
+base::Json wantedSettings(const Cluster& db, const Observed& observed,
                           const DatabaseCluster& cluster, const base::Json& present);
 
 bool requiresTls(const base::Json& settings);

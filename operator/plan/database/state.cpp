@@ -26,7 +26,6 @@ namespace plan {
 namespace {
 
 using api::Durability;
-using api::ScalableApp;
 using base::Json;
 using namespace std::chrono_literals;
 
@@ -45,21 +44,21 @@ struct Database {
     bool commitsWait = false;           // by those
 };
 
-Database look(const ScalableApp& app, const Observed& observed) {
-    auto children = childrenOf(observed, memberTier(app));
-    Database out{.workload = workloadOf(databaseName(app), children),
-                 .cluster = databaseCluster(app, observed),
-                 .members = app.database->replicas + 1};
+Database look(const Cluster& db, const Observed& observed) {
+    auto children = childrenOf(observed, db.tier());
+    Database out{.workload = workloadOf(db.name(), children),
+                 .cluster = databaseCluster(db, observed),
+                 .members = db.spec.replicas + 1};
     out.ready = countAt(out.workload.deployment, "/status/readyReplicas");
     for (const auto& member : out.cluster.members) {
         out.streaming += member.streams() ? 1 : 0;
         out.lagMiB = std::max(out.lagMiB, coarseLagMiB(member.streams() ? member.lagBytes : 0));
     }
-    out.silent = silentMembers(app, observed);
+    out.silent = silentMembers(db, observed);
     const auto* primary = out.cluster.primary();
     out.settings = primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
     out.commitsWait =
-        !out.cluster.follows && commitsWait(out.settings.value_or(patroniSettings(*app.database)));
+        !out.cluster.follows && commitsWait(out.settings.value_or(patroniSettings(db.spec)));
     return out;
 }
 
@@ -81,9 +80,9 @@ std::string zoneOf(const Json* pod) {
     return labels == nullptr ? "" : labels->value(kZoneDomain, "");
 }
 
-bool takesWrites(const ScalableApp& app, const Database& database) {
+bool takesWrites(const Cluster& db, const Database& database) {
     return database.cluster.primary() != nullptr &&
-           (durabilityOf(*app.database) != Durability::Synchronous || database.cluster.follows ||
+           (durabilityOf(db.spec) != Durability::Synchronous || database.cluster.follows ||
             synchronousStandby(database) != nullptr);
 }
 
@@ -97,16 +96,16 @@ std::string whyNoLeader(const DatabaseCluster& cluster) {
     return "";
 }
 
-std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, base::WallTime now) {
+std::optional<Cause> causeOf(const Cluster& db, const Database& database, base::WallTime now) {
     // A full disk explains whatever else fails.
-    if (auto full = fullDisk(app, database.cluster)) {
+    if (auto full = fullDisk(db, database.cluster)) {
         return full;
     }
-    if (auto lost = lostData(app, database.cluster, database.members)) {
+    if (auto lost = lostData(db, database.cluster, database.members)) {
         return lost;
     }
     auto ofPods = rootCause(database.workload);
-    auto waiting = noSafeStandby(app, database.cluster, now);
+    auto waiting = noSafeStandby(db.app, database.cluster, now);
     if (ofPods && !ofPods->starting) {
         if (waiting) {
             ofPods->detail += (ofPods->detail.empty() ? "" : "; ") + waiting->detail;
@@ -119,10 +118,10 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
     if (waiting) {
         return waiting;
     }
-    if (auto stalled = stalledStandby(app, database.cluster)) {
+    if (auto stalled = stalledStandby(db.app, database.cluster)) {
         return stalled;
     }
-    if (auto stuck = stuckStandby(app, database.cluster, database.workload.readyPods, now)) {
+    if (auto stuck = stuckStandby(db.app, database.cluster, database.workload.readyPods, now)) {
         return stuck;
     }
     if (database.silent > 0 && database.cluster.members.empty()) {
@@ -140,7 +139,7 @@ std::optional<Cause> causeOf(const ScalableApp& app, const Database& database, b
     return ofPods;
 }
 
-std::string doingOf(const ScalableApp& app, const Database& database) {
+std::string doingOf(const Cluster& db, const Database& database) {
     auto ofPods = unfinished(database.workload, database.members, database.ready, database.members);
     if (ofPods == "Creating" || database.workload.deployment == nullptr) {
         return "Creating";
@@ -151,29 +150,29 @@ std::string doingOf(const ScalableApp& app, const Database& database) {
     if (!ofPods.empty()) {
         return ofPods;
     }
-    if (database.streaming < app.database->replicas) {
+    if (database.streaming < db.spec.replicas) {
         return "WaitingForStandbys";
     }
-    if (!takesWrites(app, database)) {
+    if (!takesWrites(db, database)) {
         return "WaitingForSynchronousStandby";
     }
     return database.cluster.primary()->login == "Checking" ? "CheckingLogin" : "";
 }
 
-std::string standbysOf(const ScalableApp& app, const Database& database) {
-    return std::to_string(database.streaming) + " of " + std::to_string(app.database->replicas) +
-           (app.database->replicas == 1 ? " standby follows" : " standbys follow");
+std::string standbysOf(const Cluster& db, const Database& database) {
+    return std::to_string(database.streaming) + " of " + std::to_string(db.spec.replicas) +
+           (db.spec.replicas == 1 ? " standby follows" : " standbys follow");
 }
 
-std::string progressOf(const ScalableApp& app, const Database& database) {
+std::string progressOf(const Cluster& db, const Database& database) {
     const auto* primary = database.cluster.primary();
     std::string out =
         countOf(database.ready, database.members) + ", " +
         (primary == nullptr
              ? "no primary"
              : (database.cluster.follows ? "standby leader " : "primary ") + primary->name);
-    if (app.database->replicas > 0) {
-        out += ", " + standbysOf(app, database);
+    if (db.spec.replicas > 0) {
+        out += ", " + standbysOf(db, database);
     }
     if (auto waits = whyNoLeader(database.cluster); !waits.empty()) {
         out += "; " + waits;
@@ -181,22 +180,21 @@ std::string progressOf(const ScalableApp& app, const Database& database) {
     return out;
 }
 
-ExtraCondition replication(const ScalableApp& app, const Database& database) {
-    bool all = database.streaming >= app.database->replicas;
+ExtraCondition replication(const Cluster& db, const Database& database) {
+    bool all = database.streaming >= db.spec.replicas;
     ExtraCondition out{.type = kReplicationCondition,
                        .value = all && database.lagMiB == 0,
                        .reason = !all                  ? "StandbyMissing"
                                  : database.lagMiB > 0 ? "StandbyBehind"
                                                        : "Streaming",
-                       .message = standbysOf(app, database)};
+                       .message = standbysOf(db, database)};
     if (database.lagMiB > 0) {
         out.message += ", one is more than " + std::to_string(database.lagMiB) + " MiB behind";
     }
     if (const auto* standby = database.cluster.synchronous()) {
         out.message += "; " + standby->name +
                        (database.commitsWait ? " has every acknowledged write" : " may take over");
-    } else if (durabilityOf(*app.database) == Durability::Synchronous &&
-               !database.cluster.follows) {
+    } else if (durabilityOf(db.spec) == Durability::Synchronous && !database.cluster.follows) {
         out.message += "; writes wait for one";
     }
     if (database.cluster.members.empty()) {
@@ -264,8 +262,8 @@ Json summaryOf(const Database& database) {
 
 // Each promotion begins a timeline, also that of a primary that stepped down and leads again. The
 // status keeps the last timeline while nobody leads, so that the next one is seen to be new.
-void followTimeline(const ScalableApp& app, const Database& database, TierState& out) {
-    int64_t before = base::intAt(app.lastStatus, "/database/timeline").value_or(0);
+void followTimeline(const Cluster& db, const Database& database, TierState& out) {
+    int64_t before = base::intAt(db.status, "/database/timeline").value_or(0);
     const auto* primary = database.cluster.primary();
     int64_t now = primary != nullptr && primary->timeline > 0 ? primary->timeline : before;
     if (now > 0) {
@@ -276,14 +274,14 @@ void followTimeline(const ScalableApp& app, const Database& database, TierState&
                               .action = "Observe",
                               .note = "database: " + primary->name + " was promoted (timeline " +
                                       std::to_string(before) + " to " + std::to_string(now) +
-                                      "); see why: kubectl -n " + app.namespace_ + " logs " +
+                                      "); see why: kubectl -n " + db.app.namespace_ + " logs " +
                                       primary->name});
     }
 }
 
 // After most failovers the saved WAL holds only a checkpoint, which is no reason for a warning.
-void reportDivergedWal(const ScalableApp& app, const Database& database, TierState& out) {
-    const auto& before = base::arrayAt(app.lastStatus, "/database/members");
+void reportDivergedWal(const Cluster& db, const Database& database, TierState& out) {
+    const auto& before = base::arrayAt(db.status, "/database/members");
     for (const auto& member : database.cluster.members) {
         const auto& wal = member.divergedWal;
         if (!wal || (wal->commits == 0 && wal->keptBytes == wal->bytes)) {
@@ -306,7 +304,7 @@ void reportDivergedWal(const ScalableApp& app, const Database& database, TierSta
     }
 }
 
-void reportTls(const ScalableApp& app, const Database& database, TierState& out) {
+void reportTls(const Cluster& db, const Database& database, TierState& out) {
     const auto* primary = database.cluster.primary();
     if (primary == nullptr || !database.settings) {
         return;
@@ -316,7 +314,7 @@ void reportTls(const ScalableApp& app, const Database& database, TierState& out)
                              : requiresTls(*database.settings) ? "Required"
                                                                : "Optional";
     out.summary["tls"] = mode;
-    const auto& tls = app.database->tls;
+    const auto& tls = db.spec.tls;
     if (!tls) {
         return;
     }
@@ -335,13 +333,13 @@ void reportTls(const ScalableApp& app, const Database& database, TierState& out)
     }
 }
 
-Progress operationOf(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+Progress operationOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                      const Upgrade& upgrade, const Observed& observed) {
     if (upgrade.progress) {
         return *upgrade.progress;
     }
-    auto import = importOperation(app, view, cluster, observed.now);
-    return import ? *import : switchoverOf(app, view, cluster, observed).progress;
+    auto import = importOperation(db, view, cluster, observed.now);
+    return import ? *import : switchoverOf(db, view, cluster, observed).progress;
 }
 
 const char* nameOf(Durability durability) {
@@ -352,65 +350,65 @@ const char* nameOf(Durability durability) {
 
 }  // namespace
 
-TierState databaseState(const ScalableApp& app, const Observed& observed) {
-    auto database = look(app, observed);
+TierState databaseState(const Cluster& db, const Observed& observed) {
+    auto database = look(db, observed);
     TierState out;
-    out.serving = takesWrites(app, database);
-    out.doing = doingOf(app, database);
-    out.progress = progressOf(app, database);
-    out.cause = causeOf(app, database, observed.now);
-    const auto set = databaseSet(app);
+    out.serving = takesWrites(db, database);
+    out.doing = doingOf(db, database);
+    out.progress = progressOf(db, database);
+    out.cause = causeOf(db, database, observed.now);
+    const auto set = databaseSet(db);
     const auto view = observeSet(set, observed);
     if (auto problem =
-            growthProblem(withRoomToGrow(app, set, view, database.cluster), view, observed)) {
+            growthProblem(withRoomToGrow(db, set, view, database.cluster), view, observed)) {
         out.cause = out.cause ? out.cause : problem;
         out.doing = out.doing.empty() ? "GrowingVolumes" : out.doing;
     }
-    if (auto problem = unknownTimeZone(*app.database, database.cluster)) {
+    if (auto problem = unknownTimeZone(db.spec, database.cluster)) {
         out.cause = out.cause && !out.cause->starting ? out.cause : problem;
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
     out.summary = summaryOf(database);
-    reportDeclared(app, database.cluster, out);
-    reportOrigin(app, view, database.cluster, database.settings, out);
-    reportTls(app, database, out);
-    reportImport(app, database.cluster, out);
-    reportWarnings(app, database.cluster, out);
-    const auto upgrade = upgradeOf(app, view, database.cluster, observed);
-    reportUpgrade(app, upgrade, out);
+    reportDeclared(db, database.cluster, out);
+    reportOrigin(db, view, database.cluster, database.settings, out);
+    reportTls(db, database, out);
+    reportImport(db, database.cluster, out);
+    reportWarnings(db, database.cluster, out);
+    const auto upgrade = upgradeOf(db, view, database.cluster, observed);
+    reportUpgrade(db, upgrade, out);
     out.settled = out.doing.empty();
-    if (auto problem = brokenLogin(app, database.cluster)) {
+    if (auto problem = brokenLogin(db, database.cluster)) {
         const bool fatal = problem->reason != kTooManyConnections;
         out.cause = fatal || !out.cause ? problem : out.cause;
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;
     }
     out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
-    followTimeline(app, database, out);
-    reportDivergedWal(app, database, out);
-    if (!app.database->durability) {
-        out.effective["durability"] = nameOf(durabilityOf(*app.database));
+    followTimeline(db, database, out);
+    reportDivergedWal(db, database, out);
+    if (!db.spec.durability) {
+        out.effective["durability"] = nameOf(durabilityOf(db.spec));
     }
-    if (app.database->replicas == 0) {
+    if (db.spec.replicas == 0) {
         out.singlePoints = {{kDatabaseTier, "the only pod",
                              "no standby takes over while it restarts or moves; `replicas` of 1 or "
                              "more removes it"}};
     } else {
-        out.conditions.push_back(replication(app, database));
+        out.conditions.push_back(replication(db, database));
         out.singlePoints =
-            sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, memberTier(app))));
+            sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, db.tier())));
     }
-    if (!app.database->backup) {
+    if (!db.spec.backup) {
         out.singlePoints.push_back({kDatabaseTier, "no backup",
                                     "a dropped table or the loss of all volumes cannot be undone; "
                                     "`database.backup` removes it"});
     }
-    out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(app, databaseWriteName(app)) + ":" +
+    out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(db.app, db.writeName()) + ":" +
                                          std::to_string(kPostgresPort) + "/app"}};
-    out.requeueAfter = untilCausesChange(app, database.workload.readyPods, observed.now);
-    const auto progress = operationOf(app, view, database.cluster, upgrade, observed);
+    out.requeueAfter = untilCausesChange(db.app, database.workload.readyPods, observed.now);
+    const auto progress = operationOf(db, view, database.cluster, upgrade, observed);
     report(progress, observed.now, out);
-    if (!out.settled || progress.running() || changesRegions(app)) {
+    if (!out.settled || progress.running() || changesRegions(db.app)) {
         out.pollEvery = kPollSoon;
     }
     return out;

@@ -1,7 +1,7 @@
 // What the database tier tells of itself: conditions DatabaseReady and ReplicationHealthy, and
 // status.database.
 //
-//   plan::TierState state = plan::databaseState(app, observed);
+//   plan::TierState state = plan::databaseState(db, observed);
 //
 // Nothing in it changes by itself every few seconds: each change is a write of the status.
 // Thread safety: pure functions.
@@ -9,11 +9,12 @@
 
 #include <optional>
 
+#include "plan/database/cluster.h"
 #include "plan/tier.h"
 
 namespace plan {
 
-TierState databaseState(const api::ScalableApp& app, const Observed& observed);
+TierState databaseState(const Cluster& db, const Observed& observed);
 
 std::optional<Hop> databaseHop(const HopEvidence& seen);
 

@@ -68,20 +68,20 @@ Operation resume(const Operation& operation, const SetView& view, const Database
     return operation.step == kPreparing ? prepare(operation, cluster) : operation;
 }
 
-std::optional<Operation> nextOf(const api::ScalableApp& app,
-                                const std::optional<Operation>& recorded, const SetView& view,
-                                const DatabaseCluster& cluster, base::WallTime now) {
+std::optional<Operation> nextOf(const Cluster& db, const std::optional<Operation>& recorded,
+                                const SetView& view, const DatabaseCluster& cluster,
+                                base::WallTime now) {
     if (recorded && recorded->running()) {
         return resume(*recorded, view, cluster);
     }
     const auto* primary = cluster.primary();
     const auto to = primary == nullptr ? "" : requestOn(view, primary->name);
-    if (to.empty() || app.management == api::Management::Observe) {
+    if (to.empty() || db.app.management == api::Management::Observe) {
         return recorded;
     }
     const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
     return prepare({.kind = kSwitchover,
-                    .set = databaseName(app),
+                    .set = db.name(),
                     .step = kPreparing,
                     .message = "",
                     .startedAt = second,
@@ -90,7 +90,7 @@ std::optional<Operation> nextOf(const api::ScalableApp& app,
                    cluster);
 }
 
-void act(const api::ScalableApp& app, const Operation& operation, const DatabaseCluster& cluster,
+void act(const Cluster& db, const Operation& operation, const DatabaseCluster& cluster,
          const Observed& observed, Switchover& out) {
     const auto* candidate = cluster.find(operation.parameter("to"));
     const auto from = operation.parameter("from");
@@ -106,25 +106,25 @@ void act(const api::ScalableApp& app, const Operation& operation, const Database
     if (out.progress.mayAct && operation.step == kSwitching &&
         (operation.parameter("to") == kAny ||
          (candidate != nullptr && candidate->isSynchronous()))) {
-        out.command = databaseCommand(app, observed, from, "POST", "/switchover", body);
+        out.command = databaseCommand(db, observed, from, "POST", "/switchover", body);
     }
 }
 
 }  // namespace
 
-Switchover switchoverOf(const api::ScalableApp& app, const SetView& view,
-                        const DatabaseCluster& cluster, const Observed& observed) {
-    const auto recorded = recordedOperation(app, databaseName(app));
+Switchover switchoverOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
+                        const Observed& observed) {
+    const auto recorded = recordedOperation(db.app, db.name());
     if (recorded && recorded->running() && recorded->kind != kSwitchover) {
         return {.progress = {.operation = recorded}};
     }
-    Switchover out{.progress = advance(recorded, nextOf(app, recorded, view, cluster, observed.now),
+    Switchover out{.progress = advance(recorded, nextOf(db, recorded, view, cluster, observed.now),
                                        observed.now)};
     const auto& operation = out.progress.operation;
     const auto* primary = cluster.primary();
     if (operation && operation->running() && recorded && recorded->running() &&
         primary != nullptr) {
-        act(app, *operation, cluster, observed, out);
+        act(db, *operation, cluster, observed, out);
     }
     for (const auto* pod : view.pods) {
         const auto name = base::textAt(*pod, "/metadata/name");

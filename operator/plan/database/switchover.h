@@ -1,6 +1,6 @@
 // A switchover that a person asks for with an annotation on the primary's pod, as an Operation.
 //
-//   Switchover switchover = plan::switchoverOf(app, view, cluster, observed);
+//   Switchover switchover = plan::switchoverOf(db, view, cluster, observed);
 //
 // Steps: `Preparing` (only for a named standby that is not synchronous yet), `Switching`, and then
 // `Succeeded` or `Failed`. The annotation is removed at the end; removing it earlier cancels.
@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/stateful/member_set.h"
 #include "plan/stateful/operation.h"
@@ -25,7 +26,7 @@ struct Switchover {
     bool allSynchronous = false;
 };
 
-Switchover switchoverOf(const api::ScalableApp& app, const SetView& view,
-                        const DatabaseCluster& cluster, const Observed& observed);
+Switchover switchoverOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
+                        const Observed& observed);
 
 }  // namespace plan

@@ -31,8 +31,8 @@ int64_t numberOf(const Operation& operation, const char* parameter) {
     return std::strtoll(operation.parameter(parameter).c_str(), nullptr, 10);
 }
 
-std::string firstMember(const ScalableApp& app) {
-    return databaseName(app) + "-0";
+std::string firstMember(const Cluster& db) {
+    return db.name() + "-0";
 }
 
 // The StatefulSet already has the new image if that was applied before `upgradeTo`.
@@ -47,21 +47,21 @@ std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
 }
 
 // The status remembers both while no member answers, as when the new version does not start.
-void readVersions(const ScalableApp& app, const DatabaseCluster& cluster, Upgrade& out) {
-    out.major = base::intAt(app.lastStatus, "/database/majorVersion").value_or(0);
-    out.keptMajor = base::intAt(app.lastStatus, "/database/keptMajorVersion").value_or(0);
+void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& out) {
+    out.major = base::intAt(db.status, "/database/majorVersion").value_or(0);
+    out.keptMajor = base::intAt(db.status, "/database/keptMajorVersion").value_or(0);
     if (const auto* primary = cluster.primary()) {
         out.major = base::intAt(primary->duties, "/major").value_or(out.major);
     }
-    if (const auto* first = cluster.find(firstMember(app));
+    if (const auto* first = cluster.find(firstMember(db));
         first != nullptr && first->duties.contains("major")) {
         out.keptMajor = base::intAt(first->duties, "/keptMajor").value_or(0);
     }
 }
 
-bool isWithdrawn(const ScalableApp& app, const Operation& operation) {
-    return app.database->upgradeTo != numberOf(operation, "to") ||
-           app.database->image != operation.parameter("toImage");
+bool isWithdrawn(const Cluster& db, const Operation& operation) {
+    return db.spec.upgradeTo != numberOf(operation, "to") ||
+           db.spec.image != operation.parameter("toImage");
 }
 
 Operation withdrawn(const Operation& operation) {
@@ -81,8 +81,9 @@ Operation waitFor(const Operation& operation, const Json& job, const Observed& o
             (cause && !cause->starting ? cause->text(name).substr(0, kLongestCause) : name));
 }
 
-Operation afterCheck(const ScalableApp& app, const Operation& operation, const Observed& observed) {
-    const auto* job = findChild(observed, "Job", upgradeJobName(app, operation, UpgradeJob::Check));
+Operation afterCheck(const Cluster& db, const Operation& operation, const Observed& observed) {
+    const auto* job =
+        findChild(observed, "Job", upgradeJobName(db.app, operation, UpgradeJob::Check));
     if (job == nullptr) {
         return operation;
     }
@@ -94,14 +95,13 @@ Operation afterCheck(const ScalableApp& app, const Operation& operation, const O
     }
     return numberOf(operation, "to") < numberOf(operation, "from")
                ? stopping(operation)
-               : operation.at(kShrinking, "waiting until " + firstMember(app) +
+               : operation.at(kShrinking, "waiting until " + firstMember(db) +
                                               " is the primary and the only member");
 }
 
-Operation afterSwitch(const ScalableApp& app, const Operation& operation,
-                      const Observed& observed) {
+Operation afterSwitch(const Cluster& db, const Operation& operation, const Observed& observed) {
     const auto* job =
-        findChild(observed, "Job", upgradeJobName(app, operation, UpgradeJob::Switch));
+        findChild(observed, "Job", upgradeJobName(db.app, operation, UpgradeJob::Switch));
     if (job == nullptr) {
         return operation;
     }
@@ -116,27 +116,27 @@ Operation afterSwitch(const ScalableApp& app, const Operation& operation,
     // The way out for a Job that cannot start. One that has run may have to finish.
     const bool untouched =
         !isUnderWay(*job, observed) && base::intAt(*job, "/status/failed").value_or(0) == 0;
-    return untouched && isWithdrawn(app, operation) ? withdrawn(operation)
-                                                    : waitFor(operation, *job, observed);
+    return untouched && isWithdrawn(db, operation) ? withdrawn(operation)
+                                                   : waitFor(operation, *job, observed);
 }
 
-Operation resume(const ScalableApp& app, const Operation& operation, const SetView& view,
+Operation resume(const Cluster& db, const Operation& operation, const SetView& view,
                  const DatabaseCluster& cluster, const Observed& observed) {
     if (operation.step == kUpgrading) {
-        return afterSwitch(app, operation, observed);
+        return afterSwitch(db, operation, observed);
     }
-    if (isWithdrawn(app, operation)) {
+    if (isWithdrawn(db, operation)) {
         return withdrawn(operation);
     }
     if (operation.step == kChecking) {
-        return afterCheck(app, operation, observed);
+        return afterCheck(db, operation, observed);
     }
     const auto size =
         view.statefulSet == nullptr ? 0 : base::intAt(*view.statefulSet, "/spec/replicas");
     if (operation.step == kShrinking) {
         const auto* primary = cluster.primary();
         const bool alone = size == 1 && view.pods.size() == 1 && primary != nullptr &&
-                           primary->name == firstMember(app);
+                           primary->name == firstMember(db);
         return alone ? stopping(operation) : operation;
     }
     return size == 0 && view.pods.empty() ? operation.at(kUpgrading, "creating the Job")
@@ -166,10 +166,10 @@ std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade
                  .needsHelp = true};
 }
 
-Operation begin(const ScalableApp& app, int64_t to, const Upgrade& upgrade, base::WallTime now) {
+Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, base::WallTime now) {
     const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
     return {.kind = kMajorUpgrade,
-            .set = databaseName(app),
+            .set = db.name(),
             .step = kChecking,
             .message = "creating the Job",
             .startedAt = second,
@@ -177,17 +177,17 @@ Operation begin(const ScalableApp& app, int64_t to, const Upgrade& upgrade, base
             .parameters = {{"from", std::to_string(upgrade.major)},
                            {"to", std::to_string(to)},
                            {"fromImage", upgrade.image},
-                           {"toImage", app.database->image}}};
+                           {"toImage", db.spec.image}}};
 }
 
-void follow(const ScalableApp& app, Progress progress, Upgrade& out) {
+void follow(const Cluster& db, Progress progress, Upgrade& out) {
     const auto& operation = *progress.operation;
     const bool succeeded = operation.step == kSucceeded;
     out.image = operation.parameter(succeeded ? "toImage" : "fromImage");
     if (succeeded) {
         out.major = numberOf(operation, "to");
         out.keptMajor = numberOf(operation, "from");
-    } else if (operation.step == kFailed && !isWithdrawn(app, operation)) {
+    } else if (operation.step == kFailed && !isWithdrawn(db, operation)) {
         out.failure = {{"to", numberOf(operation, "to")},
                        {"image", operation.parameter("toImage")},
                        {"message", operation.message}};
@@ -196,8 +196,8 @@ void follow(const ScalableApp& app, Progress progress, Upgrade& out) {
 }
 
 // A deleted Job's pod may still have the volume.
-bool jobHasVolume(const ScalableApp& app, const Observed& observed) {
-    const auto claim = "data-" + firstMember(app);
+bool jobHasVolume(const Cluster& db, const Observed& observed) {
+    const auto claim = "data-" + firstMember(db);
     return std::ranges::any_of(childrenOf(observed, kBackupTier), [&](const Json* child) {
         const auto& volumes = base::arrayAt(*child, "/spec/volumes");
         return isActivePod(*child) &&
@@ -207,55 +207,54 @@ bool jobHasVolume(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-void consider(const ScalableApp& app, int64_t to, const SetView& view,
-              const DatabaseCluster& cluster, const Observed& observed, Upgrade& out) {
+void consider(const Cluster& db, int64_t to, const SetView& view, const DatabaseCluster& cluster,
+              const Observed& observed, Upgrade& out) {
     out.image = runningImage(view, cluster);
     if (out.major == 0) {
         return;
     }
-    out.refusal = refusalOf(app, to, out);
-    const auto* failure = base::at(app.lastStatus, "/database/failedUpgrade");
+    out.refusal = refusalOf(db.app, to, out);
+    const auto* failure = base::at(db.status, "/database/failedUpgrade");
     if (failure != nullptr && base::intAt(*failure, "/to") == to &&
-        base::textAt(*failure, "/image") == app.database->image) {
+        base::textAt(*failure, "/image") == db.spec.image) {
         out.failure = *failure;
     }
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto recorded = recordedOperation(db.app, db.name());
     const bool prepared = cluster.primary() != nullptr && outdatedMembers(view).empty() &&
-                          base::at(app.lastStatus, "/backup/last") != nullptr;
+                          base::at(db.status, "/backup/last") != nullptr;
     if (!out.refusal && out.failure.is_null() && !(recorded && recorded->running()) &&
-        app.management == api::Management::Manage && (prepared || to < out.major)) {
-        out.progress = advance(recorded, begin(app, to, out, observed.now), observed.now);
+        db.app.management == api::Management::Manage && (prepared || to < out.major)) {
+        out.progress = advance(recorded, begin(db, to, out, observed.now), observed.now);
     }
 }
 
 }  // namespace
 
-Upgrade upgradeOf(const ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const Observed& observed) {
-    Upgrade out{.image = app.database->image};
-    readVersions(app, cluster, out);
-    const auto recorded = recordedOperation(app, databaseName(app));
-    const auto& to = app.database->upgradeTo;
+    Upgrade out{.image = db.spec.image};
+    readVersions(db, cluster, out);
+    const auto recorded = recordedOperation(db.app, db.name());
+    const auto& to = db.spec.upgradeTo;
     if (recorded && recorded->kind == kMajorUpgrade && recorded->running()) {
-        follow(app,
-               advance(recorded, resume(app, *recorded, view, cluster, observed), observed.now),
+        follow(db, advance(recorded, resume(db, *recorded, view, cluster, observed), observed.now),
                out);
         if (recorded->step != kChecking) {
             out.mostMembers = recorded->step == kShrinking ? 1 : 0;
         }
     } else if (to && *to != out.major && view.statefulSet != nullptr &&
-               hasRun(app, *view.statefulSet)) {
-        consider(app, *to, view, cluster, observed, out);
+               hasRun(db, *view.statefulSet)) {
+        consider(db, *to, view, cluster, observed, out);
     }
-    if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(app, observed)) {
+    if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(db, observed)) {
         out.mostMembers = 0;
     }
     return out;
 }
 
-void addUpgradeJobs(const ScalableApp& app, const Upgrade& upgrade, const SetView& view,
+void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& view,
                     const Observed& observed, TierIntents& out) {
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto recorded = recordedOperation(db.app, db.name());
     if (!recorded || recorded->kind != kMajorUpgrade) {
         return;
     }
@@ -264,7 +263,7 @@ void addUpgradeJobs(const ScalableApp& app, const Upgrade& upgrade, const SetVie
             upgrade.progress && upgrade.progress->mayAct &&
             (kind == UpgradeJob::Check ? recorded->step == kChecking
                                        : recorded->step == kUpgrading && view.pods.empty());
-        if (const auto* job = findChild(observed, "Job", upgradeJobName(app, *recorded, kind))) {
+        if (const auto* job = findChild(observed, "Job", upgradeJobName(db.app, *recorded, kind))) {
             // A finished check keeps a PVC with a copy of the data, so only a failed one stays.
             const bool hasLog =
                 kind == UpgradeJob::Switch ? isFinished(*job) : endedAs(*job, "Failed") != nullptr;
@@ -272,7 +271,7 @@ void addUpgradeJobs(const ScalableApp& app, const Upgrade& upgrade, const SetVie
                 out.staying.push_back(job);
             }
         } else if (isDue) {
-            if (auto wanted = upgradeJob(app, observed, *recorded, kind)) {
+            if (auto wanted = upgradeJob(db, observed, *recorded, kind)) {
                 out.objects.push_back(std::move(wanted).value());
             }
         }
@@ -280,27 +279,27 @@ void addUpgradeJobs(const ScalableApp& app, const Upgrade& upgrade, const SetVie
 }
 
 // Reverting the whole change removes `upgradeTo` too, and must not delete the way back.
-int64_t confirmedMajor(const ScalableApp& app, const DatabaseCluster& cluster,
+int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
-    const auto* first = cluster.find(firstMember(app));
+    const auto* first = cluster.find(firstMember(db));
     const auto* primary = cluster.primary();
-    if (app.database->upgradeTo || first == nullptr || primary == nullptr ||
+    if (db.spec.upgradeTo || first == nullptr || primary == nullptr ||
         !first->duties.contains("keptMajor")) {
         return 0;
     }
-    const auto view = observeSet(databaseSet(app), observed);
-    const auto recorded = recordedOperation(app, databaseName(app));
+    const auto view = observeSet(databaseSet(db), observed);
+    const auto recorded = recordedOperation(db.app, db.name());
     const bool settled =
         !(recorded && recorded->running()) && view.statefulSet != nullptr &&
-        serverImage(view.statefulSet->at("spec").at("template")) == app.database->image &&
+        serverImage(view.statefulSet->at("spec").at("template")) == db.spec.image &&
         base::intAt(*view.statefulSet, "/status/observedGeneration") ==
             base::intAt(*view.statefulSet, "/metadata/generation") &&
         outdatedMembers(view).empty();
     return settled ? base::intAt(primary->duties, "/major").value_or(0) : 0;
 }
 
-void reportUpgrade(const ScalableApp& app, const Upgrade& upgrade, TierState& out) {
-    const auto& to = app.database->upgradeTo;
+void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
+    const auto& to = db.spec.upgradeTo;
     if (upgrade.major > 0 && (to || upgrade.keptMajor > 0)) {
         out.summary["majorVersion"] = upgrade.major;
     }

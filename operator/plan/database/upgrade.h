@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 #include "plan/stateful/member_set.h"
 #include "plan/stateful/operation.h"
@@ -29,17 +30,16 @@ struct Upgrade {
     std::optional<Cause> refusal = {};
 };
 
-Upgrade upgradeOf(const api::ScalableApp& app, const SetView& view, const DatabaseCluster& cluster,
+Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const Observed& observed);
 
-void addUpgradeJobs(const api::ScalableApp& app, const Upgrade& upgrade, const SetView& view,
+void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& view,
                     const Observed& observed, TierIntents& out);
 
 // The major version that the user has confirmed by removing `upgradeTo`, so that the agent may
 // delete the data of any other. 0: none.
-int64_t confirmedMajor(const api::ScalableApp& app, const DatabaseCluster& cluster,
-                       const Observed& observed);
+int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster, const Observed& observed);
 
-void reportUpgrade(const api::ScalableApp& app, const Upgrade& upgrade, TierState& out);
+void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out);
 
 }  // namespace plan

@@ -49,17 +49,17 @@ Json serverOf(const Json& pod) {
 
 // With the labels of the backup tier, whose NetworkPolicy it needs, and which no Service of the
 // database selects.
-Json podOf(const ScalableApp& app, const Observed& observed, const Operation& operation,
-           UpgradeJob job, Json pod) {
+Json podOf(const Cluster& db, const Observed& observed, const Operation& operation, UpgradeJob job,
+           Json pod) {
     const Json settings{{"from", operation.parameter("from")},
                         {"to", operation.parameter("to")},
-                        {"member", databaseName(app) + "-0"},
-                        {"primary", hostOf(app, databaseWriteName(app))},
-                        {"backup", hostOf(app, backupName(app.name))},
-                        {"volumeGiB", memberVolumeGiB(app, observed)}};
+                        {"member", db.name() + "-0"},
+                        {"primary", hostOf(db.app, db.writeName())},
+                        {"backup", hostOf(db.app, backupName(db.app.name))},
+                        {"volumeGiB", memberVolumeGiB(db, observed)}};
     auto& labels = pod["metadata"]["labels"];
     labels.erase(kPatroniLabel);
-    labels.update(labelsFor(app, kBackupTier));
+    labels.update(labelsFor(db.app, kBackupTier));
     labels[api::kRoleLabel] = "upgrade";
     const Json server = serverOf(pod);
     Json old = programOf(server, commandOf("old_programs", settings));
@@ -73,8 +73,8 @@ Json podOf(const ScalableApp& app, const Observed& observed, const Operation& op
     spec["restartPolicy"] = "Never";
     spec.erase("topologySpreadConstraints");
     spec["volumes"].push_back({{"name", "old"}, {"emptyDir", Json::object()}});
-    const Json claim{{"claimName", "data-" + databaseName(app) + "-0"}};
-    spec["volumes"].push_back(checks ? temporaryDataVolume(app, observed)
+    const Json claim{{"claimName", "data-" + db.name() + "-0"}};
+    spec["volumes"].push_back(checks ? temporaryDataVolume(db, observed)
                                      : Json{{"name", "data"}, {"persistentVolumeClaim", claim}});
     return pod;
 }
@@ -88,20 +88,21 @@ std::string upgradeJobName(const ScalableApp& app, const Operation& operation, U
            hash.substr(0, kHashDigits);
 }
 
-base::Result<Json> upgradeJob(const ScalableApp& app, const Observed& observed,
+base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
                               const Operation& operation, UpgradeJob job) {
-    auto pod = databasePod(withMemberImage(app, operation.parameter("toImage")), observed,
-                           findChild(observed, "StatefulSet", databaseName(app)), true);
+    auto pod = databasePod(db, operation.parameter("toImage"), observed,
+                           findChild(observed, "StatefulSet", db.name()), true);
     if (!pod) {
         return pod;
     }
     const Json gaveUp{{"action", "FailJob"},
                       {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
-    Json out = childOf(app, "batch/v1", "Job", upgradeJobName(app, operation, job), kBackupTier);
+    Json out =
+        childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job), kBackupTier);
     out["spec"] = {{"backoffLimit", job == UpgradeJob::Check ? 2 : kUntilDone},
                    {"ttlSecondsAfterFinished", kKeepSeconds},
                    {"podFailurePolicy", {{"rules", Json::array({gaveUp})}}},
-                   {"template", podOf(app, observed, operation, job, std::move(pod).value())}};
+                   {"template", podOf(db, observed, operation, job, std::move(pod).value())}};
     return out;
 }
 

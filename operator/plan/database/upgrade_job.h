@@ -1,7 +1,7 @@
 // The two Jobs of a major upgrade (operator/patroni/upgrade). Their pods are members without Patroni,
 // in the new image, with the old image's programs copied in.
 //
-//   auto job = plan::upgradeJob(app, observed, operation, UpgradeJob::Check);
+//   auto job = plan::upgradeJob(db, observed, operation, UpgradeJob::Check);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -10,6 +10,7 @@
 #include <string>
 
 #include "base/result.h"
+#include "plan/database/cluster.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {
@@ -22,7 +23,7 @@ enum class UpgradeJob : std::uint8_t {
 std::string upgradeJobName(const api::ScalableApp& app, const Operation& operation, UpgradeJob job);
 
 // Error: `database.overrides` cannot be applied.
-base::Result<base::Json> upgradeJob(const api::ScalableApp& app, const Observed& observed,
+base::Result<base::Json> upgradeJob(const Cluster& db, const Observed& observed,
                                     const Operation& operation, UpgradeJob job);
 
 // In the Job's own words, if its pod left any.

@@ -96,12 +96,12 @@ void warnOfImage(const DatabaseCluster& cluster, TierState& out) {
 
 }  // namespace
 
-void reportWarnings(const api::ScalableApp& app, const DatabaseCluster& cluster, TierState& out) {
-    warnOfAlterSystem(app, cluster, out);
+void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, TierState& out) {
+    warnOfAlterSystem(db.app, cluster, out);
     warnOfImage(cluster, out);
-    if (app.database && clusterOf(app) == 0) {
-        warnOfReservedNames(*app.database, out);
-        warnOfOpenRegion(app, out);
+    if (db.number == 0) {
+        warnOfReservedNames(db.spec, out);
+        warnOfOpenRegion(db.app, out);
     }
 }
 

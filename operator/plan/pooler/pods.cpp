@@ -28,7 +28,7 @@ Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             {"writeHost", hostOf(app, databaseWriteName(app))},
             {"readHost", hostOf(app, databaseReadName(app))},
             // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
-            {"secondHost", hostOf(app, writeNameOf(app, 1))},
+            {"secondHost", hostOf(app, databaseWriteName(app, 1))},
             {"peersHost", hostOf(app, poolerPeersName(app))},
             {"tlsNames", tlsNamesOf(app, poolerName(app))}};
 }
@@ -68,6 +68,7 @@ Json signerContainer(const ScalableApp& app, const std::string& image) {
 
 base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& pooler,
                                     const Observed& observed) {
+    const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
     Json settings = settingsOf(app, pooler);
     auto secrets = certificateMounts(app);
@@ -79,10 +80,10 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         {"terminationGracePeriodSeconds", kPoolerDrainSeconds + kTransactionGraceSeconds},
         {"topologySpreadConstraints", spreadOver({kZoneDomain, kNodeDomain}, selector)}};
     std::vector<Json> sidecars;
-    if (bundleSignsApart(app, observed)) {
+    if (bundleSignsApart(db, observed)) {
         settings["hasSigner"] = true;
         secrets.front().onlyKey = "ca.crt";
-        sidecars.push_back(signerContainer(app, bundleImage(app, observed)));
+        sidecars.push_back(signerContainer(app, bundleImage(db, observed)));
         podFields["volumes"].push_back(
             {{"name", kKeyVolume}, {"secret", {{"secretName", databaseCaName(app)}}}});
     }
@@ -91,7 +92,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                              {.volume = "tmp", .path = "/tmp"}));
     }
     auto pod = bundlePod(app, {.labels = labelsFor(app, kPoolerTier),
-                               .image = bundleImage(app, observed),
+                               .image = bundleImage(db, observed),
                                .container = "pgbouncer",
                                .module = "pooler.main",
                                .settings = settings,

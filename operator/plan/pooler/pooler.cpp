@@ -120,7 +120,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     out.cause = rootCause(workload);
     // Its pods get ready by a query, so without a primary the cause is the database's.
     if (out.cause && (out.cause->starting || out.cause->reason == "NotReady") &&
-        !primaryTag(app, observed, "tls")) {
+        !primaryTag(clusterOf(app), observed, "tls")) {
         out.cause.reset();
     }
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},

@@ -1,7 +1,7 @@
 // A replicated set of servers: a database cluster, a Redis set or the brokers. A tier describes each
 // of its sets with a MemberSet, and observes, grows and rolls it through the functions here.
 //
-//   MemberSet set = plan::databaseSet(app);
+//   MemberSet set = plan::databaseSet(db);
 //   SetView view = plan::observeSet(set, observed);
 //   const Json* pod = plan::nextOutdated(view, {.healthy = true, .rank = primaryLast});
 //

@@ -26,7 +26,7 @@ class Backups : public testing::Test {
     std::string ago(std::chrono::seconds time) const { return base::formatTime(seen.now - time); }
 
     void report(Json answer) {
-        answer["id"] = answer.value("id", plan::repositorySettings(shop)["id"]);
+        answer["id"] = answer.value("id", plan::repositorySettings(plan::clusterOf(shop))["id"]);
         seen.answers["backup/status/shop-backup-0"] = {200, base::dumpJson(answer)};
     }
 
@@ -88,8 +88,9 @@ TEST_F(Backups, AStallAndAGapAreNamedAndTheGapForADay) {
     start(kBucket, R"({"archive": {"stalledSince": 1800000000, "error": "no route"}})");
     EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),
                 HasSubstr("since 2027-01-15T08:00:00Z: no route"));
-    start(kBucket,
-          R"({"archive": {"id": ")" + base::textAt(plan::repositorySettings(shop), "/id") + "\"}}");
+    start(kBucket, R"({"archive": {"id": ")" +
+                       base::textAt(plan::repositorySettings(plan::clusterOf(shop)), "/id") +
+                       "\"}}");
     Json answer = backupFrom(1h);
     answer["gaps"] = Json::array({{{"from", ago(2h)}, {"to", ago(1h)}, {"missing", "0001"}}});
     report(answer);
@@ -134,8 +135,9 @@ TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
                 HasSubstr("the database stops in 16 to 32 minutes"));
     start(R"({"replicas": 0, "storage": {"sizeGiB": 2}, "backup": {"whenStalled": "KeepServing"}})",
           R"({"archive": {"id": "any", "discardedAt": 1000}})");
-    EXPECT_THAT(plan::wantedSettings(shop, seen, {}, Json::object())["scalableapp"].dump(),
-                HasSubstr(R"(mostWaitingMiB\":1024)"));
+    EXPECT_THAT(
+        plan::wantedSettings(plan::clusterOf(shop), seen, {}, Json::object())["scalableapp"].dump(),
+        HasSubstr(R"(mostWaitingMiB\":1024)"));
     EXPECT_EQ(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
     EXPECT_EQ(base::textAt(next().status, "/warnings/0/reason"), "WhenStalledNotInForce");
     report(backupFrom(1min));

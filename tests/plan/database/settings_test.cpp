@@ -20,22 +20,23 @@ Json parametersOf(const Json& settings) {
 TEST(DatabaseSettings, OnlyNewDatabasesGetDefaultsThatNeedARestart) {
     const auto shop = app(
         R"({"resources": {"limits": {"memory": "4Gi"}}, "parameters": [{"name": "work_mem", "value": "1MB"}]})");
-    const auto first = parametersOf(plan::firstSettings(shop));
+    const auto first = parametersOf(plan::firstSettings(plan::clusterOf(shop)));
     EXPECT_EQ(first["shared_buffers"], "1024MB");
     EXPECT_EQ(first["work_mem"], "1MB");
     EXPECT_EQ(first["wal_level"], "logical");
     EXPECT_EQ(first["archive_mode"], "on");
     EXPECT_EQ(first["shared_preload_libraries"], "pg_stat_statements");
     const Json ofFirstRelease = plan::patroniSettings(*shop.database);
-    EXPECT_EQ(parametersOf(plan::wantedSettings(shop, {}, {}, ofFirstRelease)),
+    EXPECT_EQ(parametersOf(plan::wantedSettings(plan::clusterOf(shop), {}, {}, ofFirstRelease)),
               parametersOf(ofFirstRelease));
 }
 
 TEST(DatabaseSettings, ALibraryStaysWhenItsExtensionIsRemoved) {
-    const Json present = plan::firstSettings(app(R"({"extensions": ["postgis", "timescaledb"]})"));
-    EXPECT_EQ(
-        parametersOf(plan::wantedSettings(app(), {}, {}, present))["shared_preload_libraries"],
-        "pg_stat_statements,timescaledb");
+    const Json present =
+        plan::firstSettings(plan::clusterOf(app(R"({"extensions": ["postgis", "timescaledb"]})")));
+    EXPECT_EQ(parametersOf(plan::wantedSettings(plan::clusterOf(app()), {}, {},
+                                                present))["shared_preload_libraries"],
+              "pg_stat_statements,timescaledb");
 }
 
 TEST(DatabaseSettings, TlsIsRequiredOnlyOnceEveryMemberHasIt) {
@@ -50,8 +51,9 @@ TEST(DatabaseSettings, TlsIsRequiredOnlyOnceEveryMemberHasIt) {
 }
 
 TEST(DatabaseSettings, AChangedLocaleIsReported) {
-    const auto state = plan::databaseState(app(R"({"replicas": 0, "locale": "C"})"),
-                                           running(app(R"({"replicas": 0})"), {{"leader"}}));
+    const auto state =
+        plan::databaseState(plan::clusterOf(app(R"({"replicas": 0, "locale": "C"})")),
+                            running(app(R"({"replicas": 0})"), {{"leader"}}));
     EXPECT_THAT(state.cause.value_or(plan::Cause()).detail,
                 testing::HasSubstr("was created with C.UTF-8"));
 }
@@ -60,7 +62,7 @@ TEST(DatabaseObjects, AMigrationWaitsForThemAndOnlyDeclaredRolesGetAPassword) {
     const auto shop = app(R"({"replicas": 0, "roles": [{"name": "reports"}]})",
                           R"({"migration": {"command": ["m"]}})");
     auto planWith = [&](Json tag) {
-        tag["id"] = plan::objectSettings(shop)["id"];
+        tag["id"] = plan::objectSettings(plan::clusterOf(shop))["id"];
         auto seen = running(shop, {{"leader", {.tags = base::dumpJson({{"objects", tag}})}}});
         std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Job"; });
         return plan::planApp(shop, seen);

@@ -39,7 +39,9 @@ TEST(DatabaseWarnings, NameWhatOnlyNewApplicationsAreRefused) {
 }
 
 TEST(DatabaseSettings, ASecondRegionReplicatesOnlyWithTls) {
-    const auto rules = plan::firstSettings(app("{}", kOpenRegions))["postgresql"]["pg_hba"].dump();
+    const auto rules =
+        plan::firstSettings(plan::clusterOf(app("{}", kOpenRegions)))["postgresql"]["pg_hba"]
+            .dump();
     EXPECT_THAT(rules, AllOf(HasSubstr("hostssl replication replicator all"),
                              HasSubstr("hostssl postgres rewind all"),
                              HasSubstr("host all rewind all reject")));

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
-#include "plan/database/sharding/clusters.h"
 
 namespace cli::suite {
 namespace {
@@ -34,7 +34,7 @@ int64_t recoverySeconds(const Group& group) {
 }
 
 api::Durability durabilityOfGroup(const Subject& subject, const Group& group) {
-    return plan::durabilityOf(*plan::forCluster(subject.app, group.cluster).database);
+    return plan::durabilityOf(plan::clusterOf(subject.app, group.cluster).spec);
 }
 
 // Synchronous commits wait for a standby, and a pair has none while one member is down.

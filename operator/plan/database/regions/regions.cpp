@@ -195,7 +195,7 @@ void announceChange(const ScalableApp& app, TierState& out) {
 TierState state(const ScalableApp& app, const Observed& observed) {
     const auto geo = app.geo.value_or(api::Geo{});
     const bool hasPeer = api::peerOf(app.geo) != nullptr;
-    const Json tag = regionTag(databaseCluster(app, observed));
+    const Json tag = regionTag(databaseCluster(clusterOf(app), observed));
     TierState out;
     out.summary = summaryOf(app, tag);
     out.cause = causeIn(tag, out.summary);

@@ -4,7 +4,6 @@
 #include <cctype>
 
 #include "plan/database/names.h"
-#include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/map.h"
 #include "plan/pooler/binding.h"
 
@@ -28,10 +27,6 @@ std::string urlOf(const ScalableApp& app, const std::string& service, const std:
            ")@" + hostOf(app, service) + ":" + std::to_string(kPostgresPort) + "/" + database;
 }
 
-std::string writeNameOf(const ScalableApp& app, int64_t cluster) {
-    return databaseWriteName(forCluster(app, cluster));
-}
-
 void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,
                    std::vector<api::EnvVar>& out) {
     if (!app.database || !app.database->sharding) {
@@ -46,7 +41,7 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
     set(variableOf("direct", "PASSWORD")).secretKeyRef = {databaseBindingName(app), "password"};
     for (const auto& one : shardMapOf(app.lastStatus)) {
         auto url = [&] {
-            return urlOf(app, writeNameOf(app, one.cluster.value_or(0)),
+            return urlOf(app, databaseWriteName(app, one.cluster.value_or(0)),
                          one.inApp ? "app" : one.name, isShard(one.name) ? "" : one.name);
         };
         if (shard && one.name == shardName(*shard)) {

@@ -25,9 +25,6 @@ std::string variableOf(const std::string& name, const std::string& part);
 std::string urlOf(const api::ScalableApp& app, const std::string& service,
                   const std::string& database, const std::string& owner);
 
-// The Service that leads to the primary of a cluster.
-std::string writeNameOf(const api::ScalableApp& app, int64_t cluster);
-
 // Adds the addresses that bypass the pooler, which change when a shard moves. `shard`: the one that
 // DATABASE_URL leads to, instead of `app`. `withEveryShard`: as DATABASE_SHARD_0_URL and so on.
 void addDirectUrls(const api::ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,

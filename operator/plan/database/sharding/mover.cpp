@@ -84,7 +84,7 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
         app.database->sharding->paused) {
         return false;
     }
-    const Json tag = primaryTag(app, observed, "shards").value_or(Json());
+    const Json tag = primaryTag(clusterOf(app), observed, "shards").value_or(Json());
     return base::boolAt(tag, "/splitFirst").value_or(false) ||
            (isSplitting(shardMapOf(app.lastStatus)) && releaseHasFailedJob(app, observed));
 }
@@ -108,15 +108,15 @@ Json moverSettings(const ScalableApp& app, const Observed& observed) {
     auto clusters = furtherClusters(app, observed);
     clusters.insert(0);
     for (const int64_t number : clusters) {
-        const auto cluster = forCluster(app, number);
-        out["hosts"][std::to_string(number)] = {{"write", hostOf(app, databaseWriteName(cluster))},
-                                                {"read", hostOf(app, databaseReadName(cluster))}};
+        const auto cluster = clusterOf(app, number);
+        out["hosts"][std::to_string(number)] = {{"write", hostOf(app, cluster.writeName())},
+                                                {"read", hostOf(app, cluster.readName())}};
         const auto* before = clusterStatus(app.lastStatus, number);
         if (before == nullptr || !base::boolAt(*before, "/ready").value_or(false)) {
             continue;
         }
         out["ready"].push_back(number);
-        if (!database.backup || base::at(cluster.lastStatus, "/backup/last") != nullptr) {
+        if (!database.backup || base::at(cluster.status, "/backup/last") != nullptr) {
             out["accepting"].push_back(number);
         }
     }

@@ -191,7 +191,7 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
 MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
     MoverReport out{
         .settings = moverSettings(app, observed), .tag = {}, .map = shardMapOf(app.lastStatus)};
-    const auto cluster = databaseCluster(app, observed);
+    const auto cluster = databaseCluster(clusterOf(app), observed);
     const auto* primary = cluster.primary();
     const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/shards");
     if (tag == nullptr || !tag->is_object()) {

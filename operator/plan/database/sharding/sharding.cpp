@@ -1,10 +1,11 @@
 #include "plan/database/sharding/sharding.h"
 
-#include <algorithm>
-#include <iterator>
+#include <utility>
 
+#include "plan/backup/repository.h"
 #include "plan/common/children.h"
-#include "plan/common/requeue.h"
+#include "plan/common/merge.h"
+#include "plan/database/database.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/sharding/bindings.h"
@@ -24,23 +25,10 @@ bool wanted(const ScalableApp& app) {
     return app.database && app.database->sharding;
 }
 
-template <class Item>
-void append(std::vector<Item> from, std::vector<Item>& to) {
-    std::ranges::move(from, std::back_inserter(to));
-}
-
-// Without its Secrets: they are those of cluster 0.
-void add(TierIntents part, TierIntents& out) {
-    append(std::move(part.objects), out.objects);
-    append(std::move(part.commands), out.commands);
-    append(std::move(part.annotations), out.annotations);
-    append(std::move(part.patches), out.patches);
-    append(std::move(part.replaced), out.replaced);
-    append(std::move(part.staying), out.staying);
-    sooner(out.requeueAfter, part.requeueAfter);
-    if (!out.problem) {
-        out.problem = std::move(part.problem);
-    }
+// Secrets are left out, because all clusters use those of cluster 0.
+void addCluster(TierIntents part, TierIntents& out) {
+    part.secrets.clear();
+    mergeIntents(std::move(part), out);
 }
 
 // As for cluster 0, what Patroni has noted about a cluster's data stays as long as its PVCs do.
@@ -49,11 +37,8 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     if (childrenOf(observed, kShardingTier).empty()) {
         return out;
     }
-    ScalableApp cluster;
-    cluster.name = app.name;
-    auto& number = cluster.database.emplace().cluster;
-    for (number = 1; number < api::kMostClusters; ++number) {
-        append(tierOfMembers().lingering(cluster, observed), out);
+    for (int64_t number = 1; number < api::kMostClusters; ++number) {
+        append(notesAboutData(app, number, observed), out);
     }
     return out;
 }
@@ -63,11 +48,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.staying = lingering(app, observed);
     out.patches = rolloutsForTypeChanges(app, observed);
     for (const int64_t number : furtherClusters(app, observed)) {
-        const auto cluster = forPlanning(app, number, observed);
-        for (const auto* part : {&tierOfMembers(), &tierOfBackups()}) {
-            if (part->wanted(cluster)) {
-                add(part->intents(cluster, observed), out);
-            }
+        const auto db = plannedCluster(app, number, observed);
+        addCluster(clusterIntents(db, observed), out);
+        if (takesBackups(app)) {
+            addCluster(backupIntents(db, observed), out);
         }
     }
     return out;
@@ -75,13 +59,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 
 // Cluster 0 is polled for the mover's report, under the same ids as by the database tier.
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
-    auto out = databasePolls(app, observed);
+    auto out = databasePolls(clusterOf(app), observed);
     for (const int64_t number : furtherClusters(app, observed)) {
-        const auto cluster = forCluster(app, number);
-        for (const auto* part : {&tierOfMembers(), &tierOfBackups()}) {
-            if (part->wanted(cluster)) {
-                append(part->polls(cluster, observed), out);
-            }
+        const auto db = clusterOf(app, number);
+        append(databasePolls(db, observed), out);
+        if (takesBackups(app)) {
+            append(backupPolls(db, observed), out);
         }
     }
     return out;

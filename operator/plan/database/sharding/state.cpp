@@ -3,14 +3,15 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/backup/repository.h"
 #include "plan/common/requeue.h"
-#include "plan/database/sets.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/mover.h"
 #include "plan/database/sharding/progress.h"
 #include "plan/database/sharding/type_changes.h"
 #include "plan/database/state.h"
+#include "plan/pooler/binding.h"
 
 namespace plan {
 namespace {
@@ -51,9 +52,9 @@ void followTiming(const TierState& part, TierState& out) {
     sooner(out.pollEvery, part.pollEvery);
 }
 
-Json reportBackups(const ScalableApp& cluster, const Observed& observed, TierState& out) {
-    auto state = tierOfBackups().state(cluster, observed);
-    join(kShardsBackedUp, clusterOf(cluster),
+Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& out) {
+    auto state = backupState(cluster, observed);
+    join(kShardsBackedUp, cluster.number,
          {.type = "",
           .value = state.serving,
           .reason = state.serving ? "Serving"
@@ -63,17 +64,14 @@ Json reportBackups(const ScalableApp& cluster, const Observed& observed, TierSta
           .unknown = !state.serving && !state.cause},
          out);
     for (const auto& condition : state.conditions) {
-        join(kShardsBackedUp, clusterOf(cluster), condition, out);
+        join(kShardsBackedUp, cluster.number, condition, out);
     }
     followTiming(state, out);
     return std::move(state.summary);
 }
 
-void reportMembers(const ScalableApp& app, int64_t number, const TierState& state, TierState& out) {
-    for (auto set : state.sets) {
-        set["binding"] = applicationBindingName(app);
-        out.sets.push_back(std::move(set));
-    }
+void reportMembers(int64_t number, const TierState& state, TierState& out) {
+    out.sets.insert(out.sets.end(), state.sets.begin(), state.sets.end());
     out.operations.insert(out.operations.end(), state.operations.begin(), state.operations.end());
     out.events.insert(out.events.end(), state.events.begin(), state.events.end());
     out.warnings.insert(out.warnings.end(), state.warnings.begin(), state.warnings.end());
@@ -113,16 +111,16 @@ std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& 
     auto numbers = furtherClusters(app, observed);
     numbers.insert(0);
     for (const int64_t number : numbers) {
-        const auto cluster = number == 0 ? app : forPlanning(app, number, observed);
+        const auto cluster = plannedCluster(app, number, observed);
         const auto state = databaseState(cluster, observed);
         Json item{{"number", number},
-                  {"name", databaseName(cluster)},
+                  {"name", cluster.name()},
                   {"ready", state.serving && state.settled}};
         if (!state.serving) {
             std::ranges::copy(namesOn(report.map, number), std::back_inserter(unavailable));
         }
         if (number != 0) {
-            reportMembers(app, number, state, out);
+            reportMembers(number, state, out);
             item["database"] = state.summary;
         }
         if (number != 0 && app.database->backup) {

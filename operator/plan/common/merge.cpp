@@ -1,0 +1,28 @@
+#include "plan/common/merge.h"
+
+#include <utility>
+
+#include "plan/common/requeue.h"
+
+namespace plan {
+
+void mergeIntents(TierIntents part, TierIntents& out) {
+    // This stops compiling when TierIntents gets a field, so none can be forgotten here.
+    auto& [objects, secrets, commands, scales, annotations, patches, events, replaced, staying,
+           problem, requeueAfter] = part;
+    append(std::move(objects), out.objects);
+    append(std::move(secrets), out.secrets);
+    append(std::move(commands), out.commands);
+    append(std::move(scales), out.scales);
+    append(std::move(annotations), out.annotations);
+    append(std::move(patches), out.patches);
+    append(std::move(events), out.events);
+    append(std::move(replaced), out.replaced);
+    append(std::move(staying), out.staying);
+    sooner(out.requeueAfter, requeueAfter);
+    if (!out.problem) {
+        out.problem = std::move(problem);
+    }
+}
+
+}  // namespace plan
