@@ -316,15 +316,16 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFiel
         return base::fail(problem.text());
     }
     out.conditions = parseConditions(base::arrayAt(object, "/status/conditions"));
-    if (const auto* status = base::at(object, "/status");
-        status != nullptr && status->is_object()) {
-        for (const auto& [name, value] : status->items()) {
-            if (name != "conditions") {
-                out.lastStatus[name] = value;
-            }
-        }
+    if (const auto* status = base::at(object, "/status")) {
+        out.remember(*status);
     }
     return out;
+}
+
+void ScalableApp::remember(const base::Json& status) {
+    lastStatus = status.is_object() ? status : base::Json::object();
+    lastStatus.erase("conditions");
+    remembered = parseRemembered(lastStatus);
 }
 
 base::Json describeScalableApp(Problem& problem) {

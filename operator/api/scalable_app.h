@@ -25,6 +25,7 @@
 #include "api/monitoring.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
+#include "api/remembered.h"
 #include "api/tasks.h"
 #include "api/traffic.h"
 #include "api/workers.h"
@@ -119,8 +120,13 @@ struct ScalableApp {
 
     // As it was last written: transition times continue from here.
     Conditions conditions;
-    // The rest of that status. A tier compares its part with the present to find what happened.
+    // What a plan needs of the rest of that status.
+    Remembered remembered;
+    // The same as it was written, for the plugin to show. The planner does not read it.
     base::Json lastStatus = base::Json::object();
+
+    // Sets `remembered` and `lastStatus`, and leaves `conditions` as they are.
+    void remember(const base::Json& status);
 };
 
 enum class UnknownFields { Refuse, Ignore };

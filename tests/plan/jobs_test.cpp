@@ -47,7 +47,7 @@ class JobRuns : public testing::Test {
     }
     plan::Plan look() {
         auto plan = plan::planApp(shop, seen);
-        shop.lastStatus = plan.status;
+        shop.remember(plan.status);
         return plan;
     }
     std::string told() { return condition(look(), "JobsSucceeded")->message; }

@@ -271,7 +271,7 @@ struct FailedRelease : NextRelease {
     plan::Plan look() {
         auto plan = plan::planApp(next, seen);
         remember(next, plan);
-        next.lastStatus = plan.status;
+        next.remember(plan.status);
         return plan;
     }
     void deleteJobAndPod() { seen.children.resize(seen.children.size() - 2); }
@@ -346,7 +346,7 @@ TEST(Migration, KeepsItsLastLogLinesWhenThePodIsGone) {
     EXPECT_THAT(condition(plan, "Ready")->message, HasSubstr("ERROR: no column total"));
     EXPECT_THAT(condition(plan, "Ready")->message, Not(HasSubstr("kubectl logs")));
     release.next = app(R"({"image":"shop:3"})", kMigrates);
-    release.next.lastStatus = plan.status;
+    release.next.remember(plan.status);
     EXPECT_FALSE(release.look().status["migration"].contains("lastLogLines"));
 }
 

@@ -18,7 +18,7 @@ class ReleaseEvents : public testing::Test {
         const auto seen = seenAfter(shop, ready);
         if (!last_.status.is_null()) {
             remember(shop, last_);
-            shop.lastStatus = last_.status;
+            shop.remember(last_.status);
         }
         last_ = plan::planApp(shop, seen);
         std::vector<std::string> out;

@@ -239,7 +239,7 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         manifest.app.namespace_ = meta.key.namespace_;
         manifest.app.uid = meta.uid;
         if (const auto* shards = base::at(before, "/status/sharding")) {
-            manifest.app.lastStatus["sharding"] = *shards;
+            manifest.app.remember({{"sharding", *shards}});
         }
         auto found = childrenOf(client, meta);
         if (!found) {

@@ -171,7 +171,7 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
                                  {"activeDeadlineSeconds", backup.rehearsal.timeoutSeconds},
                                  {"ttlSecondsAfterFinished", kKeepRehearsalSeconds},
                                  {"template", std::move(*rehearsal)}});
-    const bool hasBackup = observed.assumeServing || base::at(db.status, "/backup/last") != nullptr;
+    const bool hasBackup = observed.assumeServing || db.remembered.backup.exists;
     rehearsals["spec"]["suspend"] = !backup.rehearsal.enabled || !hasBackup;
     return std::vector<Json>{std::move(members),
                              cronJobOf(db, repositoryName(db), backup.schedule,

@@ -65,8 +65,7 @@ Json resultOf(const Json& job, const Observed& observed) {
 }  // namespace
 
 Json lastRehearsal(const Cluster& db, const Observed& observed) {
-    const auto* recorded = base::at(db.status, "/backup/rehearsal");
-    Json out = recorded == nullptr ? Json() : *recorded;
+    Json out = db.remembered.backup.rehearsal;
     for (const auto* job : jobsOf(observed, backupTierOf(db))) {
         if (textAt(*job, "/metadata/labels/scalableapp.dev~1role") != kRehearsalRole ||
             !isFinished(*job)) {

@@ -107,8 +107,8 @@ Json summaryOf(const Cluster& db, const std::optional<Json>& report) {
     Json out = Json::object();
     if (report && report->contains("count")) {
         out = catalogIn(*report);
-    } else if (textAt(db.status, "/backup/location") == location) {
-        out = catalogIn(db.status.at("backup"));
+    } else if (db.remembered.backup.location == location) {
+        out = catalogIn(db.remembered.backup.summary);
     }
     out["location"] = location;
     out["pod"] = set.name + "-0";
@@ -148,10 +148,8 @@ std::optional<Cause> overdue(const Cluster& db, const Observed& observed, TierSt
         cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
     if (scheduled && *scheduled > *started + kClockSkew) {
         // From the first run that was missed, or a frequent schedule would never be overdue.
-        const bool wasOverdue =
-            textAt(db.status, "/backup/missedSince") > textAt(out.summary, "/last/startedAt");
-        const auto missed =
-            wasOverdue ? timeAt(db.status, "/backup/missedSince").value_or(*scheduled) : *scheduled;
+        const auto& before = db.remembered.backup.missedSince;
+        const auto missed = before && *before > *started ? *before : *scheduled;
         out.summary["missedSince"] = base::formatTime(missed);
         due = missed + kStartGrace;
         why = "is from before the scheduled run of " + base::formatTime(missed);

@@ -44,12 +44,8 @@ std::string writeRefusalIn(const PodAnswer& answer) {
 
 std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed) {
-    std::string primary;
-    for (const auto& status : base::arrayAt(app.lastStatus, "/sets")) {
-        if (base::textAt(status, "/name") == set.name) {
-            primary = base::textAt(status, "/primary");
-        }
-    }
+    const auto& primaries = app.remembered.primaries;
+    const std::string primary = primaries.contains(set.name) ? primaries.at(set.name) : "";
     auto pods = readyPodsOf(podsOf(set, observed));
     std::erase_if(pods, [&](const base::Json* pod) {
         return base::textAt(*pod, "/metadata/name") != primary;

@@ -4,18 +4,17 @@ namespace plan {
 
 bool writesHere(const api::ScalableApp& app) {
     return !app.geo || app.geo->regions.empty() ||
-           base::boolAt(app.lastStatus, "/geo/writable")
-               .value_or(app.geo->primary.region == app.geo->region);
+           app.remembered.region.writable.value_or(app.geo->primary.region == app.geo->region);
 }
 
 bool isDraining(const api::ScalableApp& app) {
-    return base::at(app.lastStatus, "/geo/drainingSince") != nullptr;
+    return app.remembered.region.drainingSince.has_value();
 }
 
 bool changesRegions(const api::ScalableApp& app) {
     return app.geo && !app.geo->regions.empty() &&
-           (app.geo->primary.term > base::intAt(app.lastStatus, "/geo/term") ||
-            base::viewAt(app.lastStatus, "/geo/state") == "HandingOver");
+           (app.geo->primary.term > app.remembered.region.term ||
+            app.remembered.region.handingOver);
 }
 
 std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
@@ -31,9 +30,8 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
 }
 
 std::string purgeOfRegions(const api::ScalableApp& app) {
-    const auto forced = base::intAt(app.lastStatus, "/geo/forcedTerm").value_or(0);
-    return base::textAt(app.lastStatus, "/geo/peerPurge") +
-           (forced == 0 ? "" : "/" + std::to_string(forced));
+    const auto forced = app.remembered.region.forcedTerm;
+    return app.remembered.region.peerPurge + (forced == 0 ? "" : "/" + std::to_string(forced));
 }
 
 }  // namespace plan

@@ -35,7 +35,7 @@ bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
 }
 
 bool migrationHasArrived(const api::ScalableApp& app) {
-    const auto arrived = base::viewAt(app.lastStatus, "/geo/migrated");
+    const auto& arrived = app.remembered.region.migrated;
     return !arrived.empty() && arrived == migrationName(app);
 }
 

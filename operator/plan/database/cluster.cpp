@@ -1,15 +1,12 @@
 #include "plan/database/cluster.h"
 
-#include "plan/database/sharding/clusters.h"
-
 namespace plan {
 
 Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
-    const auto* status = number == 0 ? &app.lastStatus : clusterStatus(app.lastStatus, number);
     Cluster out{.app = app,
                 .number = number,
                 .spec = app.database.value_or(api::Database{}),
-                .status = status == nullptr ? base::Json::object() : *status};
+                .remembered = app.remembered.cluster(number)};
     if (number == 0) {
         return out;
     }

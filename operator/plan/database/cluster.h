@@ -20,7 +20,7 @@ struct Cluster {
     const api::ScalableApp& app;
     int64_t number = 0;
     api::Database spec;  // `spec.database` as it applies to this cluster
-    base::Json status;   // its `database` and `backup` in the last status
+    const api::RememberedCluster& remembered;
 
     std::string id() const { return clusterId(number); }
     std::string tier() const { return memberTier(number); }

@@ -137,10 +137,10 @@ std::vector<Binding> declaredBindings(const ScalableApp& app) {
 
 std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed) {
     std::vector<SecretIntent> out;
-    const auto& made = base::arrayAt(db.status, "/database/secrets");
+    const auto& made = db.remembered.database.secrets;
     for (const auto& login : loginsOf(db.spec.objects)) {
         const auto name = secretNameOf(db.app, login.role);
-        if (std::find(made.begin(), made.end(), Json(name)) == made.end() ||
+        if (std::ranges::find(made, name) == made.end() ||
             secretMayBeMissing(observed, "StatefulSet", db.name(), name)) {
             out.push_back(loginSecret(db.app, {.secret = name,
                                                .tier = kDatabaseTier,

@@ -97,7 +97,7 @@ std::string progressOf(const ScalableApp& app, const Json& status) {
 }  // namespace
 
 bool usesImportSource(const ScalableApp& app) {
-    return app.database->import && base::textAt(app.lastStatus, "/database/import/step") != kDone;
+    return app.database->import && app.remembered.cluster(0).database.importStep != kDone;
 }
 
 // A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.
@@ -156,9 +156,9 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         return;
     }
     const auto* tag = tagOf(cluster);
-    const auto* before = base::at(db.status, "/database/import");
+    const auto& before = db.remembered.database.import;
     const Json status = tag != nullptr      ? statusOf(*tag)
-                        : before != nullptr ? *before
+                        : !before.is_null() ? before
                                             : Json{{"step", kCheckingImport}};
     out.summary["import"] = status;
     const auto step = base::textAt(status, "/step");

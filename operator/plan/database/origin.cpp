@@ -82,7 +82,7 @@ void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster&
                   const std::optional<Json>& settings, TierState& out) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
-        if (base::intAt(db.status, "/database/timeline").value_or(0) == 0) {
+        if (db.remembered.database.timeline == 0) {
             reportFirstStart(db, view, out);
         }
         return;

@@ -279,7 +279,7 @@ bool isRestoredBy(const Json& statefulSet) {
 }
 
 bool hasRun(const Cluster& db, const Json& statefulSet) {
-    return base::intAt(db.status, "/database/timeline") > 0 ||
+    return db.remembered.database.timeline > 0 ||
            base::intAt(statefulSet, "/status/readyReplicas") > 0;
 }
 

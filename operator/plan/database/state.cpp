@@ -263,7 +263,7 @@ Json summaryOf(const Database& database) {
 // Each promotion begins a timeline, also that of a primary that stepped down and leads again. The
 // status keeps the last timeline while nobody leads, so that the next one is seen to be new.
 void followTimeline(const Cluster& db, const Database& database, TierState& out) {
-    int64_t before = base::intAt(db.status, "/database/timeline").value_or(0);
+    int64_t before = db.remembered.database.timeline;
     const auto* primary = database.cluster.primary();
     int64_t now = primary != nullptr && primary->timeline > 0 ? primary->timeline : before;
     if (now > 0) {
@@ -281,18 +281,15 @@ void followTimeline(const Cluster& db, const Database& database, TierState& out)
 
 // After most failovers the saved WAL holds only a checkpoint, which is no reason for a warning.
 void reportDivergedWal(const Cluster& db, const Database& database, TierState& out) {
-    const auto& before = base::arrayAt(db.status, "/database/members");
+    const auto& before = db.remembered.database.divergedWal;
     for (const auto& member : database.cluster.members) {
         const auto& wal = member.divergedWal;
         if (!wal || (wal->commits == 0 && wal->keptBytes == wal->bytes)) {
             continue;
         }
         // A member that was not listed may only have restarted.
-        bool isNew = std::ranges::any_of(before, [&](const Json& one) {
-            return base::textAt(one, "/name") == member.name &&
-                   base::textAt(one, "/divergedWal/path") != wal->path;
-        });
-        if (isNew) {
+        const auto listed = before.find(member.name);
+        if (listed != before.end() && listed->second != wal->path) {
             out.events.push_back(
                 {.warning = true,
                  .reason = "DivergedWalSaved",

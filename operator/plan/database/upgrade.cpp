@@ -48,8 +48,8 @@ std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
 
 // The status remembers both while no member answers, as when the new version does not start.
 void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& out) {
-    out.major = base::intAt(db.status, "/database/majorVersion").value_or(0);
-    out.keptMajor = base::intAt(db.status, "/database/keptMajorVersion").value_or(0);
+    out.major = db.remembered.database.majorVersion;
+    out.keptMajor = db.remembered.database.keptMajorVersion;
     if (const auto* primary = cluster.primary()) {
         out.major = base::intAt(primary->duties, "/major").value_or(out.major);
     }
@@ -188,9 +188,9 @@ void follow(const Cluster& db, Progress progress, Upgrade& out) {
         out.major = numberOf(operation, "to");
         out.keptMajor = numberOf(operation, "from");
     } else if (operation.step == kFailed && !isWithdrawn(db, operation)) {
-        out.failure = {{"to", numberOf(operation, "to")},
-                       {"image", operation.parameter("toImage")},
-                       {"message", operation.message}};
+        out.failure = api::FailedUpgrade{.to = numberOf(operation, "to"),
+                                         .image = operation.parameter("toImage"),
+                                         .message = operation.message};
     }
     out.progress = std::move(progress);
 }
@@ -214,15 +214,14 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
         return;
     }
     out.refusal = refusalOf(db.app, to, out);
-    const auto* failure = base::at(db.status, "/database/failedUpgrade");
-    if (failure != nullptr && base::intAt(*failure, "/to") == to &&
-        base::textAt(*failure, "/image") == db.spec.image) {
-        out.failure = *failure;
+    const auto& failure = db.remembered.database.failedUpgrade;
+    if (failure && failure->to == to && failure->image == db.spec.image) {
+        out.failure = failure;
     }
     const auto recorded = recordedOperation(db.app, db.name());
     const bool prepared = cluster.primary() != nullptr && outdatedMembers(view).empty() &&
-                          base::at(db.status, "/backup/last") != nullptr;
-    if (!out.refusal && out.failure.is_null() && !(recorded && recorded->running()) &&
+                          db.remembered.backup.exists;
+    if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
         db.app.management == api::Management::Manage && (prepared || to < out.major)) {
         out.progress = advance(recorded, begin(db, to, out, observed.now), observed.now);
     }
@@ -311,11 +310,12 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     }
     out.doing = "Upgrading";
     out.preparing = true;
-    if (!upgrade.failure.is_null()) {
-        out.summary["failedUpgrade"] = upgrade.failure;
+    if (const auto& failure = upgrade.failure) {
+        out.summary["failedUpgrade"] = {
+            {"to", failure->to}, {"image", failure->image}, {"message", failure->message}};
         out.cause = Cause{.reason = "UpgradeFailed",
                           .subject = "",
-                          .detail = base::textAt(upgrade.failure, "/message") +
+                          .detail = failure->message +
                                     "; the data is unchanged, and to try again, revert "
                                     "`database.image` and `database.upgradeTo` first",
                           .since = "",

@@ -26,7 +26,7 @@ struct Upgrade {
     std::optional<int64_t> mostMembers = {};
     int64_t major = 0;      // of the data; 0: not known
     int64_t keptMajor = 0;  // of the data beside it; 0: there is none
-    base::Json failure = nullptr;
+    std::optional<api::FailedUpgrade> failure = {};
     std::optional<Cause> refusal = {};
 };
 

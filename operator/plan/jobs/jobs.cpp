@@ -209,8 +209,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
 
 // The tier outlives its last job until that job's run has ended.
 bool wanted(const ScalableApp& app) {
-    return !app.jobs.empty() || base::intAt(app.lastStatus, "/jobs/scheduled").value_or(0) > 0 ||
-           base::intAt(app.lastStatus, "/jobs/finishing").value_or(0) > 0;
+    return !app.jobs.empty() || app.remembered.hadJobs;
 }
 
 }  // namespace

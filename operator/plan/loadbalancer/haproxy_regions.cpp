@@ -9,8 +9,7 @@ namespace plan {
 
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
     const auto* peer = api::peerOf(app.geo);
-    if (!app.geo || peer == nullptr ||
-        (writesHere(app) && base::at(app.lastStatus, "/geo/term") == nullptr)) {
+    if (!app.geo || peer == nullptr || (writesHere(app) && !app.remembered.region.term)) {
         return std::nullopt;
     }
     return Forwarding{.region = app.geo->region,

@@ -92,11 +92,11 @@ std::optional<int64_t> retriesBefore(const Json& job) {
 int64_t retriesSoFar(const ScalableApp& app) {
     // After a final failure only a person starts the migration again, and the count restarts.
     const auto* migrated = api::findCondition(app.conditions, "Migrated");
-    if (textAt(app.lastStatus, "/migration/job") != migrationName(app) ||
+    if (app.remembered.migration.job != migrationName(app) ||
         (migrated != nullptr && migrated->reason == "MigrationFailed")) {
         return 0;
     }
-    return base::intAt(app.lastStatus, "/migration/retries").value_or(0);
+    return app.remembered.migration.retries;
 }
 
 std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,

@@ -39,7 +39,7 @@ std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed
         return out;
     }
     int64_t number = 0;
-    for (const auto& one : shardMapOf(app.lastStatus)) {
+    for (const auto& one : app.remembered.sharding.map) {
         if (isShard(one.name) && one.cluster && !one.inApp) {
             const auto name = shardJobName(app, number);
             out.push_back({.shard = number, .name = name, .job = findChild(observed, "Job", name)});

@@ -21,15 +21,8 @@ using base::textAt;
 
 // The lines outlive the pod, and the Job while it is replaced for a retry.
 std::vector<std::string> keptLogLines(const ScalableApp& app) {
-    std::vector<std::string> out;
-    if (textAt(app.lastStatus, "/migration/job") == migrationName(app)) {
-        for (const auto& line : base::arrayAt(app.lastStatus, "/migration/lastLogLines")) {
-            if (line.is_string() && !line.get_ref<const std::string&>().empty()) {
-                out.push_back(line.get<std::string>());
-            }
-        }
-    }
-    return out;
+    const auto& before = app.remembered.migration;
+    return before.job == migrationName(app) ? before.lastLogLines : std::vector<std::string>();
 }
 
 std::string waitsFor(const ScalableApp& app, const Json& earlier) {
@@ -143,13 +136,13 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
     } else if (const auto* earlier = unfinishedMigration(observed)) {
         out.doing = "WaitingForEarlierMigration";
         out.progress = waitsFor(app, *earlier);
-    } else if (base::boolAt(app.lastStatus, "/sharding/migrationWaits").value_or(false)) {
+    } else if (app.remembered.sharding.migrationWaits) {
         out.doing = "WaitingForSplit";
         out.progress =
             "waits for the split of the database to end; to migrate first, set "
             "`database.sharding.paused`";
     } else {
-        const auto moving = textAt(app.lastStatus, "/sharding/move/name");
+        const auto& moving = app.remembered.sharding.moving;
         out.doing = "WaitingForServers";
         out.progress = moving.empty() ? "waits for the servers that the application is bound to"
                                       : "waits for the move of " + moving;

@@ -6,8 +6,6 @@
 
 namespace plan {
 
-using base::textAt;
-
 std::string Operation::parameter(const std::string& name) const {
     auto found = parameters.find(name);
     return found == parameters.end() ? "" : found->second;
@@ -21,25 +19,16 @@ Operation Operation::at(std::string nextStep, std::string nextMessage) const {
 }
 
 std::optional<Operation> recordedOperation(const api::ScalableApp& app, const std::string& set) {
-    for (const auto& item : base::arrayAt(app.lastStatus, "/operations")) {
-        if (textAt(item, "/set") != set) {
-            continue;
+    for (const auto& one : app.remembered.operations) {
+        if (one.set == set) {
+            return Operation{.kind = one.kind,
+                             .set = set,
+                             .step = one.step,
+                             .message = one.message,
+                             .startedAt = one.startedAt,
+                             .deadline = one.deadline,
+                             .parameters = one.parameters};
         }
-        Operation out{.kind = textAt(item, "/kind"),
-                      .set = set,
-                      .step = textAt(item, "/step"),
-                      .message = textAt(item, "/message"),
-                      .startedAt = {},
-                      .deadline = {}};
-        // An unreadable deadline counts as past, which ends the operation.
-        base::parseTime(textAt(item, "/startedAt"), out.startedAt);
-        base::parseTime(textAt(item, "/deadline"), out.deadline);
-        if (const auto* parameters = base::at(item, "/parameters")) {
-            for (const auto& parameter : parameters->items()) {
-                out.parameters[parameter.key()] = textAt(parameter.value(), "");
-            }
-        }
-        return out;
     }
     return std::nullopt;
 }

@@ -6,9 +6,9 @@ namespace plan {
 
 // The status remembers the last two images that were rolled out completely.
 void reportRelease(const api::ScalableApp& app, const std::string& templateImage, TierState& out) {
-    auto image = base::textAt(app.lastStatus, "/web/image");
-    auto previous = base::textAt(app.lastStatus, "/web/previousImage");
-    auto target = base::textAt(app.lastStatus, "/web/targetImage");
+    auto image = app.remembered.release.image;
+    auto previous = app.remembered.release.previousImage;
+    auto target = app.remembered.release.targetImage;
     const auto add = [&](const char* reason, const std::string& note) {
         out.events.push_back({.reason = reason, .action = "Release", .note = "web: " + note});
     };

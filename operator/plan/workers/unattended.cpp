@@ -31,13 +31,11 @@ std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Wor
     }
     base::WallTime since = std::chrono::floor<std::chrono::seconds>(observed.now);
     int64_t messages = backlogOf(observed, queue).value_or(0);
-    for (const auto& before : base::arrayAt(app.lastStatus, "/workers/unattended")) {
-        // A worker that fetches single messages is no consumer, but its backlog shrinks.
-        const int64_t then = base::intAt(before, "/messages").value_or(0);
-        if (base::textAt(before, "/name") == worker.name && messages >= then &&
-            base::parseTime(base::textAt(before, "/since"), since)) {
-            messages = then;
-        }
+    // A worker that fetches single messages is no consumer, but its backlog shrinks.
+    if (const auto before = app.remembered.unattended.find(worker.name);
+        before != app.remembered.unattended.end() && messages >= before->second.messages) {
+        since = before->second.since;
+        messages = before->second.messages;
     }
     out.summary["unattended"].push_back(
         {{"name", worker.name}, {"since", base::formatTime(since)}, {"messages", messages}});

@@ -36,7 +36,7 @@ class Backups : public testing::Test {
 
     plan::Plan next() {
         auto out = plan::planApp(shop, seen);
-        shop.lastStatus = out.status;
+        shop.remember(out.status);
         return out;
     }
 

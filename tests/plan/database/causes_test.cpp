@@ -203,7 +203,7 @@ TEST(DatabaseCauses, ACorrectedParameterReachesADatabaseThatNeverRan) {
     };
     EXPECT_THAT(members(), Not(HasSubstr("65535")));
     // One that has run no longer reads the first settings, and may be in crash recovery.
-    spec.lastStatus = {{"database", {{"timeline", 1}}}};
+    spec.remember({{"database", {{"timeline", 1}}}});
     EXPECT_THAT(members(), HasSubstr("65535"));
 }
 

@@ -42,7 +42,7 @@ TEST(Database, EachPromotionIsAnEventAlsoAfterATimeWithoutAPrimary) {
     auto spec = app();
     auto promotions = [&](const std::vector<Member>& members) {
         auto plan = plan::planApp(spec, running(spec, members));
-        spec.lastStatus = plan.status;
+        spec.remember(plan.status);
         std::string out;
         for (const auto& event : plan.events) {
             out += event.reason == "PrimaryPromoted" ? event.note : "";
@@ -50,7 +50,7 @@ TEST(Database, EachPromotionIsAnEventAlsoAfterATimeWithoutAPrimary) {
         return out;
     };
     EXPECT_EQ(promotions(kThree), "") << "the first primary is no news";
-    spec.lastStatus["database"]["timeline"] = 2;
+    spec.remembered.clusters[0].database.timeline = 2;
     EXPECT_EQ(promotions({{"replica"}, {"sync_standby"}, {"replica"}}), "");
     EXPECT_TRUE(
         promotions(kThree).starts_with("database: shop-pg-0 was promoted (timeline 2 to 3)"));

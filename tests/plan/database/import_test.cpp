@@ -43,7 +43,7 @@ class Import : public testing::Test {
             seen.answers.clear();
         }
         auto plan = plan::planApp(spec_, seen);
-        spec_.lastStatus = plan.status;
+        spec_.remember(plan.status);
         for (const auto& annotation : plan.annotations) {
             request_ = annotation.value;
         }

@@ -33,10 +33,10 @@ TEST(Pooler, MigrationsConnectDirectly) {
 
 TEST(Pooler, ARunningApplicationChangesOverOnceOneIsReadyAndKeepsItUntilItHasLeft) {
     auto shop = app(R"({"replicas": 0, "pooler": {}})");
-    shop.lastStatus = {{"database", {{"timeline", 3}}}};
+    shop.remember({{"database", {{"timeline", 3}}}});
     auto seen = running(shop, {{"leader"}});
     auto webSecret = [&] {
-        shop.lastStatus = plan::planApp(shop, seen).status;
+        shop.remember(plan::planApp(shop, seen).status);
         const auto plan = plan::planApp(shop, seen);
         return secretOf(*find(plan, "Deployment", "shop-web"), "DATABASE_URL");
     };

@@ -31,7 +31,7 @@ class Regions : public testing::Test {
                 more + R"("geo":{"region":"west","primary":)" + primary + R"(,"regions":[
                 {"name":"east","database":"db.east:5432","web":"https://east.example"},
                 {"name":"west","database":"db.west:5432","web":"https://west.example"}]}})");
-        next.lastStatus = spec_.lastStatus;
+        next.remember(spec_.lastStatus);
         spec_ = std::move(next);
     }
 
@@ -46,7 +46,7 @@ class Regions : public testing::Test {
                              {writes ? "sync_standby" : "replica"},
                              {"replica"}});
             plan_ = plan::planApp(spec_, seen_);
-            spec_.lastStatus = plan_.status;
+            spec_.remember(plan_.status);
         }
     }
 

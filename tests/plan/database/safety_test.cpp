@@ -103,7 +103,7 @@ TEST(DatabaseSafety, SavedWalIsInTheStatusAndInOneEvent) {
     auto seen = running(spec, kTwo);
     auto warnings = [&] {
         auto plan = plan::planApp(spec, seen);
-        spec.lastStatus = plan.status;
+        spec.remember(plan.status);
         return std::ranges::count(plan.events, "DivergedWalSaved", &plan::EventIntent::reason);
     };
     EXPECT_EQ(warnings(), 0);

@@ -23,14 +23,14 @@ class Sharded : public testing::Test {
   protected:
     void ask(const std::string& database, const std::string& more = "{}") {
         auto next = app(R"({"replicas":0,)" + database + "}", more);
-        next.lastStatus = spec_.lastStatus;
+        next.remember(spec_.lastStatus);
         spec_ = std::move(next);
     }
 
     const plan::Plan& settle() {
         for (int i = 0; i < 6; ++i) {
             plan_ = plan::planApp(spec_, observe());
-            spec_.lastStatus = plan_.status;
+            spec_.remember(plan_.status);
             for (const auto& removal : plan_.removals) {
                 objects_.erase(removal.kind + "/" + removal.name);
             }
@@ -194,7 +194,7 @@ TEST_F(Sharded, AClusterIsRemovedOnlyWhenTheMoverSaysThatItIsEmpty) {
     mover_ = placedOn({0, 0, 1, 1});
     settle();
     ask(R"("sharding":{"logicalShards":4,"clusters":1})");
-    spec_.lastStatus = Json::object();  // as after a restore of the resource
+    spec_.remember(Json::object());  // as after a restore of the resource
     settle();
     EXPECT_EQ(told()["target"]["shard_3"], 0);
     mover_ = placedOn({0, 0, 0, 0});

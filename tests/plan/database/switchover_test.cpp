@@ -37,8 +37,9 @@ class SwitchingCluster {
             }
             obey(command);
         }
-        if (last.status != spec.lastStatus && writesLeft-- != 0) {
-            spec.lastStatus = last.status;
+        if (last.status != written && writesLeft-- != 0) {
+            written = last.status;
+            spec.remember(written);
         }
     }
 
@@ -58,6 +59,7 @@ class SwitchingCluster {
     bool patroniRefuses = false;
     std::vector<std::string> switchovers;
     plan::Plan last;
+    Json written;  // the status
 
   private:
     void obey(const plan::PodRequest& command) {

@@ -28,8 +28,8 @@ class Upgrade : public testing::Test {
         auto seen = running(app(specOf(runs_, 0)), members);
         seen.children.insert(seen.children.end(), jobs_.begin(), jobs_.end());
         auto spec = app(spec_);
-        spec.lastStatus = last_.status.is_null() ? Json::object() : last_.status;
-        spec.lastStatus["backup"]["last"]["name"] = "first";
+        spec.remember(last_.status);
+        spec.remembered.clusters[0].backup.exists = true;
         last_ = plan::planApp(spec, seen);
         for (const auto& intent : last_.intents) {
             if (textAt(intent.object, "/kind") == "Job") {

@@ -486,7 +486,7 @@ TEST(Workers, ThatRunAndConsumeNothingAreReported) {
         seen.now += time;
         const auto plan = plan::planApp(app, seen);
         remember(app, plan);
-        app.lastStatus = plan.status;
+        app.remember(plan.status);
         return api::findCondition(app.conditions, "WorkersReady")->reason;
     };
     EXPECT_EQ(reasonAfter(0s, 20, 0), "Serving");

@@ -66,7 +66,7 @@ Json regionTag(const DatabaseCluster& cluster) {
 
 // What the tag lacks stays: a new leader does not know what the last one saw.
 Json summaryOf(const ScalableApp& app, const Json& tag) {
-    Json out = app.lastStatus.value(kTier, Json::object());
+    Json out = app.remembered.region.summary;
     auto text = [&](const char* field, const char* pointer) {
         if (base::stringAt(tag, pointer)) {
             out[field] = lineAt(tag, pointer, kLongestName);
@@ -83,7 +83,7 @@ Json summaryOf(const ScalableApp& app, const Json& tag) {
     text("peerPurge", "/peerPurge");
     count("term", "/term");
     count("forcedTerm", "/forced");
-    if (out.value("term", 0) != base::intAt(app.lastStatus, "/geo/term")) {
+    if (out.value("term", 0) != app.remembered.region.term) {
         out.erase("behindBytes");
         out.erase("lastCaughtUp");
     }
@@ -171,7 +171,7 @@ std::string progressOf(const api::Geo& geo, const Json& tag, const Json& summary
 }
 
 void announceChange(const ScalableApp& app, TierState& out) {
-    const auto before = base::intAt(app.lastStatus, "/geo/term");
+    const auto before = app.remembered.region.term;
     const int64_t term = out.summary.value("term", int64_t{0});
     if (before && term > *before) {
         const bool forced = out.summary.value("forcedTerm", int64_t{0}) == term;
@@ -185,7 +185,7 @@ void announceChange(const ScalableApp& app, TierState& out) {
     // The other tiers read the status that this plan writes.
     for (const std::string field :
          {"writable", "drainingSince", "migrated", "peerPurge", "forcedTerm", "term"}) {
-        const auto* last = base::at(app.lastStatus, "/geo/" + field);
+        const auto* last = base::at(app.remembered.region.summary, "/" + field);
         if (!base::sameJson(last == nullptr ? Json() : *last, out.summary.value(field, Json()))) {
             sooner(out.requeueAfter, 100ms);
         }

@@ -63,10 +63,8 @@ Json regionSettings(const ScalableApp& app, const Observed& observed) {
 }
 
 std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
-    base::WallTime since;
-    return base::parseTime(base::textAt(app.lastStatus, "/geo/drainingSince"), since)
-               ? std::optional(since + kLongestDrain)
-               : std::nullopt;
+    const auto& since = app.remembered.region.drainingSince;
+    return since ? std::optional(*since + kLongestDrain) : std::nullopt;
 }
 
 std::string undrained(const ScalableApp& app, const Observed& observed) {

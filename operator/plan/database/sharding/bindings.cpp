@@ -39,7 +39,7 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
     };
     set(variableOf("direct", "USERNAME")).secretKeyRef = {databaseBindingName(app), "username"};
     set(variableOf("direct", "PASSWORD")).secretKeyRef = {databaseBindingName(app), "password"};
-    for (const auto& one : shardMapOf(app.lastStatus)) {
+    for (const auto& one : app.remembered.sharding.map) {
         auto url = [&] {
             return urlOf(app, databaseWriteName(app, one.cluster.value_or(0)),
                          one.inApp ? "app" : one.name, isShard(one.name) ? "" : one.name);
@@ -55,8 +55,8 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
 }
 
 bool shardsAreBound(const ScalableApp& app) {
-    return base::boolAt(app.lastStatus, "/sharding/bound").value_or(false) ||
-           base::intAt(app.lastStatus, "/database/timeline").value_or(0) == 0;
+    return app.remembered.sharding.bound.value_or(false) ||
+           app.remembered.cluster(0).database.timeline == 0;
 }
 
 bool isRouted(const ScalableApp& app, const std::string& database) {
@@ -65,7 +65,7 @@ bool isRouted(const ScalableApp& app, const std::string& database) {
     }
     const auto& declared = app.database->objects.databases;
     const auto spec = std::ranges::find(declared, database, &api::FurtherDatabase::name);
-    const auto map = shardMapOf(app.lastStatus);
+    const auto& map = app.remembered.sharding.map;
     const auto* known = findShard(map, database);
     return spec != declared.end() && known != nullptr && (spec->cluster || known->cluster != 0);
 }

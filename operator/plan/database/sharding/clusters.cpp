@@ -34,7 +34,7 @@ Cluster plannedCluster(const ScalableApp& app, int64_t number, const Observed& o
         return out;
     }
     const auto* members = membersOf(app, number, observed);
-    const auto map = shardMapOf(app.lastStatus);
+    const auto& map = app.remembered.sharding.map;
     const bool hadData =
         std::ranges::any_of(map, [&](const Shard& one) { return one.cluster == number; });
     if (!(members == nullptr ? hadData || map.empty() : isRestoredBy(*members))) {
@@ -44,14 +44,14 @@ Cluster plannedCluster(const ScalableApp& app, int64_t number, const Observed& o
 }
 
 std::set<int64_t> furtherClusters(const ScalableApp& app, const Observed& observed) {
-    const auto map = shardMapOf(app.lastStatus);
+    const auto& map = app.remembered.sharding.map;
     // Only the restored cluster 0 can say which of the others have a backup to restore.
     const bool waits = map.empty() && app.database->restore && !observed.assumeServing;
     std::set<int64_t> out;
     for (int64_t number = 1; number < api::kMostClusters; ++number) {
-        const auto* before = clusterStatus(app.lastStatus, number);
+        const auto& before = app.remembered.cluster(number);
         if ((number < app.database->sharding->clusters && !waits) ||
-            (before != nullptr && !before->contains("empty")) ||
+            (before.listed && !before.empty) ||
             (map.empty() && membersOf(app, number, observed) != nullptr) ||
             std::ranges::any_of(map, [&](const Shard& one) { return one.cluster == number; })) {
             out.insert(number);

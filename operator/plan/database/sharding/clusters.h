@@ -17,7 +17,7 @@
 
 namespace plan {
 
-// The item of `status.sharding.clusters`; null: there is none.
+// For the plugin: the item of `status.sharding.clusters`; null: there is none.
 const base::Json* clusterStatus(const base::Json& status, int64_t number);
 
 // As clusterOf(), but a further cluster has `restore` only if it had data at the restored moment.

@@ -59,16 +59,7 @@ bool isShard(const std::string& name) {
 }
 
 ShardMap shardMapOf(const base::Json& status) {
-    ShardMap out;
-    for (const auto& item : base::arrayAt(status, "/sharding/shards")) {
-        out.push_back({.name = base::textAt(item, "/name"),
-                       .cluster = base::intAt(item, "/cluster"),
-                       .inApp = item.contains("inApp"),
-                       .moves = base::intAt(item, "/moves").value_or(0),
-                       .sizeMiB = base::intAt(item, "/sizeMiB"),
-                       .transactionsPerSecond = base::intAt(item, "/transactionsPerSecond")});
-    }
-    return out;
+    return api::parseRemembered(status).sharding.map;
 }
 
 const Shard* findShard(const ShardMap& map, const std::string& name) {

@@ -1,6 +1,6 @@
 // Where the shards are, as `status.sharding.shards` has it, and where the spec wants them.
 //
-//   const plan::ShardMap map = plan::shardMapOf(app.lastStatus);
+//   const plan::ShardMap map = app.remembered.sharding.map;
 //   std::vector<int64_t> clusters = plan::placeShards(*app.database->sharding, map);
 //
 // Thread safety: pure functions.
@@ -17,17 +17,7 @@
 
 namespace plan {
 
-// A shard, or one of `database.databases` that the mover knows.
-struct Shard {
-    std::string name;
-    std::optional<int64_t> cluster = {};  // empty: it has not been created, or is lost
-    bool inApp = false;                   // its name still leads to the database `app`
-    int64_t moves = 0;
-    std::optional<int64_t> sizeMiB = {};
-    std::optional<int64_t> transactionsPerSecond = {};
-
-    bool needsMoveTo(int64_t target) const { return inApp || (cluster && *cluster != target); }
-};
+using api::Shard;
 
 // The shards by number, and then the databases. Empty until the mover has reported.
 using ShardMap = std::vector<Shard>;
@@ -35,6 +25,7 @@ using ShardMap = std::vector<Shard>;
 std::string shardName(int64_t number);
 bool isShard(const std::string& name);
 
+// For the plugin, which also has a status without its application.
 ShardMap shardMapOf(const base::Json& status);
 const Shard* findShard(const ShardMap& map, const std::string& name);
 

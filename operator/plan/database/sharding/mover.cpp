@@ -54,7 +54,7 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
 
 // None while the map is unknown: the fewest moves depend on where the shards are.
 Json targetsFor(const ScalableApp& app, const Observed& observed) {
-    const auto map = shardMapOf(app.lastStatus);
+    const auto& map = app.remembered.sharding.map;
     Json out = Json::object();
     if (map.empty()) {
         return out;
@@ -86,7 +86,7 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
     }
     const Json tag = primaryTag(clusterOf(app), observed, "shards").value_or(Json());
     return base::boolAt(tag, "/splitFirst").value_or(false) ||
-           (isSplitting(shardMapOf(app.lastStatus)) && releaseHasFailedJob(app, observed));
+           (isSplitting(app.remembered.sharding.map) && releaseHasFailedJob(app, observed));
 }
 
 int64_t connectionsPerPooler(const api::Database& database) {
@@ -111,12 +111,11 @@ Json moverSettings(const ScalableApp& app, const Observed& observed) {
         const auto cluster = clusterOf(app, number);
         out["hosts"][std::to_string(number)] = {{"write", hostOf(app, cluster.writeName())},
                                                 {"read", hostOf(app, cluster.readName())}};
-        const auto* before = clusterStatus(app.lastStatus, number);
-        if (before == nullptr || !base::boolAt(*before, "/ready").value_or(false)) {
+        if (!cluster.remembered.ready) {
             continue;
         }
         out["ready"].push_back(number);
-        if (!database.backup || base::at(cluster.status, "/backup/last") != nullptr) {
+        if (!database.backup || cluster.remembered.backup.exists) {
             out["accepting"].push_back(number);
         }
     }

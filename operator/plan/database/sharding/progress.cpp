@@ -42,7 +42,7 @@ ShardMap mapIn(const ScalableApp& app, const Json& tag, const Json& load, bool r
                                     countIn(tag, "/epochs/" + to_string(number)).value_or(0), 1) -
                                 1});
     }
-    const auto before = shardMapOf(app.lastStatus);
+    const auto& before = app.remembered.sharding.map;
     const Json databases = tag.value("databases", Json::object());
     const size_t most = out.size() + kMostDatabases;
     for (const auto& [name, cluster] : databases.items()) {
@@ -83,7 +83,7 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
                                {"to", *to},
                                {"step", lineAt(tag, "/move/step", kLongestName)}};
     }
-    const auto* before = base::at(app.lastStatus, "/sharding/lastMove");
+    const auto& before = app.remembered.sharding.lastMove;
     if (const auto to = clusterIn(tag, "/last/cluster")) {
         const auto seconds = countIn(tag, "/last/seconds").value_or(0);
         const auto pause = countIn(tag, "/last/pauseMilliseconds").value_or(0);
@@ -92,7 +92,7 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
                         {"seconds", seconds},
                         {"pauseMilliseconds", pause}};
         out.summary["lastMove"] = last;
-        if (before == nullptr || *before != last) {
+        if (before != last) {
             out.events.push_back({.reason = "ShardMoved",
                                   .action = "Move",
                                   .note = "sharding: " + lineAt(tag, "/last/name", kLongestName) +
@@ -100,8 +100,8 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
                                           to_string(seconds) + " s, with a pause of " +
                                           to_string(pause) + " ms"});
         }
-    } else if (before != nullptr) {
-        out.summary["lastMove"] = *before;
+    } else if (!before.is_null()) {
+        out.summary["lastMove"] = before;
     }
     for (const auto& kept : base::arrayAt(tag, "/kept")) {
         if (out.summary["keptCopies"].size() < kMostKept) {
@@ -190,7 +190,7 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
 
 MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
     MoverReport out{
-        .settings = moverSettings(app, observed), .tag = {}, .map = shardMapOf(app.lastStatus)};
+        .settings = moverSettings(app, observed), .tag = {}, .map = app.remembered.sharding.map};
     const auto cluster = databaseCluster(clusterOf(app), observed);
     const auto* primary = cluster.primary();
     const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/shards");

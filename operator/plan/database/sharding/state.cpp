@@ -185,7 +185,7 @@ void holdMigration(const ScalableApp& app, const MoverReport& report, TierState&
     if (held) {
         out.summary["heldFor"] = hold;
     }
-    out.preparing = !held || base::textAt(app.lastStatus, "/sharding/heldFor") != hold;
+    out.preparing = !held || app.remembered.sharding.heldFor != hold;
 }
 
 }  // namespace
@@ -207,7 +207,7 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     out.summary["summary"] =
         shards + " on " + to_string(clusters) + (clusters == 1 ? " cluster" : " clusters");
     out.summary["bound"] = shardsAreBound(app) || report.routed;
-    if (report.routed || base::at(app.lastStatus, "/sharding/named") != nullptr) {
+    if (report.routed || app.remembered.sharding.named) {
         out.summary["named"] = true;
     }
     out.serving = out.summary.contains("named");
@@ -234,8 +234,7 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
         sooner(out.pollEvery, 1s);
     }
     // The mover's settings and the bindings follow the status, one reconcile later.
-    if (const auto* before = base::at(app.lastStatus, "/sharding");
-        before == nullptr || !base::sameJson(*before, out.summary)) {
+    if (!base::sameJson(app.remembered.sharding.summary, out.summary)) {
         sooner(out.requeueAfter, 1s);
     }
     return out;

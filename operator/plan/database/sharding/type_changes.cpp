@@ -18,20 +18,20 @@ constexpr const char* kTypesAnnotation = "scalableapp.dev/shard-types";
 // The mover's count is lower while a cluster is down, so only a rise is a change.
 void reportTypeChanges(const api::ScalableApp& app, const Json& tag, base::WallTime now,
                        TierState& out) {
-    const auto* before = base::at(app.lastStatus, "/sharding/typeChanges");
+    const auto& before = app.remembered.sharding;
     const int64_t count = base::intAt(tag, "/typeChanges").value_or(0);
-    if (count > base::intAt(app.lastStatus, "/sharding/typeChanges/count").value_or(0)) {
+    if (count > before.typeChanges) {
         out.summary["typeChanges"] = {{"count", count}, {"lastSeenAt", base::formatTime(now)}};
-    } else if (before != nullptr) {
-        out.summary["typeChanges"] = *before;
+    } else if (before.typeChanges > 0) {
+        out.summary["typeChanges"] = {{"count", before.typeChanges},
+                                      {"lastSeenAt", before.typeChangeSeenAt}};
     }
 }
 
 std::vector<Patch> rolloutsForTypeChanges(const api::ScalableApp& app, const Observed& observed) {
     std::vector<Patch> out;
-    const auto seenAt = base::textAt(app.lastStatus, "/sharding/typeChanges/lastSeenAt");
-    const auto count =
-        std::to_string(base::intAt(app.lastStatus, "/sharding/typeChanges/count").value_or(0));
+    const auto& seenAt = app.remembered.sharding.typeChangeSeenAt;
+    const auto count = std::to_string(app.remembered.sharding.typeChanges);
     for (const char* tier : {"web", "workers"}) {
         for (const auto* child : childrenOf(observed, tier)) {
             if (base::viewAt(*child, "/kind") == "Deployment" && !seenAt.empty() &&

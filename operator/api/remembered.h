@@ -1,0 +1,135 @@
+// What the operator wrote into the status and needs again for its next plan.
+//
+//   const api::Remembered before = api::parseRemembered(status);
+//   if (before.cluster(2).backup.exists) { ... }
+//
+// Any of it may be missing, because a resource that is restored or created again has no status.
+// Members of the type Json are only written back or compared. Thread safety: plain values.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/json.h"
+
+namespace api {
+
+struct FailedUpgrade {
+    int64_t to = 0;
+    std::string image;
+    std::string message;
+};
+
+struct RememberedDatabase {
+    int64_t timeline = 0;  // 0: no primary was seen
+    int64_t majorVersion = 0;
+    int64_t keptMajorVersion = 0;
+    std::optional<FailedUpgrade> failedUpgrade;
+    std::string importStep;
+    base::Json import;
+    std::vector<std::string> secrets;                // of further logins, which were created
+    std::map<std::string, std::string> divergedWal;  // its path or nothing, for each listed member
+};
+
+struct RememberedBackup {
+    bool exists = false;  // at least one has finished
+    std::string location;
+    std::optional<base::WallTime> missedSince;
+    base::Json summary;
+    base::Json rehearsal;
+};
+
+struct RememberedCluster {
+    bool listed = false;  // in `status.sharding.clusters`, which also has the next two
+    bool ready = false;
+    bool empty = false;
+    RememberedDatabase database;
+    RememberedBackup backup;
+};
+
+// A shard, or one of `database.databases` that the mover knows.
+struct Shard {
+    std::string name;
+    std::optional<int64_t> cluster = {};  // empty: it has not been created, or is lost
+    bool inApp = false;                   // its name still leads to the database `app`
+    int64_t moves = 0;
+    std::optional<int64_t> sizeMiB = {};
+    std::optional<int64_t> transactionsPerSecond = {};
+
+    bool needsMoveTo(int64_t target) const { return inApp || (cluster && *cluster != target); }
+};
+
+struct RememberedSharding {
+    std::vector<Shard> map;  // empty until the mover has reported
+    std::optional<bool> bound;
+    bool named = false;
+    bool migrationWaits = false;
+    std::string heldFor;  // a migration
+    std::string moving;   // a shard
+    int64_t typeChanges = 0;
+    std::string typeChangeSeenAt;
+    base::Json lastMove;
+    base::Json summary;
+};
+
+struct RememberedRegion {
+    std::optional<bool> writable;
+    std::optional<int64_t> term;
+    int64_t forcedTerm = 0;
+    bool handingOver = false;
+    std::optional<base::WallTime> drainingSince;
+    std::string migrated;  // the migration that has arrived with the data
+    std::string peerPurge;
+    base::Json summary = base::Json::object();
+};
+
+struct RememberedOperation {
+    std::string kind;
+    std::string set;
+    std::string step;
+    std::string message;
+    base::WallTime startedAt = {};
+    base::WallTime deadline = {};
+    std::map<std::string, std::string> parameters = {};
+};
+
+struct RememberedRelease {
+    std::string image;
+    std::string previousImage;
+    std::string targetImage;
+};
+
+struct RememberedMigration {
+    std::string job;
+    int64_t retries = 0;
+    std::vector<std::string> lastLogLines;
+};
+
+struct UnattendedQueue {
+    base::WallTime since;
+    int64_t messages = 0;
+};
+
+struct Remembered {
+    std::map<int64_t, RememberedCluster> clusters;  // of the database, by number
+    std::optional<bool> poolerBound;
+    RememberedSharding sharding;
+    RememberedRegion region;
+    std::vector<RememberedOperation> operations;
+    std::map<std::string, std::string> primaries;  // by the name of their set
+    RememberedRelease release;
+    RememberedMigration migration;
+    std::map<std::string, UnattendedQueue> unattended;  // by worker
+    bool hadJobs = false;                               // scheduled, or finishing a run
+
+    // With the defaults if nothing is known of it.
+    const RememberedCluster& cluster(int64_t number) const;
+};
+
+Remembered parseRemembered(const base::Json& status);
+
+}  // namespace api
