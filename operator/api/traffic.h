@@ -17,6 +17,8 @@
 
 namespace api {
 
+inline constexpr int64_t kDefaultProxyDrainSeconds = 10;
+
 inline constexpr int64_t kDefaultZoneWeight = 100;
 
 struct Zone {
@@ -50,9 +52,9 @@ struct LoadBalancer {
     std::string tlsSecretName;           // likewise; empty: plain HTTP
     std::vector<NameValue> annotations;  // of the object by which requests come in
     std::vector<NameValue> serviceAnnotations;
-    bool nodePort = false;      // `service.type`
-    std::string healthPath;     // that the outermost proxies answer themselves; empty: none
-    int64_t drainSeconds = 10;  // of HAProxy pods and edges
+    bool nodePort = false;   // `service.type`
+    std::string healthPath;  // that the outermost proxies answer themselves; empty: none
+    int64_t drainSeconds = kDefaultProxyDrainSeconds;  // of HAProxy pods and edges
     bool operator==(const LoadBalancer&) const = default;
 };
 

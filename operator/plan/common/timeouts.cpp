@@ -16,7 +16,6 @@ constexpr int64_t kLeastShutdown = 30;
 // Nobody who empties a node waits longer (the cluster autoscaler by default, and a drain of most
 // providers), and a rollout waits as long for every single pod.
 constexpr int64_t kMostGrace = 600;
-constexpr int64_t kUsualDrain = 10;  // the default of `loadBalancer.drainSeconds`
 
 }  // namespace
 
@@ -35,7 +34,7 @@ int64_t originSeconds(const api::ScalableApp& app) {
 }
 
 int64_t shutdownSeconds(int64_t longest) {
-    return std::clamp(longest, kLeastShutdown, kMostGrace - kUsualDrain - kEnd);
+    return std::clamp(longest, kLeastShutdown, kMostGrace - api::kDefaultProxyDrainSeconds - kEnd);
 }
 
 int64_t proxyGraceSeconds(const api::ScalableApp& app, int64_t longest) {

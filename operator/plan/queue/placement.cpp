@@ -5,6 +5,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/common/patches.h"
 #include "plan/pod/pod_template.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
@@ -84,15 +85,14 @@ std::vector<Patch> relaxSpread(const Observed& observed) {
         if (textAt(*pod, "/spec/nodeName").empty() || base::at(*pod, kUncountedPath) != nullptr) {
             continue;
         }
-        Json samePod{
-            {"op", "test"}, {"path", "/metadata/uid"}, {"value", textAt(*pod, "/metadata/uid")}};
         Json label{{"op", "add"}, {"path", kUncountedPath}, {"value", "true"}};
-        out.push_back({.apiVersion = "v1",
-                       .kind = "Pod",
-                       .namespace_ = textAt(*pod, "/metadata/namespace"),
-                       .name = textAt(*pod, "/metadata/name"),
-                       .subresource = "",
-                       .operations = Json::array({std::move(samePod), std::move(label)})});
+        out.push_back(
+            {.apiVersion = "v1",
+             .kind = "Pod",
+             .namespace_ = textAt(*pod, "/metadata/namespace"),
+             .name = textAt(*pod, "/metadata/name"),
+             .subresource = "",
+             .operations = Json::array({uidTest("/metadata/uid", *pod), std::move(label)})});
     }
     return out;
 }
