@@ -175,13 +175,7 @@ class Planner {
         // Pods of other tiers mount the Secrets, so a tier that is refused makes them too.
         plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
         if (wanted.problem) {
-            plan_.refusals.push_back(wanted.problem->text(tier.name));
-            if (observes()) {
-                leaveUndone(plan_.refusals.back());
-            }
-            report.state.cause = wanted.problem;
-            report.state.settled = false;
-            keep_.push_back(tier.name);
+            refuse(*wanted.problem, report);
             return report;
         }
         report.restartPending =
@@ -218,7 +212,20 @@ class Planner {
         }
         plan_.scales.insert(plan_.scales.end(), wanted.scales.begin(), wanted.scales.end());
         stay(wanted.staying);
+        if (wanted.problemOfPart) {
+            refuse(*wanted.problemOfPart, report);
+        }
         return report;
+    }
+
+    void refuse(const Cause& problem, TierReport& report) {
+        plan_.refusals.push_back(problem.text(report.tier->name));
+        if (observes()) {
+            leaveUndone(plan_.refusals.back());
+        }
+        report.state.cause = problem;
+        report.state.settled = false;
+        keep_.emplace_back(report.tier->name);
     }
 
     bool observes() const { return app_.management == api::Management::Observe; }
@@ -313,8 +320,8 @@ Objects objectsOf(const ScalableApp& whole) {
                                          .now = {},
                                          .assumeServing = true,
                                          .environment = {.gatewayApi = true}});
-        if (wanted.problem) {
-            out.refusals.push_back(wanted.problem->text(tier.name));
+        if (const auto& problem = wanted.problem ? wanted.problem : wanted.problemOfPart) {
+            out.refusals.push_back(problem->text(tier.name));
         }
         for (auto& object : wanted.objects) {
             for (const auto& scale : wanted.scales) {

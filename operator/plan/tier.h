@@ -39,6 +39,9 @@ struct TierIntents {
     std::vector<const base::Json*> staying;
     // Set: the tier cannot be built from this spec. What there is of it stays as it is.
     std::optional<Cause> problem;
+    // Set: one set, cluster or worker cannot be built, and the other fields are about the rest. They
+    // are carried out, but no object of the tier is removed until the spec is corrected.
+    std::optional<Cause> problemOfPart = {};
     // When time alone may change the answer.
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };

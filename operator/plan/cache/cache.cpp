@@ -10,6 +10,7 @@
 #include "plan/cache/state.h"
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
+#include "plan/common/merge.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
@@ -86,18 +87,19 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     const AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
                             .operator_ = {kRedisPort, kMembersPort}};
     for (const auto& asked : cacheSets(app)) {
-        out.problem = persistenceProblem(asked, observed);
-        out.problem = out.problem ? out.problem : classProblem(app, asked, observed);
-        if (out.problem) {
-            return out;
+        auto problem = persistenceProblem(asked, observed);
+        problem = problem ? problem : classProblem(app, asked, observed);
+        if (problem) {
+            refusePart(std::move(*problem), out);
+            continue;
         }
         auto set = scaleStep(asked, observed);
         auto addresses = addressesOf(set, observed);
         auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed),
                             newestBundleImage(observed));
         if (!pod) {
-            out.problem = invalidPatch(pod.error().message);
-            return out;
+            refusePart(invalidPatch(pod.error().message), out);
+            continue;
         }
         addCacheSecrets(app, set, observed, out);
         addCacheServices(app, set, observed, out);

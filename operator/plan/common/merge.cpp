@@ -6,12 +6,22 @@
 
 namespace plan {
 
+void refusePart(Cause problem, TierIntents& out) {
+    if (!out.problemOfPart) {
+        out.problemOfPart = std::move(problem);
+    }
+}
+
 void mergeIntents(TierIntents part, TierIntents& out) {
     // This stops compiling when TierIntents gets a field, so none can be forgotten here.
     auto& [objects, secrets, commands, scales, annotations, patches, events, replaced, staying,
-           problem, requeueAfter] = part;
-    append(std::move(objects), out.objects);
+           problem, problemOfPart, requeueAfter] = part;
     append(std::move(secrets), out.secrets);
+    if (problem) {
+        refusePart(std::move(*problem), out);
+        return;
+    }
+    append(std::move(objects), out.objects);
     append(std::move(commands), out.commands);
     append(std::move(scales), out.scales);
     append(std::move(annotations), out.annotations);
@@ -20,8 +30,8 @@ void mergeIntents(TierIntents part, TierIntents& out) {
     append(std::move(replaced), out.replaced);
     append(std::move(staying), out.staying);
     sooner(out.requeueAfter, requeueAfter);
-    if (!out.problem) {
-        out.problem = std::move(problem);
+    if (problemOfPart) {
+        refusePart(std::move(*problemOfPart), out);
     }
 }
 

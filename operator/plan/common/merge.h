@@ -17,7 +17,10 @@ void append(std::vector<Item> from, std::vector<Item>& to) {
     to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
 }
 
-// Keeps the first problem and the earliest requeue.
+// Records that a part is left out. The first problem is the one that is reported.
+void refusePart(Cause problem, TierIntents& out);
+
+// A part that has a `problem` adds only its Secrets, and does not stop the others.
 void mergeIntents(TierIntents part, TierIntents& out);
 
 }  // namespace plan

@@ -6,6 +6,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/release.h"
 #include "plan/common/requeue.h"
@@ -131,8 +132,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                                  .settings = job.settings,
                                  .keepEndOfLog = true});
         if (!pod) {
-            out.problem = invalidPatch(pod.error().message, job.name);
-            return out;
+            refusePart(invalidPatch(pod.error().message, job.name), out);
+            continue;
         }
         out.objects.push_back(cronJobOf(app, job, std::move(*pod)));
     }

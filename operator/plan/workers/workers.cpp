@@ -6,6 +6,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
+#include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/release.h"
@@ -225,8 +226,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         }
         auto pod = podOf(app, worker);
         if (!pod) {
-            out.problem = invalidPatch(pod.error().message, worker.name);
-            return out;
+            refusePart(invalidPatch(pod.error().message, worker.name), out);
+            continue;
         }
         if (held) {
             out.staying.push_back(present);
