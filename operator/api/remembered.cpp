@@ -134,6 +134,7 @@ const RememberedCluster& Remembered::cluster(int64_t number) const {
 
 Remembered parseRemembered(const Json& status) {
     Remembered out;
+    out.planned = base::at(status, "/web") != nullptr;
     out.clusters = clustersIn(status);
     out.poolerBound = boolAt(status, "/pooler/bound");
     out.sharding = shardingIn(status);

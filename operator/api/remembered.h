@@ -65,6 +65,8 @@ struct Shard {
 
 struct RememberedSharding {
     std::vector<Shard> map;  // empty until the mover has reported
+    // Not in the status: databases that pods reach through the pooler, while `map` is empty.
+    std::vector<std::string> routed;
     std::optional<bool> bound;
     bool named = false;
     bool migrationWaits = false;
@@ -115,6 +117,7 @@ struct UnattendedQueue {
 };
 
 struct Remembered {
+    bool planned = false;                           // the status is the result of a plan
     std::map<int64_t, RememberedCluster> clusters;  // of the database, by number
     std::optional<bool> poolerBound;
     RememberedSharding sharding;

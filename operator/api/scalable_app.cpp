@@ -275,6 +275,7 @@ void readMetadata(const base::Json& object, Problem& problem, ScalableApp& out) 
     out.namespace_ = base::stringAt(object, "/metadata/namespace").value_or(out.namespace_);
     out.name = base::stringAt(object, "/metadata/name").value_or("");
     out.uid = base::stringAt(object, "/metadata/uid").value_or("");
+    out.createdAt = base::textAt(object, "/metadata/creationTimestamp");
     out.generation = base::intAt(object, "/metadata/generation").value_or(0);
     if (!validAppName(out.name)) {
         problem.add(std::string(kNameRule) + " (value: \"" + out.name + "\")");

@@ -90,6 +90,7 @@ struct ScalableApp {
     std::string name;
     std::string uid;
     int64_t generation = 0;
+    std::string createdAt;  // empty: it is only a manifest
 
     Management management = Management::Manage;
     DeletionPolicy deletionPolicy = DeletionPolicy::Retain;  // of data volumes

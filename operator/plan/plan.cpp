@@ -128,6 +128,17 @@ Removal removalOf(const Json& child) {
             .uid = textAt(child, "/metadata/uid")};
 }
 
+ScalableApp asPlanned(const ScalableApp& app, const Observed& observed) {
+    auto out = app;
+    for (const auto& tier : tiers()) {
+        if (tier.recover != nullptr) {
+            tier.recover(app, observed, out.remembered);
+        }
+    }
+    auto limited = limitedToRegion(out);
+    return limited ? std::move(*limited) : std::move(out);
+}
+
 class Planner {
   public:
     Planner(const ScalableApp& app, const Observed& observed) : app_(app), observed_(observed) {}
@@ -289,8 +300,7 @@ class Planner {
 }  // namespace
 
 std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observed) {
-    const auto limited = limitedToRegion(whole);
-    const auto& app = limited ? *limited : whole;
+    const auto app = asPlanned(whole, observed);
     auto out = reachabilityPolls(app, observed);
     for (const auto& tier : tiers()) {
         if (tier.polls == nullptr || !tier.wanted(app)) {
@@ -305,8 +315,8 @@ std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observ
 }
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
-    const auto limited = limitedToRegion(app);
-    return Planner(limited ? *limited : app, observed).plan();
+    const auto planned = asPlanned(app, observed);
+    return Planner(planned, observed).plan();
 }
 
 Objects objectsOf(const ScalableApp& whole) {

@@ -185,6 +185,10 @@ struct Tier {
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
     TierState (*state)(const api::ScalableApp& app, const Observed& observed);
+    // Adds to `out` what the last status lacks and the children or their answers show
+    // (common/lost_status.h). Runs before the rest, also if the tier is not wanted; null: nothing.
+    void (*recover)(const api::ScalableApp& app, const Observed& observed,
+                    api::Remembered& out) = nullptr;
     // What of a tier that is wanted no longer has to stay for now; null: nothing ever.
     std::vector<const base::Json*> (*lingering)(const api::ScalableApp& app,
                                                 const Observed& observed) = nullptr;

@@ -1,0 +1,42 @@
+// A fixture that runs an application, takes its status away, and checks that nothing changes.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "plan/plan.h"
+
+namespace database_test {
+
+class LostStatus : public testing::Test {
+  protected:
+    // Changes the spec and applies plans until it is in force.
+    void run(const std::string& database, const std::string& spec = "{}");
+    void settle();
+
+    // Fails if a plan without the status removes or adds a workload, or changes its pods. Tries it
+    // with members that answer at once, and with members that are down for the first plans.
+    void expectNoChange();
+
+    void loseStatus();
+    plan::Plan reconcile();
+    bool has(const std::string& object) const { return objects_.contains(object); }
+    std::string variable(const std::string& name) const;  // of the web pods: its value or Secret
+    std::string jobNamed(const std::string& prefix) const;
+    void endJob(const std::string& job, const char* how);
+
+    api::ScalableApp app_;
+    std::map<std::string, base::Json> objects_;  // by "Kind/name"
+    base::Json tags_ = base::Json::object();     // of the primary of cluster 0
+    std::set<std::string> down_;                 // workloads without a ready pod
+
+  private:
+    plan::Observed observe() const;
+    void addMember(const base::Json& set, plan::Observed& seen) const;
+    std::map<std::string, base::Json> workloads() const;
+};
+
+}  // namespace database_test

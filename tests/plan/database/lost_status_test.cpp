@@ -1,0 +1,56 @@
+// An application that is restored or created again has its children and no status. For each
+// feature: nothing is removed, and no binding changes.
+#include "plan/database/lost_status.h"
+
+#include <gmock/gmock.h>
+
+#include "plan/common/release.h"
+
+namespace database_test {
+namespace {
+
+using base::Json;
+
+TEST_F(LostStatus, ADatabaseWithItsLoginsBackupsAndOrigin) {
+    run(R"({"replicas": 0, "backup": {}, "tls": {"required": true}, "databases": [{"name": "billing"}],
+            "roles": [{"name": "report", "access": "ReadOnly"}],
+            "restore": {"from": {"application": "old"}}})");
+    ASSERT_TRUE(has("CronJob/shop-backup"));
+    expectNoChange();
+}
+
+TEST_F(LostStatus, CacheQueueWorkersJobsAndProxies) {
+    run("", R"({"cache": {"purpose": "CacheAndSession"}, "queue": {"queues": [{"name": "orders"}]},
+                "workers": [{"name": "w", "queue": "orders"}],
+                "jobs": [{"name": "j", "schedule": "@daily", "command": ["j"]}],
+                "loadBalancer": {"algorithm": "RoundRobin"},
+                "cdn": {"paths": [{"match": "/*", "ttlSeconds": 60}]}})");
+    ASSERT_TRUE(has("StatefulSet/shop-sessions") && has("Deployment/shop-worker-w"));
+    const auto epoch = base::textAt(app_.lastStatus, "/cdn/epoch");
+    ASSERT_NE(epoch, "");
+    expectNoChange();
+    EXPECT_EQ(base::textAt(app_.lastStatus, "/cdn/epoch"), epoch);
+}
+
+TEST_F(LostStatus, AReleaseKeepsWaitingForItsMigration) {
+    run(R"({"replicas": 0})", R"({"migration": {"command": ["m"]}})");
+    endJob(jobNamed("shop-migration"), "Complete");
+    ASSERT_TRUE(has("Deployment/shop-web"));
+    expectNoChange();
+    app_.web.image = "shop:2";
+    settle();
+    expectNoChange();
+    endJob("Job/" + plan::migrationName(app_), "Failed");
+    expectNoChange();
+}
+
+// The operator never changes a Secret, but one that it creates has the password before `rotate`.
+TEST_F(LostStatus, NoRotatedLoginIsCreatedAgain) {
+    run(R"({"replicas": 0, "pooler": {}})",
+        R"({"cache": {}, "queue": {"queues": [{"name": "q"}]}})");
+    loseStatus();
+    EXPECT_THAT(reconcile().secrets, testing::IsEmpty());
+}
+
+}  // namespace
+}  // namespace database_test
