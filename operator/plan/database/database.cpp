@@ -120,6 +120,12 @@ bool wanted(const ScalableApp& app) {
     return app.database.has_value();
 }
 
+void recoverDatabase(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (wanted(app)) {
+        recoverImport(app, observed, out.clusters[0].database);
+    }
+}
+
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
     return notesAboutData(app, 0, observed);
 }
@@ -225,6 +231,7 @@ Tier databaseTier() {
         .wanted = wanted,
         .intents = ofFirstCluster<clusterIntents>,
         .state = ofFirstCluster<databaseState>,
+        .recover = recoverDatabase,
         .lingering = lingering,
         .hop = databaseHop,
         .probePort = "patroni",

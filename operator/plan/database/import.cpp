@@ -5,7 +5,9 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/lost_status.h"
 #include "plan/database/names.h"
+#include "plan/pooler/binding.h"
 
 namespace plan {
 namespace {
@@ -98,6 +100,17 @@ std::string progressOf(const ScalableApp& app, const Json& status) {
 
 bool usesImportSource(const ScalableApp& app) {
     return app.database->import && app.remembered.cluster(0).database.importStep != kDone;
+}
+
+void recoverImport(const ScalableApp& app, const Observed& observed, api::RememberedDatabase& out) {
+    if (!app.database->import || !hasLostStatus(app, observed)) {
+        return;
+    }
+    const auto secret = boundDatabaseSecret(observed);
+    if (secret == databaseBindingName(app) || secret == poolerName(app)) {
+        out.importStep = kDone;
+        out.import = {{"step", kDone}};
+    }
 }
 
 // A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.

@@ -26,6 +26,10 @@ inline constexpr const char* kCancelImport = "CancelImport";
 
 bool usesImportSource(const api::ScalableApp& app);
 
+// After a lost status: pods that are bound to this database show that the cutover is done.
+void recoverImport(const api::ScalableApp& app, const Observed& observed,
+                   api::RememberedDatabase& out);
+
 // For the agent. Null: there is no import.
 base::Json importSettings(const Cluster& db, const Observed& observed);
 

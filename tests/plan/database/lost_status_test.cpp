@@ -52,5 +52,16 @@ TEST_F(LostStatus, NoRotatedLoginIsCreatedAgain) {
     EXPECT_THAT(reconcile().secrets, testing::IsEmpty());
 }
 
+TEST_F(LostStatus, AnImportKeepsItsBindingBeforeAndAfterTheCutover) {
+    for (const std::string more : {"", R"(, "pooler": {}, "tls": {})"}) {
+        for (const std::string step : {"Following", "Done"}) {
+            tags_["import"] = {{"step", step}};
+            run(R"({"replicas": 0, "import": {"secretName": "rds"})" + more + "}");
+            ASSERT_EQ(variable("DATABASE_URL") == "rds", step != "Done");
+            expectNoChange();
+        }
+    }
+}
+
 }  // namespace
 }  // namespace database_test
