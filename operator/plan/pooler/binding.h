@@ -33,8 +33,7 @@ inline std::string poolerSelector(const api::ScalableApp& app) {
 // An application whose database already serves changes over only after a pooler has been ready.
 inline bool poolerIsBound(const api::ScalableApp& app) {
     return app.database && app.database->pooler &&
-           (app.remembered.poolerBound.value_or(false) ||
-            app.remembered.cluster(0).database.timeline == 0);
+           app.remembered.poolerBound.value_or(app.remembered.cluster(0).database.timeline == 0);
 }
 
 }  // namespace plan

@@ -4,6 +4,7 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/lost_status.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/region.h"
@@ -138,6 +139,13 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+// Without a timeline the database would count as new, and be bound to a pooler that is not ready.
+void recoverPooler(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (wanted(app) && hasLostStatus(app, observed)) {
+        out.poolerBound = boundDatabaseSecret(observed) == poolerName(app);
+    }
+}
+
 bool connectsThroughPooler(const ScalableApp& app, const Json& pod) {
     const auto phase = base::viewAt(pod, "/status/phase");
     if (base::viewAt(pod, "/kind") != "Pod" || phase == "Succeeded" || phase == "Failed") {
@@ -171,6 +179,7 @@ Tier poolerTier() {
             .wanted = wanted,
             .intents = intents,
             .state = state,
+            .recover = recoverPooler,
             .lingering = lingering,
             .hop = hop,
             .probePort = "admin",

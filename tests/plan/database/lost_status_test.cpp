@@ -63,5 +63,29 @@ TEST_F(LostStatus, AnImportKeepsItsBindingBeforeAndAfterTheCutover) {
     }
 }
 
+TEST_F(LostStatus, APoolerIsBoundOnlyIfItWasBefore) {
+    run(R"({"replicas": 0})");
+    down_ = {"shop-pooler"};
+    run(R"({"replicas": 0, "pooler": {}})");
+    ASSERT_EQ(variable("DATABASE_URL"), "shop-database");
+    expectNoChange();
+    down_.clear();
+    settle();
+    ASSERT_EQ(variable("DATABASE_URL"), "shop-pooler");
+    down_ = {"shop-pooler"};
+    expectNoChange();
+}
+
+TEST_F(LostStatus, ShardsAreBoundOnlyIfTheyWereBefore) {
+    run(R"({"replicas": 0})");
+    run(R"({"replicas": 0, "backup": {}, "sharding": {"logicalShards": 2, "clusters": 2}})");
+    ASSERT_EQ(variable("DATABASE_SHARDS"), "");
+    expectNoChange();
+    tags_["shards"] = {{"shards", {0, 1}}, {"routed", 2}};
+    settle();
+    ASSERT_EQ(variable("DATABASE_SHARDS"), "2");
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "plan/common/lost_status.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
 #include "plan/pooler/binding.h"
@@ -55,8 +56,7 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
 }
 
 bool shardsAreBound(const ScalableApp& app) {
-    return app.remembered.sharding.bound.value_or(false) ||
-           app.remembered.cluster(0).database.timeline == 0;
+    return app.remembered.sharding.bound.value_or(app.remembered.cluster(0).database.timeline == 0);
 }
 
 bool isRouted(const ScalableApp& app, const std::string& database) {
@@ -68,6 +68,15 @@ bool isRouted(const ScalableApp& app, const std::string& database) {
     const auto& map = app.remembered.sharding.map;
     const auto* known = findShard(map, database);
     return spec != declared.end() && known != nullptr && (spec->cluster || known->cluster != 0);
+}
+
+void recoverShardBindings(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (!app.database || !app.database->sharding) {
+        return;
+    }
+    if (hasLostStatus(app, observed)) {
+        out.sharding.bound = !boundValue(observed, "DATABASE_SHARD_URL").empty();
+    }
 }
 
 std::vector<Binding> shardBindings(const ScalableApp& app) {

@@ -36,6 +36,10 @@ bool shardsAreBound(const api::ScalableApp& app);
 // Whether one of `database.databases` is bound through the pooler, so that it can move.
 bool isRouted(const api::ScalableApp& app, const std::string& database);
 
+// Tier::recover: the pods keep the variables that they have until the mover has reported.
+void recoverShardBindings(const api::ScalableApp& app, const Observed& observed,
+                          api::Remembered& out);
+
 std::vector<Binding> shardBindings(const api::ScalableApp& app);
 
 }  // namespace plan

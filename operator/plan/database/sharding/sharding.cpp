@@ -121,6 +121,7 @@ Tier shardingTier() {
         .wanted = wanted,
         .intents = intents,
         .state = shardingState,
+        .recover = recoverShardBindings,
         .lingering = lingering,
         .hop = hop,
         .probePort = "patroni",
