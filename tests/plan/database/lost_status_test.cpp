@@ -87,5 +87,15 @@ TEST_F(LostStatus, ShardsAreBoundOnlyIfTheyWereBefore) {
     expectNoChange();
 }
 
+TEST_F(LostStatus, ADatabaseOnAnotherClusterStaysBehindThePooler) {
+    tags_["shards"] = {{"shards", {0, 0}}, {"databases", {{"billing", 1}}}, {"routed", 3}};
+    run(R"({"replicas": 0, "databases": [{"name": "billing", "cluster": 1}],
+            "sharding": {"logicalShards": 2, "clusters": 2}})");
+    ASSERT_THAT(variable("DATABASE_BILLING_URL"), testing::HasSubstr("@shop-pooler"));
+    expectNoChange();
+    tags_["shards"]["routed"] = 0;  // a pooler is starting
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test

@@ -67,7 +67,10 @@ bool isRouted(const ScalableApp& app, const std::string& database) {
     const auto spec = std::ranges::find(declared, database, &api::FurtherDatabase::name);
     const auto& map = app.remembered.sharding.map;
     const auto* known = findShard(map, database);
-    return spec != declared.end() && known != nullptr && (spec->cluster || known->cluster != 0);
+    if (known == nullptr) {
+        return std::ranges::count(app.remembered.sharding.routed, database) > 0;
+    }
+    return spec != declared.end() && (spec->cluster || known->cluster != 0);
 }
 
 void recoverShardBindings(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
@@ -76,6 +79,16 @@ void recoverShardBindings(const ScalableApp& app, const Observed& observed, api:
     }
     if (hasLostStatus(app, observed)) {
         out.sharding.bound = !boundValue(observed, "DATABASE_SHARD_URL").empty();
+    }
+    if (!out.sharding.map.empty()) {
+        return;
+    }
+    for (const auto& database : app.database->objects.databases) {
+        const auto& name = database.name;
+        if (boundValue(observed, variableOf(name, "URL")) ==
+            urlOf(app, poolerName(app), name, name)) {
+            out.sharding.routed.push_back(name);
+        }
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "api/condition.h"
 #include "plan/database/observed.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/mover.h"
 
 namespace plan {
@@ -46,8 +47,8 @@ ShardMap mapIn(const ScalableApp& app, const Json& tag, const Json& load, bool r
     const Json databases = tag.value("databases", Json::object());
     const size_t most = out.size() + kMostDatabases;
     for (const auto& [name, cluster] : databases.items()) {
-        if ((routed || findShard(before, name) != nullptr) && out.size() < most &&
-            name.size() <= kLongestName && !isShard(name)) {
+        if ((routed || findShard(before, name) != nullptr || isRouted(app, name)) &&
+            out.size() < most && name.size() <= kLongestName && !isShard(name)) {
             out.push_back({.name = name, .cluster = clusterIn(cluster, "")});
         }
     }
