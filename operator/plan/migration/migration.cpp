@@ -128,6 +128,11 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.problem = invalidPatch(job.error().message);
         return out;
     }
+    // The Jobs are the only record of which shards are migrated, and cannot be judged without the map.
+    if (awaitsShardMap(app) && !observed.assumeServing) {
+        out.staying = jobsOf(observed, kMigrationTier);
+        return out;
+    }
     out.staying = completed(observed);
     for (const auto* running : underWay(app, observed)) {
         out.staying.push_back(running);

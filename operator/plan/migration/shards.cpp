@@ -33,6 +33,10 @@ std::string shardJobName(const ScalableApp& app, int64_t shard) {
     return app.name + "-shard-" + std::to_string(shard) + release.substr(release.rfind('-'));
 }
 
+bool awaitsShardMap(const ScalableApp& app) {
+    return isSharded(app) && app.remembered.sharding.map.empty();
+}
+
 std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed) {
     std::vector<ShardRun> out;
     if (!isSharded(app) || !app.migration->forEachShard || mayRollOut(app, observed)) {

@@ -30,6 +30,9 @@ struct ShardRun {
 
 std::string shardJobName(const api::ScalableApp& app, int64_t shard);
 
+// The database is sharded, and the mover has not reported where the shards are.
+bool awaitsShardMap(const api::ScalableApp& app);
+
 // Without the names that still lead to `app`. None once the release is migrated.
 std::vector<ShardRun> shardRuns(const api::ScalableApp& app, const Observed& observed);
 

@@ -97,5 +97,14 @@ TEST_F(LostStatus, ADatabaseOnAnotherClusterStaysBehindThePooler) {
     expectNoChange();
 }
 
+TEST_F(LostStatus, NoShardIsMigratedTwice) {
+    tags_["shards"] = {{"shards", {0, 1}}, {"routed", 2}};
+    run(R"({"replicas": 0, "sharding": {"logicalShards": 2, "clusters": 2}})",
+        R"({"migration": {"command": ["m"]}})");
+    endJob(jobNamed("shop-shard-0"), "Complete");
+    endJob(jobNamed("shop-shard-1"), "Failed");
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test
