@@ -34,7 +34,7 @@ using base::Json;
 base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetView& view,
                            const Observed& observed, int64_t replicas, const std::string& image) {
     const auto* present = view.statefulSet;
-    bool ran = present != nullptr && hasRun(db, *present);
+    bool ran = present != nullptr && hasRun(db, view);
     auto pod = databasePod(db, image, observed, present, ran);
     if (!pod) {
         return pod;

@@ -6,6 +6,7 @@
 #include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/exporter.h"
+#include "plan/common/lost_status.h"
 #include "plan/common/names.h"
 #include "plan/database/bundle.h"
 #include "plan/database/patroni.h"
@@ -278,9 +279,10 @@ bool isRestoredBy(const Json& statefulSet) {
     return file && base::at(*file, "/scalableapp/restore") != nullptr;
 }
 
-bool hasRun(const Cluster& db, const Json& statefulSet) {
-    return db.remembered.database.timeline > 0 ||
-           base::intAt(statefulSet, "/status/readyReplicas") > 0;
+bool hasRun(const Cluster& db, const SetView& view) {
+    return view.statefulSet != nullptr &&
+           (db.remembered.database.timeline > 0 || anyPredates(view.claims, db.app) ||
+            base::intAt(*view.statefulSet, "/status/readyReplicas") > 0);
 }
 
 std::string serverImage(const Json& pod) {

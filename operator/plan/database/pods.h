@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "plan/database/cluster.h"
 #include "plan/plan.h"
+#include "plan/stateful/member_set.h"
 
 namespace plan {
 
@@ -25,8 +26,8 @@ void recordZones(const api::ScalableApp& app, const base::Json* present, base::J
 // operator do not until they are restarted.
 bool hasDuties(const base::Json& statefulSet);
 
-// Until then Patroni's image or the first settings may be what needs correcting.
-bool hasRun(const Cluster& db, const base::Json& statefulSet);
+// False without a StatefulSet. Until then Patroni's image or the first settings may be what needs correcting.
+bool hasRun(const Cluster& db, const SetView& view);
 
 // The image of PostgreSQL in a member or in its template.
 std::string serverImage(const base::Json& pod);

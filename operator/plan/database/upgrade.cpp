@@ -241,8 +241,7 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
         if (recorded->step != kChecking) {
             out.mostMembers = recorded->step == kShrinking ? 1 : 0;
         }
-    } else if (to && *to != out.major && view.statefulSet != nullptr &&
-               hasRun(db, *view.statefulSet)) {
+    } else if (to && *to != out.major && hasRun(db, view)) {
         consider(db, *to, view, cluster, observed, out);
     }
     if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(db, observed)) {

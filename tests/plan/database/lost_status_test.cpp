@@ -106,5 +106,28 @@ TEST_F(LostStatus, NoShardIsMigratedTwice) {
     expectNoChange();
 }
 
+TEST_F(LostStatus, MembersThatAreDownKeepTheirTemplate) {
+    run(R"({"replicas": 0})");
+    run(R"({"replicas": 0, "parameters": [{"name": "work_mem", "value": "8MB"}]})");
+    expectNoChange();
+}
+
+TEST_F(LostStatus, MembersDoNotGetTheNewImageBeforeTheUpgrade) {
+    tags_["major"] = 15;
+    run(R"({"replicas": 0, "backup": {}, "image": "postgres:15"})");
+    run(R"({"replicas": 0, "backup": {}, "image": "postgres:17", "upgradeTo": 17})");
+    ASSERT_EQ(jobNamed("shop-upgrade"), "") << "it waits for a backup";
+    expectNoChange();
+}
+
+TEST_F(LostStatus, AClusterThatIsDownDoesNotCountAsEmpty) {
+    tags_["shards"] = {{"shards", {0, 0}}, {"routed", 2}, {"oldCopies", true}};
+    run(R"({"replicas": 0, "sharding": {"logicalShards": 2, "clusters": 2}})");
+    run(R"({"replicas": 0, "sharding": {"logicalShards": 2, "clusters": 1}})");
+    down_ = {"shop-pg-s1"};
+    ASSERT_TRUE(has("StatefulSet/shop-pg-s1"));
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test

@@ -4,7 +4,9 @@
 
 #include "api/condition.h"
 #include "plan/backup/repository.h"
+#include "plan/common/lost_status.h"
 #include "plan/common/requeue.h"
+#include "plan/database/sets.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/mover.h"
@@ -96,12 +98,15 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
 }
 
 // A cluster that has never had a primary cannot answer the mover, and cannot have data either.
-bool isEmpty(int64_t number, const TierState& state, const MoverReport& report) {
+bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& report,
+             const Observed& observed) {
+    const int64_t number = db.number;
     const auto& empty = base::arrayAt(report.tag, "/empty");
     return report.current && namesOn(report.map, number).empty() &&
            base::intAt(report.tag, "/move/to") != number &&
            (std::find(empty.begin(), empty.end(), Json(number)) != empty.end() ||
-            !state.summary.contains("timeline"));
+            (!state.summary.contains("timeline") &&
+             !anyPredates(observeSet(databaseSet(db), observed).claims, db.app)));
 }
 
 // Returns the names that cannot be written.
@@ -126,7 +131,8 @@ std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& 
         if (number != 0 && app.database->backup) {
             item["backup"] = reportBackups(cluster, observed, out);
         }
-        if (number >= app.database->sharding->clusters && isEmpty(number, state, report)) {
+        if (number >= app.database->sharding->clusters &&
+            isEmpty(cluster, state, report, observed)) {
             item["empty"] = true;
         }
         out.summary["clusters"].push_back(std::move(item));
