@@ -123,6 +123,7 @@ bool wanted(const ScalableApp& app) {
 void recoverDatabase(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     if (wanted(app)) {
         recoverImport(app, observed, out.clusters[0].database);
+        recoverUpgrade(app, observed, out);
     }
 }
 

@@ -7,6 +7,7 @@
 #include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/lost_status.h"
 #include "plan/common/release.h"
 #include "plan/database/import.h"
 #include "plan/database/pods.h"
@@ -294,6 +295,29 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
             base::intAt(*view.statefulSet, "/metadata/generation") &&
         outdatedMembers(view).empty();
     return settled ? base::intAt(primary->duties, "/major").value_or(0) : 0;
+}
+
+void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    auto found = hasLostStatus(app, observed) ? newestUpgradeJob(observed) : std::nullopt;
+    if (!found) {
+        return;
+    }
+    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
+    const bool stopped = members != nullptr && base::intAt(*members, "/spec/replicas") == 0;
+    const bool switches = found->kind == UpgradeJob::Switch;
+    if (switches && isFinished(*found->job) && !stopped) {
+        return;  // it has ended, and the Job was kept for its log
+    }
+    const auto second = std::chrono::floor<std::chrono::seconds>(observed.now);
+    out.operations.push_back({.kind = kMajorUpgrade,
+                              .set = databaseName(app),
+                              .step = switches  ? kUpgrading
+                                      : stopped ? kStopping
+                                                : kChecking,
+                              .message = "resuming without a status",
+                              .startedAt = second,
+                              .deadline = second + kTimeout,
+                              .parameters = std::move(found->parameters)});
 }
 
 void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {

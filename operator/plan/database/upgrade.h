@@ -42,4 +42,7 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster, const 
 
 void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out);
 
+// After a lost status: the upgrade goes on from its Job, which may be halfway through the switch.
+void recoverUpgrade(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);
+
 }  // namespace plan

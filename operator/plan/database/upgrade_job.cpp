@@ -1,5 +1,7 @@
 #include "plan/database/upgrade_job.h"
 
+#include <algorithm>
+
 #include "api/labels.h"
 #include "base/text.h"
 #include "plan/backup/repository.h"
@@ -21,8 +23,11 @@ constexpr int64_t kUnchanged = 3;
 // Any other end of the second Job may have come in the middle of the switch, which has to finish.
 constexpr int64_t kUntilDone = 1'000'000;
 constexpr int64_t kKeepSeconds = 3600;
+constexpr const char* kOldPrograms = "old-programs";
 constexpr size_t kLongestJobMessage = 600;
 constexpr size_t kHashDigits = 6;
+// A parameter of an operation that was recovered from a Job, whose name has to stay.
+constexpr const char* kJobSuffix = "jobSuffix";
 
 Json commandOf(const std::string& module, const Json& argument) {
     return Json::array({kBundlePython, "-I", "-m", "upgrade." + module, base::dumpJson(argument)});
@@ -63,7 +68,7 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
     labels[api::kRoleLabel] = "upgrade";
     const Json server = serverOf(pod);
     Json old = programOf(server, commandOf("old_programs", settings));
-    old["name"] = "old-programs";
+    old["name"] = kOldPrograms;
     old["image"] = operation.parameter("fromImage");
     const bool checks = job == UpgradeJob::Check;
     auto& spec = pod["spec"];
@@ -82,8 +87,10 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
 }  // namespace
 
 std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
-    const auto hash =
-        intentHash(Json::array({base::formatTime(operation.startedAt), operation.parameters}));
+    const auto hash = operation.parameters.contains(kJobSuffix)
+                          ? operation.parameter(kJobSuffix)
+                          : intentHash(Json::array(
+                                {base::formatTime(operation.startedAt), operation.parameters}));
     return app.name + (job == UpgradeJob::Check ? "-upgrade-check-" : "-upgrade-") +
            hash.substr(0, kHashDigits);
 }
@@ -103,6 +110,39 @@ base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
                    {"ttlSecondsAfterFinished", kKeepSeconds},
                    {"podFailurePolicy", {{"rules", Json::array({gaveUp})}}},
                    {"template", podOf(db, observed, operation, job, std::move(pod).value())}};
+    return out;
+}
+
+std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed) {
+    std::optional<FoundUpgradeJob> out;
+    for (const auto* job : jobsOf(observed, kBackupTier)) {
+        const auto* pod = base::at(*job, "/spec/template");
+        if (pod == nullptr ||
+            base::viewAt(*pod, "/metadata/labels/scalableapp.dev~1role") != "upgrade") {
+            continue;
+        }
+        const auto name = base::textAt(*job, "/metadata/name");
+        const auto suffix = name.substr(name.rfind('-') + 1);
+        const auto settings = base::parseJson(base::viewAt(*pod, "/spec/containers/0/command/4"));
+        const auto& inits = base::arrayAt(*pod, "/spec/initContainers");
+        const auto old = std::find_if(inits.begin(), inits.end(), [](const Json& container) {
+            return base::viewAt(container, "/name") == kOldPrograms;
+        });
+        const auto kind =
+            name.ends_with("-upgrade-check-" + suffix) ? UpgradeJob::Check : UpgradeJob::Switch;
+        // Restored Jobs all have the same age, but the switch of an upgrade follows its check.
+        const bool isLater =
+            !out || (kind == UpgradeJob::Switch && suffix == out->parameters.at(kJobSuffix));
+        if (settings && old != inits.end() && isLater) {
+            out = FoundUpgradeJob{.job = job,
+                                  .kind = kind,
+                                  .parameters = {{"from", base::textAt(*settings, "/from")},
+                                                 {"to", base::textAt(*settings, "/to")},
+                                                 {"fromImage", base::textAt(*old, "/image")},
+                                                 {"toImage", serverImage(*pod)},
+                                                 {kJobSuffix, suffix}}};
+        }
+    }
     return out;
 }
 

@@ -29,4 +29,12 @@ base::Result<base::Json> upgradeJob(const Cluster& db, const Observed& observed,
 // In the Job's own words, if its pod left any.
 std::string whyUpgradeFailed(const base::Json& job, const Observed& observed);
 
+struct FoundUpgradeJob {
+    const base::Json* job = nullptr;
+    UpgradeJob kind = UpgradeJob::Check;
+    std::map<std::string, std::string> parameters;  // of the operation that created it
+};
+
+std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed);
+
 }  // namespace plan

@@ -129,5 +129,26 @@ TEST_F(LostStatus, AClusterThatIsDownDoesNotCountAsEmpty) {
     expectNoChange();
 }
 
+TEST_F(LostStatus, AnUpgradeGoesOnFromItsJob) {
+    tags_["major"] = 15;
+    run(R"({"replicas": 0, "backup": {}, "image": "postgres:15"})");
+    app_.remembered.clusters[0].backup.exists = true;
+    run(R"({"replicas": 0, "backup": {}, "image": "postgres:17", "upgradeTo": 17})");
+    const auto check = jobNamed("shop-upgrade-check");
+    ASSERT_NE(check, "");
+    expectNoChange();
+    endJob(check, "Complete");
+    const auto members = [&] {
+        const auto& spec = objects_.at("StatefulSet/shop-pg").at("spec");
+        return spec.at("replicas").dump() + " of " +
+               base::textAt(spec, "/template/spec/containers/0/image");
+    };
+    ASSERT_EQ(members(), "0 of postgres:15");
+    expectNoChange();
+    tags_["major"] = 17;
+    endJob("Job/shop-upgrade" + check.substr(check.rfind('-')), "Complete");
+    EXPECT_EQ(members(), "1 of postgres:17");
+}
+
 }  // namespace
 }  // namespace database_test
