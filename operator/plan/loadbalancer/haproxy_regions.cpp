@@ -9,7 +9,9 @@ namespace plan {
 
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
     const auto* peer = api::peerOf(app.geo);
-    if (!app.geo || peer == nullptr || (writesHere(app) && !app.remembered.region.term)) {
+    if (!app.geo || peer == nullptr ||
+        (writesHere(app) && !app.remembered.region.term &&
+         !app.remembered.region.writable.has_value())) {
         return std::nullopt;
     }
     return Forwarding{.region = app.geo->region,

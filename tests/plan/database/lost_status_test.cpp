@@ -150,5 +150,33 @@ TEST_F(LostStatus, AnUpgradeGoesOnFromItsJob) {
     EXPECT_EQ(members(), "1 of postgres:17");
 }
 
+std::string inWest(const std::string& primary, const std::string& more) {
+    return R"({"loadBalancer": {"algorithm": "RoundRobin"}, )" + more +
+           R"(, "geo": {"region": "west", "primary": {"region": ")" + primary + R"("}, "regions": [
+           {"name": "east", "database": "db.east:5432", "web": "https://east.example"},
+           {"name": "west", "database": "db.west:5432", "web": "https://west.example"}]}})";
+}
+
+TEST_F(LostStatus, OnlyTheRegionThatWritesRunsWorkersWhateverItsManifestSays) {
+    for (const bool writes : {false, true}) {
+        for (const char* primary : {"east", "west"}) {
+            tags_["region"] = {{"writable", writes}, {"term", 2}};
+            run(R"({"replicas": 0, "backup": {}})", inWest(primary, R"("workers": [{"name": "w"}],
+                "jobs": [{"name": "j", "schedule": "@daily", "command": ["j"]}])"));
+            ASSERT_EQ(has("Deployment/shop-worker-w"), writes);
+            expectNoChange();
+        }
+    }
+}
+
+TEST_F(LostStatus, AMigrationThatCameFromTheOtherRegionDoesNotRunAgain) {
+    tags_["region"] = {{"writable", false}, {"term", 1}};
+    run(R"({"replicas": 0, "backup": {}})", inWest("east", R"("migration": {"command": ["m"]})"));
+    tags_["region"] = {{"writable", true}, {"term", 2}, {"release", plan::migrationName(app_)}};
+    settle();
+    ASSERT_TRUE(has("Deployment/shop-web"));
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test

@@ -2,6 +2,10 @@
 
 #include <algorithm>
 
+#include "plan/backup/repository.h"
+#include "plan/common/children.h"
+#include "plan/common/lost_status.h"
+#include "plan/common/names.h"
 #include "plan/common/requeue.h"
 #include "plan/database/observed.h"
 #include "plan/database/regions/settings.h"
@@ -67,6 +71,9 @@ Json regionTag(const DatabaseCluster& cluster) {
 // What the tag lacks stays: a new leader does not know what the last one saw.
 Json summaryOf(const ScalableApp& app, const Json& tag) {
     Json out = app.remembered.region.summary;
+    if (const auto& writable = app.remembered.region.writable) {
+        out["writable"] = *writable;  // it may have been recovered
+    }
     auto text = [&](const char* field, const char* pointer) {
         if (base::stringAt(tag, pointer)) {
             out[field] = lineAt(tag, pointer, kLongestName);
@@ -217,6 +224,35 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+// Only the region that writes has workers and schedules. Empty: the spec has none either.
+std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& observed) {
+    for (const char* tier : {"workers", kJobsTier, kBackupTier}) {
+        for (const auto* child : childrenOf(observed, tier)) {
+            const auto kind = base::viewAt(*child, "/kind");
+            if (kind == "Deployment" ||
+                (kind == "CronJob" && base::boolAt(*child, "/spec/suspend") != true)) {
+                return true;
+            }
+        }
+    }
+    const bool wouldHave = !app.workers.empty() || !app.jobs.empty() || app.database->backup;
+    return wouldHave ? std::optional(false) : std::nullopt;
+}
+
+// The manifest may be older than a failover, so it decides only if nothing else can.
+void recoverRegion(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (!api::hasRegions(app.geo) || out.region.term) {
+        return;
+    }
+    const Json tag = regionTag(databaseCluster(clusterOf(app), observed));
+    auto region = api::parseRemembered({{kTier, summaryOf(app, tag)}}).region;
+    if (!region.writable && hasLostStatus(app, observed)) {
+        region.writable = runsWhatWrites(app, observed);
+    }
+    region.summary = std::move(out.region.summary);  // the next status is compared with it
+    out.region = std::move(region);
+}
+
 std::map<std::string, double> numberAt(const Json& status, const char* pointer) {
     const auto value = base::intAt(status, pointer);
     return value ? std::map<std::string, double>{{"", static_cast<double>(*value)}}
@@ -232,6 +268,7 @@ Tier regionsTier() {
             .wanted = [](const ScalableApp& app) { return api::hasRegions(app.geo); },
             .intents = [](const ScalableApp&, const Observed&) { return TierIntents{}; },
             .state = state,
+            .recover = recoverRegion,
             .polls = drainPolls,
             .conditionMetrics = {{kRegionsCondition, "scalableapp_regions_in_sync",
                                   "1 while the standby region keeps up with the primary region."}},
