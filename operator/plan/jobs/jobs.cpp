@@ -6,6 +6,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/common/lost_status.h"
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/release.h"
@@ -208,6 +209,11 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+void recoverJobs(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    out.hadJobs =
+        out.hadJobs || (hasLostStatus(app, observed) && !finishing(app, observed).empty());
+}
+
 // The tier outlives its last job until that job's run has ended.
 bool wanted(const ScalableApp& app) {
     return !app.jobs.empty() || app.remembered.hadJobs;
@@ -221,6 +227,7 @@ Tier jobsTier() {
             .wanted = wanted,
             .intents = intents,
             .state = state,
+            .recover = recoverJobs,
             .remedies = {{"JobFailed",
                           "see its log: kubectl -n $NS logs -l $PODS --all-containers --prefix"}}};
 }

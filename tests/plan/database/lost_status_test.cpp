@@ -178,5 +178,16 @@ TEST_F(LostStatus, AMigrationThatCameFromTheOtherRegionDoesNotRunAgain) {
     expectNoChange();
 }
 
+TEST_F(LostStatus, TheRunOfARemovedJobMayFinish) {
+    run("", R"({"jobs": [{"name": "j", "schedule": "@daily", "command": ["j"]}]})");
+    Json started = objects_.at("CronJob/shop-job-j")["spec"]["jobTemplate"];
+    started["kind"] = "Job";
+    started["metadata"]["name"] = "shop-job-j-1";
+    objects_["Job/shop-job-j-1"] = started;
+    run("");
+    ASSERT_TRUE(has("CronJob/shop-job-j"));
+    expectNoChange();
+}
+
 }  // namespace
 }  // namespace database_test
