@@ -86,6 +86,10 @@ class Applier {
                   const runtime::ReconcileContext& context) const;
 
   private:
+    // The object's tree from `seen` if it has not changed since; otherwise it is parsed into `room`.
+    static const base::Json& treeOf(const kube::Object& object, const std::vector<base::Json>& seen,
+                                    base::Json& room);
+
     // Each of them: false, stop here.
     bool makeSecret(const kube::Meta& app, const plan::SecretIntent& secret,
                     const runtime::ReconcileContext& context, Applied& applied) const;

@@ -1,0 +1,225 @@
+// The part of Applier that creates, updates, adopts and deletes whole objects.
+#include <algorithm>
+
+#include "base/json.h"
+#include "base/log.h"
+#include "plan/adoption.h"
+#include "plan/common/children.h"
+#include "plan/diff.h"
+#include "plan/tier.h"
+#include "reconcile/apply.h"
+#include "reconcile/apply/errors.h"
+#include "reconcile/resources.h"
+
+namespace reconcile {
+namespace {
+
+std::string holderOf(const kube::Meta& object) {
+    for (const auto& owner : object.owners) {
+        if (owner.controller) {
+            return "belongs to " + owner.kind + " \"" + owner.name + "\"";
+        }
+    }
+    return "was not created by this ScalableApp";
+}
+
+// Of what clients and visitors know by name: the rest can be made anew.
+bool canBeGiven(const kube::Meta& object) {
+    bool known = object.kind == "Service" || object.kind == "Ingress";
+    return known && std::none_of(object.owners.begin(), object.owners.end(),
+                                 [](const auto& owner) { return owner.controller; });
+}
+
+Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app) {
+    std::string otherwise = canBeGiven(current)
+                                ? "; to have it taken over, annotate it with " +
+                                      std::string(plan::kAdoptAnnotation) + "=" + app.key.name
+                                : "";
+    return {.reason = kObjectConflict,
+            .message = nameOf(intent) + " exists and " + holderOf(current) +
+                       ": delete or rename it, or rename this ScalableApp" + otherwise};
+}
+
+// What differs after an apply as it did before it differs for good: the hash, which differs until
+// the first apply of an intent, does no longer.
+void findRewrite(const base::Json& intent, const base::Json& before, const base::Json& after,
+                 Applied& applied) {
+    auto left = plan::differences(intent, after);
+    if (!left.empty() && left == plan::differences(intent, before)) {
+        const auto& notes = after.at("metadata").at("annotations");
+        applied.rewritten.push_back({.object = nameOf(intent),
+                                     .uid = base::textAt(after, "/metadata/uid"),
+                                     .hash = notes.value(plan::kHashAnnotation, ""),
+                                     .fields = std::move(left)});
+    }
+}
+
+void uphold(const base::Json& intent, const std::string& uid, bool written, Applied& applied) {
+    bool rewritten = std::any_of(applied.rewritten.begin(), applied.rewritten.end(),
+                                 [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
+    const auto* notes = base::at(intent, "/metadata/annotations");
+    if (base::textAt(intent, "/kind") == "Deployment" && notes != nullptr && !rewritten) {
+        applied.upheld.push_back({.object = nameOf(intent),
+                                  .uid = uid,
+                                  .hash = notes->value(plan::kHashAnnotation, ""),
+                                  .written = written});
+    }
+}
+
+// For an object that the API server does not take: its schema knows better than ours. A tier has
+// the name of its clause in the spec.
+std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
+    auto tier = plan::tierOf(intent);
+    bool mistaken = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest);
+    return !mistaken || tier.empty() ? ""
+                                     : "; correct `" + plan::fieldOfTier(tier) +
+                                           "`, its `overrides.podTemplatePatch` included";
+}
+
+// True, as `fail` answers: the other objects can still be tried.
+bool waitFor(const base::Json& intent, Applied& applied) {
+    applied.waiting = true;
+    applied.blockedTiers.insert(plan::tierOf(intent));
+    return true;
+}
+
+}  // namespace
+
+bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,
+                       const std::vector<base::Json>& seen,
+                       const runtime::ReconcileContext& context, Applied& applied) const {
+    auto apiVersion = base::stringAt(intent, "/apiVersion").value_or("");
+    auto kind = base::stringAt(intent, "/kind").value_or("");
+    const auto* type = childType(apiVersion, kind);
+    if (type == nullptr) {
+        applied.retry = unknownKind(apiVersion, kind);
+        return false;
+    }
+    kube::ObjectKey key{app.key.namespace_, base::stringAt(intent, "/metadata/name").value_or("")};
+    kube::ObjectPtr current = observer_.child(*type, key);
+    if (current == nullptr) {
+        auto got = client_.get(*type, key, context.stop);
+        if (!got && !got.error().is(kube::ErrorKind::NotFound)) {
+            return fail(nameOf(intent), got.error(), applied);
+        }
+        current = got ? *got : nullptr;
+    }
+    if (current == nullptr) {
+        return write(app, *type, intent, nullptr, context, applied);
+    }
+    switch (ownershipOf(current->meta(), app)) {
+        case Ownership::Foreign:
+            return takeOver(app, plan, intent, *current, seen, context, applied);
+        case Ownership::Predecessor:
+            return waitFor(intent, applied);
+        case Ownership::Ours:
+            break;
+    }
+    if (current->meta().deleting) {
+        return waitFor(intent, applied);
+    }
+    base::Json room;
+    if (!plan::differs(intent, treeOf(*current, seen, room))) {
+        uphold(intent, current->meta().uid, false, applied);
+        return true;
+    }
+    return write(app, *type, intent, current.get(), context, applied);
+}
+
+// One apply makes it the app's and leads it to the app's pods: there is no half of it. The Service
+// comes before the Ingress that leads to it, and a problem with the one keeps the other.
+bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,
+                       const kube::Object& current, const std::vector<base::Json>& seen,
+                       const runtime::ReconcileContext& context, Applied& applied) const {
+    const auto& meta = current.meta();
+    auto there = current.json();
+    if (!canBeGiven(meta) || !plan::isGivenTo(there, app.key.name)) {
+        applied.problems.push_back(conflict(intent, meta, app));
+        return true;
+    }
+    bool planned = std::any_of(seen.begin(), seen.end(), [&](const base::Json& object) {
+        return base::textAt(object, "/metadata/uid") == meta.uid;
+    });
+    if (!planned) {
+        applied.given.push_back(std::move(there));
+        return true;
+    }
+    if (meta.deleting || !plan::canServeAdopted(plan) || !applied.problems.empty() ||
+        applied.waiting) {
+        return waitFor(intent, applied);
+    }
+    base::Json wanted = intent;
+    wanted["metadata"]["resourceVersion"] = meta.resourceVersion;
+    const auto* type = childType(meta.apiVersion, meta.kind);
+    auto before = applied.written.size();
+    bool goesOn = write(app, *type, std::move(wanted), &current, context, applied);
+    if (applied.written.size() > before) {
+        applied.taken.push_back(nameOf(intent));
+    }
+    return goesOn;
+}
+
+bool Applier::write(const kube::Meta& app, const kube::ResourceType& type, base::Json intent,
+                    const kube::Object* current, const runtime::ReconcileContext& context,
+                    Applied& applied) const {
+    if (!confirm(app, context, applied)) {
+        return false;
+    }
+    if (current != nullptr) {
+        // Never onto a successor of the same name: the server compares.
+        intent["metadata"]["uid"] = current->meta().uid;
+    }
+    if (current != nullptr && type.kind == "Ingress") {
+        intent = plan::withPathsOfOthers(std::move(intent), current->json());
+        // Nor onto what others have changed since.
+        intent["metadata"]["resourceVersion"] = current->meta().resourceVersion;
+    }
+    // What was not there a moment ago may be a stranger's by now.
+    auto written =
+        client_.apply(type, intent, context.stop,
+                      current == nullptr ? kube::Conflicts::Refuse : kube::Conflicts::Take);
+    if (!written) {
+        return fail(nameOf(intent), written.error(), applied, remedyFor(intent, written.error()));
+    }
+    const auto& meta = (*written)->meta();
+    applied.written.push_back(*written);
+    intent["metadata"].erase("resourceVersion");
+    if (current != nullptr) {
+        findRewrite(intent, current->json(), (*written)->json(), applied);
+    }
+    uphold(intent, meta.uid, current != nullptr, applied);
+    context.wrote(Observer::scope(type, meta.key.namespace_), meta.resourceVersion);
+    base::logInfo(current == nullptr ? "made" : "changed",
+                  {{"kind", type.kind}, {"object", meta.key.str()}});
+    return true;
+}
+
+bool Applier::removeOne(const kube::Meta& app, const plan::Removal& removal,
+                        const runtime::ReconcileContext& context, Applied& applied) const {
+    const auto* type = childType(removal.apiVersion, removal.kind);
+    if (type == nullptr) {
+        applied.retry = unknownKind(removal.apiVersion, removal.kind);
+        return false;
+    }
+    kube::ObjectKey key{removal.namespace_, removal.name};
+    auto current = observer_.child(*type, key);
+    if (current != nullptr && current->meta().deleting) {
+        return true;
+    }
+    if (!confirm(app, context, applied)) {
+        return false;
+    }
+    auto removed = client_.remove(*type, key, removal.uid, context.stop);
+    if (removed) {
+        base::logInfo("removed", {{"kind", type->kind}, {"object", key.str()}});
+        return true;
+    }
+    // Gone already, or a successor of the same name stands there: both are what was wanted.
+    if (removed.error().is(kube::ErrorKind::NotFound) ||
+        removed.error().is(kube::ErrorKind::Conflict)) {
+        return true;
+    }
+    return fail(removal.kind + " \"" + removal.name + "\"", removed.error(), applied);
+}
+
+}  // namespace reconcile
