@@ -20,6 +20,7 @@
 #include "base/json.h"
 #include "plan/plan.h"
 #include "plan/root_cause.h"
+#include "plan/tier_view.h"
 
 namespace plan {
 
@@ -178,10 +179,12 @@ struct ProxyRole {
 };
 
 struct Tier {
-    const char* name;             // "web": the label's value and the field of spec and status
-    const char* condition;        // "WebReady"
-    const char* field = nullptr;  // its path in the spec, if that is not `name`
-    std::vector<const char*> alsoSets = {};  // further conditions that it may have
+    const char* name;                   // "web": the label's value and the field of spec and status
+    const char* condition;              // "WebReady"
+    std::optional<TierPods> pods = {};  // unset: it has none
+    std::optional<TierDiagram> diagram = {};  // unset: the live page does not show it
+    const char* field = nullptr;              // its path in the spec, if that is not `name`
+    std::vector<const char*> alsoSets = {};   // further conditions that it may have
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
     TierState (*state)(const api::ScalableApp& app, const Observed& observed);

@@ -1,32 +1,23 @@
 #include "cli/page/rows.h"
 
 #include <algorithm>
+#include <map>
 
 #include "api/labels.h"
 #include "cli/common/pod_state.h"
 #include "cli/page/figures.h"
 #include "cli/status/remedies.h"
-#include "plan/cache/sets.h"
-#include "plan/cdn/groups.h"
-#include "plan/common/names.h"
-#include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
-#include "plan/pod/web_pods.h"
-#include "plan/pooler/binding.h"
-#include "plan/queue/backlog.h"
-#include "plan/workers/workers.h"
 
 namespace cli::page {
 namespace {
 
 using base::Json;
 
-struct Row {
-    std::string title;
-    std::string engine;
+struct Row : plan::TierRow {
     std::string tier;
-    std::string set = {};
-    std::string parent = {};
+    const char* condition;  // the tier's own
+    std::string parent;
 
     std::string id() const { return set.empty() ? tier : tier + "/" + set; }
 };
@@ -41,45 +32,30 @@ std::string shardsOn(const Json& app, const std::string& cluster) {
     return names.empty() ? "" : ": " + plan::someNames(names);
 }
 
-std::vector<Row> pathOf(const Json& app) {
-    const auto has = [&](const char* pointer) { return base::at(app, pointer) != nullptr; };
-    std::vector<Row> out;
-    const auto append = [&out](Row row, const std::string& parent) {
-        row.parent = parent;
-        return out.emplace_back(std::move(row)).id();
-    };
-    const auto eachSet = [&](const char* tier, const auto& use) {
-        for (const auto& set : base::arrayAt(app, "/status/sets")) {
-            if (base::textAt(set, "/tier") == tier) {
-                use(base::textAt(set, "/id"));
-            }
+std::string parentOf(const plan::TierDiagram& diagram, const std::vector<Row>& earlier) {
+    for (const std::string tier : diagram.after) {
+        if (const auto row = std::ranges::find(earlier, tier, &Row::tier); row != earlier.end()) {
+            return row->id();
         }
-    };
-    std::string web;
-    if (has("/status/cdn")) {
-        web = append({"Edge cache", "nginx", plan::kEdgeTier}, web);
     }
-    if (base::intAt(app, "/status/loadBalancer/replicas") > 0) {
-        web = append({"Load balancer", "HAProxy", plan::kBalancerTier}, web);
+    return "";
+}
+
+std::vector<Row> pathOf(const Json& app, const std::vector<plan::Tier>& tiers) {
+    std::multimap<int, std::pair<const plan::Tier*, const plan::TierDiagram*>> ranked;
+    for (const auto& tier : tiers) {
+        if (tier.diagram) {
+            ranked.emplace(tier.diagram->rank, std::pair{&tier, &*tier.diagram});
+        }
     }
-    web = append({"Web", base::textAt(app, "/spec/web/image"), plan::kWebTier}, web);
-    eachSet(plan::kCacheTier, [&](const std::string& id) {
-        append({id == plan::kSessions ? "Sessions" : "Cache", "Redis", plan::kCacheTier, id}, web);
-    });
-    const auto entry =
-        has("/status/pooler") ? append({"Pooler", "PgBouncer", plan::kPoolerTier}, web) : web;
-    eachSet(plan::kDatabaseTier, [&](const std::string&) {
-        append({"Database", "PostgreSQL" + shardsOn(app, "0"), plan::kDatabaseTier}, entry);
-    });
-    eachSet(plan::kShardingTier, [&](const std::string& id) {
-        const auto number = id.substr(std::min<size_t>(1, id.size()));
-        append({"Cluster " + number, "PostgreSQL" + shardsOn(app, number), plan::kShardingTier, id},
-               entry);
-    });
-    const auto queue =
-        has("/status/queue") ? append({"Queue", "RabbitMQ", plan::kQueueTier}, web) : web;
-    if (has("/status/workers")) {
-        append({"Workers", "", plan::kWorkersTier}, queue);
+    std::vector<Row> out;
+    for (const auto& entry : ranked) {
+        const auto [tier, diagram] = entry.second;
+        const auto parent = parentOf(*diagram, out);
+        for (auto& row : diagram->rows(app)) {
+            row.engine += shardsOn(app, row.cluster);
+            out.push_back({std::move(row), tier->name, tier->condition, parent});
+        }
     }
     return out;
 }
@@ -136,8 +112,7 @@ Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
 Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
     const auto& view = status.view;
     const auto* set = setOf(status.app, row);
-    // The brokers have no primary, only a leader for each queue.
-    const bool needsPrimary = set != nullptr && row.tier != plan::kQueueTier;
+    const bool needsPrimary = set != nullptr && row.hasPrimary;
     const auto primary = needsPrimary ? base::textAt(*set, "/primary") : "";
     auto pods = Json::array();
     int64_t ready = 0;
@@ -154,15 +129,13 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
                    ? base::intAt(*set, "/size").value_or(0)
                    : base::intAt(status.app, "/status/" + row.tier + "/replicas").value_or(0));
     const auto hop = std::ranges::find(view.path, row.tier, &Hop::tier);
-    const auto tier =
-        std::ranges::find_if(plan::tiers(), [&](const auto& one) { return one.name == row.tier; });
     const auto* condition = api::findCondition(
-        view.conditions, hop != view.path.end() ? hop->condition : std::string(tier->condition));
+        view.conditions, hop != view.path.end() ? hop->condition : std::string(row.condition));
     // One condition covers all sets of a tier, so a complete set is not blamed for another one.
     const bool excused =
         set != nullptr && isComplete(*set) && hasIncompleteSet(status.app, row.tier);
     const bool fails = !excused && hop != view.path.end() && !hop->works;
-    const bool waits = !excused && condition != nullptr && condition->type == tier->condition &&
+    const bool waits = !excused && condition != nullptr && condition->type == row.condition &&
                        condition->status != api::kTrue;
     const bool noPrimary = needsPrimary && !primaryServes;
     const char* level = "ok";
@@ -196,9 +169,9 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
 
 }  // namespace
 
-Json rowsOf(const AppStatus& status, const load::Load& load) {
+Json rowsOf(const AppStatus& status, const load::Load& load, const std::vector<plan::Tier>& tiers) {
     auto out = Json::array();
-    for (const auto& row : pathOf(status.app)) {
+    for (const auto& row : pathOf(status.app, tiers)) {
         out.push_back(rowOf(status, row, load));
     }
     return out;

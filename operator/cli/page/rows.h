@@ -10,6 +10,7 @@
 namespace cli::page {
 
 // In the order of a request. Each has a `parent`, the row that sends it traffic.
-base::Json rowsOf(const AppStatus& status, const load::Load& load);
+base::Json rowsOf(const AppStatus& status, const load::Load& load,
+                  const std::vector<plan::Tier>& tiers = plan::tiers());
 
 }  // namespace cli::page

@@ -14,18 +14,8 @@
 #include "cli/common/lookup.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/target.h"
+#include "cli/common/tier_lists.h"
 #include "kube/encoding.h"
-#include "plan/backup/repository.h"
-#include "plan/cache/sets.h"
-#include "plan/cdn/groups.h"
-#include "plan/common/release.h"
-#include "plan/database/names.h"
-#include "plan/jobs/jobs.h"
-#include "plan/loadbalancer/load_balancer.h"
-#include "plan/pod/web_pods.h"
-#include "plan/pooler/binding.h"
-#include "plan/queue/backlog.h"
-#include "plan/workers/workers.h"
 
 namespace cli {
 namespace {
@@ -50,15 +40,15 @@ struct LogLine {
 };
 
 std::string selectorOfLogs(const LogsFlags& flags) {
-    Words programs{plan::kWebTier, plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier};
+    if (!flags.tiers.empty()) {
+        return selectorOfTiers(flags.tiers);
+    }
+    auto tiers = applicationTiers();
     if (!flags.request.empty()) {
-        programs.insert(programs.end(), {plan::kEdgeTier, plan::kBalancerTier});
+        const auto proxies = proxyTiers();
+        tiers.insert(tiers.end(), proxies.begin(), proxies.end());
     }
-    std::string list;
-    for (const auto& tier : flags.tiers.empty() ? programs : flags.tiers) {
-        list += (list.empty() ? "" : ",") + tier;
-    }
-    return std::string(api::kTierLabel) + " in (" + list + ")";
+    return selectorOfTiers(tiers);
 }
 
 void addSources(const base::Json& pod, const LogsFlags& flags, std::vector<LogSource>& out) {
@@ -298,14 +288,6 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 }
 
 }  // namespace
-
-const std::vector<std::string>& tiersWithLogs() {
-    static const std::vector<std::string> kTiers{
-        plan::kWebTier,      plan::kWorkersTier, plan::kMigrationTier, plan::kJobsTier,
-        plan::kDatabaseTier, plan::kCacheTier,   plan::kQueueTier,     plan::kBalancerTier,
-        plan::kEdgeTier,     plan::kPoolerTier,  plan::kBackupTier,    plan::kShardingTier};
-    return kTiers;
-}
 
 int logsCommand(const Globals& globals, const LogsFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {

@@ -19,9 +19,6 @@ struct LogsFlags {
     bool previous = false;
 };
 
-// The values of --tier.
-const std::vector<std::string>& tiersWithLogs();
-
 // Returns the exit code.
 int logsCommand(const Globals& globals, const LogsFlags& flags);
 

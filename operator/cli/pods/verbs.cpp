@@ -2,10 +2,26 @@
 
 #include "cli/common/declare.h"
 #include "cli/common/options.h"
+#include "cli/common/tier_lists.h"
 #include "cli/pods/logs_command.h"
 #include "cli/pods/run_command.h"
 
 namespace cli {
+namespace {
+
+// "a, b and c"
+std::string enumerated(const std::vector<std::string>& words) {
+    std::string out;
+    for (const auto& word : words) {
+        if (!out.empty()) {
+            out += &word == &words.back() ? " and " : ", ";
+        }
+        out += word;
+    }
+    return out;
+}
+
+}  // namespace
 
 void declareRun(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RunFlags>(
@@ -24,7 +40,7 @@ void declareLogs(CLI::App& app, CommandLine& line) {
         app, line, "logs", "the logs of all its pods as one stream", logsCommand);
     addName(*command, flags->name);
     addChoice(*command, "--tier", flags->tiers, tiersWithLogs(),
-              "may be repeated; default: web, workers, migration and jobs")
+              ("may be repeated; default: " + enumerated(applicationTiers())).c_str())
         ->allow_extra_args(false)
         ->delimiter(',');
     auto* follow = command->add_flag("-f,--follow", flags->follow,

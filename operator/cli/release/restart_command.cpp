@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/common/lookup.h"
+#include "cli/common/tier_lists.h"
 #include "plan/stateful/kept_template.h"
 
 namespace cli {
@@ -21,13 +22,13 @@ const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSe
 constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
 
 bool keepsItsTemplate(const std::string& tier) {
-    return !tier.empty() && tier != "web" && tier != "workers";
+    return podsOfTier(tier).role == plan::PodRole::Server;
 }
 
 // Without a tier: those whose pods run the application's own programs.
 std::string selectorOf(const std::string& app, const std::string& tier) {
-    return std::string(api::kAppLabel) + "=" + app + "," + api::kTierLabel + " in (" +
-           (tier.empty() ? "web,workers" : tier) + ")";
+    return std::string(api::kAppLabel) + "=" + app + "," +
+           selectorOfTiers(tier.empty() ? programTiers() : std::vector{tier});
 }
 
 // Servers are restarted by the operator, which knows the safe order and the current template.
@@ -47,7 +48,7 @@ base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
     kube::ListOptions options;
     options.namespace_ = app.namespace_;
     options.labelSelector = selectorOf(app.name, tier);
-    const auto& type = keepsItsTemplate(tier) && tier != "pooler" ? kStatefulSets : kDeployments;
+    const auto& type = podsOfTier(tier).statefulSets ? kStatefulSets : kDeployments;
     auto found = client.list(type, options, {});
     if (!found) {
         return base::fail(found.error().str());

@@ -2,6 +2,7 @@
 
 #include "cli/common/declare.h"
 #include "cli/common/options.h"
+#include "cli/common/tier_lists.h"
 #include "cli/release/pause_command.h"
 #include "cli/release/restart_command.h"
 #include "cli/release/rollback_command.h"
@@ -24,8 +25,7 @@ void declareReleases(CLI::App& app, CommandLine& line) {
     auto [restart, restartFlags] = declareVerb<RestartFlags>(
         app, line, "restart", "a rolling restart of the application's pods", restartCommand);
     addName(*restart, restartFlags->name);
-    addChoice(*restart, "--tier", restartFlags->tier,
-              {"web", "workers", "database", "sharding", "pooler", "cache", "queue"},
+    addChoice(*restart, "--tier", restartFlags->tier, restartableTiers(),
               "restart only this tier; servers also get pending changes of their pod template");
     addOutput(*restart, line.globals);
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(

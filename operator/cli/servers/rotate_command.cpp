@@ -10,6 +10,7 @@
 #include "api/labels.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
+#include "cli/common/tier_lists.h"
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
@@ -131,9 +132,8 @@ class Rotation {
     }
 
     bool isClient(const Json& pod) const {
-        static const std::set<std::string> kServers{"database", "sharding", "pooler", "cache",
-                                                    "queue"};
-        if (!plan::isActivePod(pod) || kServers.contains(labelOf(pod, api::kTierLabel))) {
+        if (!plan::isActivePod(pod) ||
+            podsOfTier(labelOf(pod, api::kTierLabel)).role == plan::PodRole::Server) {
             return false;
         }
         const auto spec = base::dumpJson(pod.at("spec"));

@@ -5,6 +5,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "cli/common/pod_state.h"
+#include "cli/common/tier_lists.h"
 
 namespace cli {
 namespace {
@@ -12,7 +13,7 @@ namespace {
 std::set<std::string> secretsReadBy(const base::Json& pod) {
     std::set<std::string> out;
     const auto tier = labelOf(pod, api::kTierLabel);
-    if ((tier != "web" && tier != "workers") ||
+    if (podsOfTier(tier).role != plan::PodRole::Program ||
         base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
         return out;
     }

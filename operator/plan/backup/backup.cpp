@@ -102,6 +102,7 @@ Tier backupTier() {
     constexpr const char* kSeeLog = "see why: kubectl -n $NS logs -l $PODS --prefix";
     return {.name = kBackupTier,
             .condition = kBackupCondition,
+            .pods = TierPods{.logsRank = 11},
             .field = "database.backup",
             .alsoSets = {kArchiveCondition, kRehearsalCondition},
             .wanted = takesBackups,

@@ -152,11 +152,24 @@ std::vector<Binding> bindings(const ScalableApp& app) {
     return out;
 }
 
+std::vector<TierRow> cacheRows(const base::Json& app) {
+    return rowsOfSets(app, kCacheTier, [](const std::string& id) -> TierRow {
+        return {.title = id == kSessions ? "Sessions" : "Cache",
+                .engine = "Redis",
+                .set = id,
+                .hasPrimary = true};
+    });
+}
+
 }  // namespace
 
 Tier cacheTier() {
     return {.name = kCacheTier,
             .condition = kCacheCondition,
+            .pods =
+                TierPods{
+                    .role = PodRole::Server, .statefulSets = true, .logsRank = 6, .restartRank = 6},
+            .diagram = TierDiagram{.rank = 4, .after = {"web"}, .rows = cacheRows},
             .wanted = wanted,
             .intents = intents,
             .state = cacheState,

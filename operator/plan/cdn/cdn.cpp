@@ -248,6 +248,10 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     return needed ? std::vector{origin} : std::vector<const Json*>();
 }
 
+std::vector<TierRow> cdnRows(const base::Json& app) {
+    return rowIfReported(app, kEdgeTier, {.title = "Edge cache", .engine = "nginx"});
+}
+
 }  // namespace
 
 bool edgesCurrent(const ScalableApp& app, const Observed& observed) {
@@ -285,6 +289,8 @@ Tier cdnTier() {
     return {
         .name = kEdgeTier,
         .condition = "CDNReady",
+        .pods = TierPods{.logsRank = 9},
+        .diagram = TierDiagram{.rank = 1, .rows = cdnRows},
         .alsoSets = {kStaleCondition},
         .wanted = wanted,
         .intents = intents,

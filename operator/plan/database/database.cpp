@@ -169,6 +169,12 @@ std::vector<Binding> bindings(const ScalableApp& app) {
     return out;
 }
 
+std::vector<TierRow> databaseRows(const base::Json& app) {
+    return rowsOfSets(app, kDatabaseTier, [](const std::string&) -> TierRow {
+        return {.title = "Database", .engine = "PostgreSQL", .hasPrimary = true, .cluster = "0"};
+    });
+}
+
 }  // namespace
 
 TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
@@ -228,6 +234,10 @@ Tier databaseTier() {
     return {
         .name = kDatabaseTier,
         .condition = kDatabaseCondition,
+        .pods =
+            TierPods{
+                .role = PodRole::Server, .statefulSets = true, .logsRank = 5, .restartRank = 3},
+        .diagram = TierDiagram{.rank = 6, .after = {"pooler", "web"}, .rows = databaseRows},
         .alsoSets = {"ReplicationHealthy", kImportCondition},
         .wanted = wanted,
         .intents = ofFirstCluster<clusterIntents>,

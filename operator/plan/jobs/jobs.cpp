@@ -224,6 +224,7 @@ bool wanted(const ScalableApp& app) {
 Tier jobsTier() {
     return {.name = kJobsTier,
             .condition = "JobsSucceeded",
+            .pods = TierPods{.role = PodRole::Task, .logsRank = 4},
             .wanted = wanted,
             .intents = intents,
             .state = state,

@@ -288,6 +288,13 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
                                                  : std::vector<const Json*>();
 }
 
+std::vector<TierRow> loadBalancerRows(const base::Json& app) {
+    if (base::intAt(app, "/status/loadBalancer/replicas").value_or(0) <= 0) {
+        return {};
+    }
+    return {{.title = "Load balancer", .engine = "HAProxy"}};
+}
+
 }  // namespace
 
 std::string balancerName(const ScalableApp& app) {
@@ -329,6 +336,8 @@ Tier loadBalancerTier() {
     return {
         .name = kBalancerTier,
         .condition = "LoadBalancerReady",
+        .pods = TierPods{.logsRank = 8},
+        .diagram = TierDiagram{.rank = 2, .after = {"cdn"}, .rows = loadBalancerRows},
         .alsoSets = {kCircuitCondition},
         .wanted = wanted,
         .intents = intents,

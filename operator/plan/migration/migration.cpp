@@ -164,6 +164,7 @@ bool wanted(const ScalableApp& app) {
 Tier migrationTier() {
     return {.name = kMigrationTier,
             .condition = "Migrated",
+            .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
             .wanted = wanted,
             .intents = intents,
             .state = migrationState,

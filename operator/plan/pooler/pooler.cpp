@@ -170,11 +170,17 @@ std::optional<Hop> hop(const HopEvidence& seen) {
     return hopByCondition(seen, kPoolerTier, kCondition);
 }
 
+std::vector<TierRow> poolerRows(const base::Json& app) {
+    return rowIfReported(app, kPoolerTier, {.title = "Pooler", .engine = "PgBouncer"});
+}
+
 }  // namespace
 
 Tier poolerTier() {
     return {.name = kPoolerTier,
             .condition = kCondition,
+            .pods = TierPods{.role = PodRole::Server, .logsRank = 10, .restartRank = 5},
+            .diagram = TierDiagram{.rank = 5, .after = {"web"}, .rows = poolerRows},
             .field = "database.pooler",
             .wanted = wanted,
             .intents = intents,

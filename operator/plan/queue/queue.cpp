@@ -130,12 +130,21 @@ std::vector<Binding> bindings(const ScalableApp& app) {
              .addresses = {queueHost(app) + ":" + std::to_string(kAmqpPort)}}};
 }
 
+std::vector<TierRow> queueRows(const base::Json& app) {
+    // The brokers have no primary, only a leader for each queue.
+    return rowIfReported(app, kQueueTier, {.title = "Queue", .engine = "RabbitMQ"});
+}
+
 }  // namespace
 
 Tier queueTier() {
     return {
         .name = kQueueTier,
         .condition = kQueueCondition,
+        .pods =
+            TierPods{
+                .role = PodRole::Server, .statefulSets = true, .logsRank = 7, .restartRank = 7},
+        .diagram = TierDiagram{.rank = 8, .after = {"web"}, .rows = queueRows},
         .wanted = wanted,
         .intents = intents,
         .state = queueState,

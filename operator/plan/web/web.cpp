@@ -206,11 +206,17 @@ bool wanted(const ScalableApp&) {
     return true;
 }
 
+std::vector<TierRow> webRows(const base::Json& app) {
+    return {{.title = "Web", .engine = base::textAt(app, "/spec/web/image")}};
+}
+
 }  // namespace
 
 Tier webTier() {
     return {.name = kWebTier,
             .condition = "WebReady",
+            .pods = TierPods{.role = PodRole::Program, .logsRank = 1, .restartRank = 1},
+            .diagram = TierDiagram{.rank = 3, .after = {"loadBalancer", "cdn"}, .rows = webRows},
             .alsoSets = {"ZonesSatisfied", kScalingCondition},
             .wanted = wanted,
             .intents = intents,

@@ -275,6 +275,10 @@ bool wanted(const ScalableApp& app) {
     return !app.workers.empty();
 }
 
+std::vector<TierRow> workersRows(const base::Json& app) {
+    return rowIfReported(app, kWorkersTier, {.title = "Workers", .engine = ""});
+}
+
 }  // namespace
 
 std::string workerName(const ScalableApp& app, const api::Worker& worker) {
@@ -285,6 +289,8 @@ Tier workersTier() {
     return {
         .name = kWorkersTier,
         .condition = "WorkersReady",
+        .pods = TierPods{.role = PodRole::Program, .logsRank = 2, .restartRank = 2},
+        .diagram = TierDiagram{.rank = 9, .after = {"queue", "web"}, .rows = workersRows},
         .wanted = wanted,
         .intents = intents,
         .state = workersState,

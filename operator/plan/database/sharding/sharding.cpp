@@ -110,12 +110,27 @@ std::vector<StatusMetric> statusMetrics() {
              "How long the last move paused the clients of its shard.", "", lastPause}};
 }
 
+std::vector<TierRow> shardingRows(const base::Json& app) {
+    return rowsOfSets(app, kShardingTier, [](const std::string& id) -> TierRow {
+        const auto number = id.empty() ? id : id.substr(1);
+        return {.title = "Cluster " + number,
+                .engine = "PostgreSQL",
+                .set = id,
+                .hasPrimary = true,
+                .cluster = number};
+    });
+}
+
 }  // namespace
 
 Tier shardingTier() {
     return {
         .name = kShardingTier,
         .condition = kShardsCondition,
+        .pods =
+            TierPods{
+                .role = PodRole::Server, .statefulSets = true, .logsRank = 12, .restartRank = 4},
+        .diagram = TierDiagram{.rank = 7, .after = {"pooler", "web"}, .rows = shardingRows},
         .field = "database.sharding",
         .alsoSets = {kPlacedCondition, kShardsReplicated, kShardsBackedUp},
         .wanted = wanted,
