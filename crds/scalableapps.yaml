@@ -5912,6 +5912,68 @@ spec:
                 description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`."
                 type: string
                 maxLength: 64
+              rootCause:
+                description: "Why `Ready` is False. Absent while it is True."
+                type: object
+                properties:
+                  tier:
+                    description: The affected tier.
+                    type: string
+                    maxLength: 63
+                  reason:
+                    description: Reason, in one word.
+                    type: string
+                    maxLength: 1024
+                  pod:
+                    description: One affected pod.
+                    type: string
+                    maxLength: 253
+                  container:
+                    description: Its container, if it has several.
+                    type: string
+                    maxLength: 63
+                  node:
+                    description: The affected node.
+                    type: string
+                    maxLength: 253
+                  message:
+                    description: The cause in words.
+                    type: string
+                    maxLength: 32768
+                  fix:
+                    description: Suggested fix.
+                    type: string
+                    maxLength: 1024
+              causes:
+                description: "The known cause of each tier whose condition is False. Same fields as `status.rootCause`."
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  description: "A tier's cause."
+                  type: object
+                  properties:
+                    tier:
+                      type: string
+                      maxLength: 63
+                    reason:
+                      type: string
+                      maxLength: 1024
+                    pod:
+                      type: string
+                      maxLength: 253
+                    container:
+                      type: string
+                      maxLength: 63
+                    node:
+                      type: string
+                      maxLength: 253
+                    message:
+                      type: string
+                      maxLength: 32768
+                    fix:
+                      type: string
+                      maxLength: 1024
               warnings:
                 description: "What works, but is unsafe or not in force. None of it affects `Ready`."
                 type: array

@@ -110,6 +110,23 @@ spec:
                       reason: {description: "Machine-readable reason, in one word.", type: string, minLength: 1, maxLength: 1024, pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"}
                       message: {description: "Human-readable explanation.", type: string, maxLength: 32768}
                 stage: {description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`.", type: string, maxLength: 64}
+                rootCause: &cause
+                  description: "Why `Ready` is False. Absent while it is True."
+                  type: object
+                  properties:
+                    tier: {description: "The affected tier.", type: string, maxLength: 63}
+                    reason: {description: "Reason, in one word.", type: string, maxLength: 1024}
+                    pod: {description: "One affected pod.", type: string, maxLength: 253}
+                    container: {description: "Its container, if it has several.", type: string, maxLength: 63}
+                    node: {description: "The affected node.", type: string, maxLength: 253}
+                    message: {description: "The cause in words.", type: string, maxLength: 32768}
+                    fix: {description: "Suggested fix.", type: string, maxLength: 1024}
+                causes:
+                  description: "The known cause of each tier whose condition is False."
+                  type: array
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                  items: {<<: *cause, description: "A tier's cause."}
                 warnings:
                   description: "What works, but is unsafe or not in force. None of it affects `Ready`."
                   type: array

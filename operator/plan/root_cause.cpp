@@ -1,6 +1,7 @@
 #include "plan/root_cause.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <chrono>
 #include <cstdlib>
@@ -87,6 +88,7 @@ std::optional<Cause> givenUpCause(const Workload& workload) {
                 made >= end - kReplaced && made <= end + kReplaced) {
                 auto out = causeOf(*failure, textAt(*pod, "/status/message"));
                 out.pods = 1;
+                out.node = textAt(*pod, "/spec/nodeName");
                 out.since = textAt(*condition, "/lastTransitionTime");
                 return out;
             }
@@ -134,9 +136,29 @@ int64_t revisionOf(const Json& object) {
                         10);
 }
 
+constexpr std::array<std::pair<const char*, std::string Told::*>, 7> kToldFields{{
+    {"tier", &Told::tier},
+    {"reason", &Told::reason},
+    {"pod", &Told::pod},
+    {"container", &Told::container},
+    {"node", &Told::node},
+    {"message", &Told::cause},
+    {"fix", &Told::fix},
+}};
+
+// The text between the quotes that `opening` ends with.
+std::string quotedAfter(const std::string& text, const std::string& opening) {
+    const size_t at = text.find(opening);
+    if (at == std::string::npos) {
+        return "";
+    }
+    const size_t begin = at + opening.size();
+    return text.substr(begin, text.find('"', begin) - begin);
+}
+
 }  // namespace
 
-std::string Cause::text(const std::string& tier) const {
+Told Cause::told(const std::string& tier) const {
     std::string out = tier + (part.empty() ? "" : "/" + part) + ": " + reason;
     if (!subject.empty()) {
         out += " \"" + subject + "\"";
@@ -158,7 +180,36 @@ std::string Cause::text(const std::string& tier) const {
     out += note.empty() ? "" : " (" + note + ")";
     // Of other tiers nobody sets port and path.
     bool ours = reason != "NotReady" || tier == kWebTier;
-    return out + (fix.empty() || !ours ? "" : "; " + fixFor(fix, tier));
+    return {.tier = tier,
+            .reason = reason,
+            .pod = pod,
+            .container = container,
+            .node = node,
+            .cause = out,
+            .fix = fix.empty() || !ours ? "" : fixFor(fix, tier)};
+}
+
+std::string Cause::text(const std::string& tier) const {
+    const Told parts = told(tier);
+    return parts.cause + (parts.fix.empty() ? "" : "; " + parts.fix);
+}
+
+Json statusOfCause(const Told& told) {
+    auto out = Json::object();
+    for (const auto& [name, member] : kToldFields) {
+        if (!(told.*member).empty()) {
+            out[name] = told.*member;
+        }
+    }
+    return out;
+}
+
+Told causeInStatus(const Json& fields) {
+    Told out;
+    for (const auto& [name, member] : kToldFields) {
+        out.*member = textAt(fields, std::string("/") + name);
+    }
+    return out;
 }
 
 Told toldIn(const std::string& message) {
@@ -185,12 +236,8 @@ Told toldIn(const std::string& message) {
     auto inWord = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
     auto reason = message.begin() + static_cast<ptrdiff_t>(colon) + 2;
     out.reason = std::string(reason, std::find_if_not(reason, message.end(), inWord));
-    constexpr const char* kContainer = " in container \"";
-    size_t at = out.cause.find(kContainer);
-    if (at != std::string::npos) {
-        at += std::string(kContainer).size();
-        out.container = out.cause.substr(at, out.cause.find('"', at) - at);
-    }
+    out.container = quotedAfter(out.cause, " in container \"");
+    out.node = quotedAfter(out.cause, "NodeNotReady \"");
     return out;
 }
 
@@ -279,6 +326,10 @@ std::optional<Cause> rootCause(const Workload& workload) {
                 found->cause.detail};
         auto& cause = causes.try_emplace(key, found->cause).first->second;
         ++cause.pods;
+        if (auto name = textAt(*pod, "/metadata/name"); cause.pod.empty() || name < cause.pod) {
+            cause.pod = std::move(name);
+            cause.node = textAt(*pod, "/spec/nodeName");
+        }
         cause.since = cause.since.empty() ? since : std::min(cause.since, since);
     }
     if (causes.empty()) {

@@ -6,7 +6,7 @@
 //       // web: ImagePullBackOff "shop:1.9": not found (3 pods, since 10:21:05Z); correct `web.image`
 //       // or push it
 //   }
-//   plan::Told told = plan::toldIn(text);   // the parts of that text again
+//   status["rootCause"] = plan::statusOfCause(cause->told("web"));   // the same as fields
 //
 // Messages hold a time ("since"), never a duration: a state that does not change writes nothing.
 // For the same reason a pull error and its back-off, or a crash and the pause after it, are one
@@ -21,6 +21,23 @@
 #include "base/json.h"
 
 namespace plan {
+
+// A cause as the status publishes it, in `rootCause` and `causes`. Any field may be empty.
+struct Told {
+    std::string tier = {};
+    std::string reason = {};
+    std::string pod = {};
+    std::string container = {};
+    std::string node = {};
+    std::string cause = {};  // the condition's message without the fix
+    std::string fix = {};
+};
+
+base::Json statusOfCause(const Told& told);
+Told causeInStatus(const base::Json& fields);
+
+// Recovers the fields from a condition's message, for operators that publish only the message.
+Told toldIn(const std::string& message);
 
 struct Cause {
     std::string reason;     // CamelCase
@@ -37,19 +54,13 @@ struct Cause {
     std::string container = {};
     // What mends it, as in the table of failures; empty: that depends.
     std::string fix = {};
+    // Of the affected pods the first by name, so that the status does not depend on their order.
+    std::string pod = {};
+    std::string node = {};
 
+    Told told(const std::string& tier) const;
     std::string text(const std::string& tier) const;
 };
-
-// What a condition's message says.
-struct Told {
-    std::string tier;
-    std::string reason;
-    std::string container;
-    std::string cause;  // all but what mends it
-    std::string fix;
-};
-Told toldIn(const std::string& message);
 
 struct Workload {
     const base::Json* deployment = nullptr;  // or a StatefulSet

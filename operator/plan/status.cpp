@@ -21,6 +21,7 @@ struct Trouble {
     bool needsHelp = false;
     bool known = false;    // a cause beyond "it is on its way"
     bool serving = false;  // it hurts nobody yet: the autoscaler cannot add pods
+    Told told;             // the message as fields
 };
 
 Trouble troubleOf(const TierReport& report) {
@@ -30,7 +31,9 @@ Trouble troubleOf(const TierReport& report) {
     out.reason = state.doing.empty() ? "WaitingForPods" : state.doing;
     out.message = std::string(report.tier->name) + ": " + state.progress;
     out.serving = state.settled;
+    out.told = {.tier = report.tier->name, .reason = out.reason, .cause = out.message};
     if (state.cause) {
+        out.told = state.cause->told(report.tier->name);
         out.known = !state.cause->starting;
         out.needsHelp = state.cause->needsHelp;
         out.message = state.cause->text(report.tier->name);
@@ -125,12 +128,14 @@ class Judge {
         if (undone_.empty()) {
             if (!ready) {
                 decideStalled(*trouble);
+                rootCause_ = statusOfCause(trouble->told);
             }
             bool plain = !trouble || trouble->serving;
             set("Ready", ready, plain ? "Ready" : trouble->reason, readyMessage(reports, trouble));
             only("Reconciling", !ready && !stalled_, trouble);
         } else {
             set("Ready", false, kPaused, pausedMessage(trouble));
+            rootCause_ = statusOfCause({.reason = kPaused, .cause = pausedMessage(trouble)});
             only("Reconciling", false, trouble);
         }
         only("Stalled", stalled_, trouble);
@@ -143,6 +148,7 @@ class Judge {
     }
 
     const api::Conditions& conditions() const { return conditions_; }
+    const Json& rootCause() const { return rootCause_; }  // null while Ready
     const std::vector<EventIntent>& events() const { return events_; }
     std::optional<std::chrono::milliseconds> requeueAfter() const { return lookAgain_; }
 
@@ -265,6 +271,7 @@ class Judge {
     const std::string& undone_;
     base::WallTime now_;
     api::Conditions conditions_;
+    Json rootCause_;
     std::vector<EventIntent> events_;
     std::optional<std::chrono::milliseconds> lookAgain_;
     bool stalled_ = false;
@@ -307,6 +314,9 @@ void sortConditions(api::Conditions& conditions) {
 void putTier(Json& status, const TierReport& report) {
     const auto& state = report.state;
     status[report.tier->name] = state.summary;
+    if (!state.serving && state.cause) {
+        status["causes"].push_back(statusOfCause(state.cause->told(report.tier->name)));
+    }
     for (const auto& set : state.sets) {
         status["sets"].push_back(set);
     }
@@ -396,6 +406,9 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
     out.status = {{"observedGeneration", app.generation},
                   {"stage", stageOf(app)},
                   {"conditions", api::toJson(conditions)}};
+    if (!judge.rootCause().is_null()) {
+        out.status["rootCause"] = judge.rootCause();
+    }
     for (const auto& report : reports) {
         putTier(out.status, report);
     }

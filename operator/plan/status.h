@@ -3,6 +3,7 @@
 // The contract, so that kubectl wait, helm --wait, Argo CD and Flux agree:
 //   Ready        True: the app is as the spec asks for. During a rollout it is False, although old
 //                pods may serve. Its message carries the deepest cause, as soon as one is known.
+//                While it is False, `rootCause` has that cause as fields.
 //   <Tier>Ready  True: the tier serves with at least the capacity asked for, whatever is under way.
 //   Reconciling  True while something is left to do and may still succeed; else absent. The time of
 //                its transition is the beginning of the present step.

@@ -28,8 +28,12 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
                        const runtime::ReconcileContext& context) const {
     Applied applied;
     for (const auto& secret : plan.secrets) {
+        size_t before = applied.problems.size();
         if (!makeSecret(app, secret, context, applied)) {
             return applied;
+        }
+        if (applied.problems.size() > before) {
+            applied.problems.back().tier = plan::tierOf(secret.object);
         }
     }
     std::set<std::string> unguarded;  // tiers
@@ -42,6 +46,7 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
             return applied;
         }
         if (applied.problems.size() > before) {
+            applied.problems.back().tier = plan::tierOf(intent.object);
             applied.blockedTiers.insert(plan::tierOf(intent.object));
             if (isGuard(intent.object)) {
                 unguarded.insert(plan::tierOf(intent.object));

@@ -40,9 +40,10 @@ inline constexpr const char* kInvalidSpec = "InvalidSpec";
 
 // What stands between an app and one of its objects, for the status.
 struct Problem {
-    bool stalled = true;  // nobody but a person (or a quota, a webhook) can change it
-    std::string reason;   // one of the above
-    std::string message;  // names the object and the remedy
+    bool stalled = true;    // nobody but a person (or a quota, a webhook) can change it
+    std::string reason;     // one of the above
+    std::string message;    // names the object and the remedy
+    std::string tier = {};  // of the object; empty: not known
 };
 
 struct Applied {

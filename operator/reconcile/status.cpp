@@ -5,6 +5,7 @@
 
 #include "api/condition.h"
 #include "base/json.h"
+#include "plan/root_cause.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
 
@@ -61,6 +62,8 @@ void setAll(base::Json& status, const Problem& problem, const std::string& messa
     keepTransitionTimes(conditions, app);
     status["observedGeneration"] = generation;
     status["conditions"] = api::toJson(conditions);
+    status["rootCause"] =
+        plan::statusOfCause({.tier = problem.tier, .reason = problem.reason, .cause = message});
 }
 
 // Nulls and empty objects and lists: what server-side apply leaves behind where the last field of

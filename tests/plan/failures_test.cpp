@@ -231,7 +231,7 @@ TEST(Failures, AreToldWithWhatMendsThem) {
     for (const auto& one : cases()) {
         auto message = told(one.pod);
         EXPECT_THAT(message, AllOf(HasSubstr(one.cause), HasSubstr(one.fix))) << one.name;
-        // The plugin reads it from the message.
+        // The plugin reads it from the message of an older operator.
         auto parts = plan::toldIn(message);
         EXPECT_THAT(parts.fix, HasSubstr(one.fix)) << one.name;
         EXPECT_THAT(parts.cause, Not(HasSubstr(one.fix))) << one.name;

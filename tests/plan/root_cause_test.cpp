@@ -2,6 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "plan/objects.h"
 #include "plan/plan.h"
 
@@ -95,6 +97,69 @@ TEST(RootCause, IsNamedAndStalls) {
         EXPECT_EQ(plan::planApp(spec, seenAfter(spec)).status["conditions"][0]["status"], "True")
             << "heals";
     }
+}
+
+plan::Observed twoPodsOutOfMemory() {
+    auto seen = seenAfter(app(), 0);
+    setStates(seen, {{"name", "web"},
+                     {"state", {{"terminated", {{"reason", "OOMKilled"}, {"exitCode", 137}}}}}});
+    int number = 0;
+    for (auto& child : seen.children) {
+        if (child["kind"] == "Pod") {
+            child["metadata"]["name"] = "pod" + std::to_string(++number);
+            child["spec"]["nodeName"] = "node" + std::to_string(number);
+            child["status"]["containerStatuses"].push_back({{"name", "proxy"}, {"ready", true}});
+        }
+    }
+    return seen;
+}
+
+TEST(RootCause, IsPublishedAsFields) {
+    const auto plan = plan::planApp(app(), twoPodsOutOfMemory());
+    const auto field = [&](const std::string& name) {
+        return base::textAt(plan.status, "/rootCause/" + name);
+    };
+    EXPECT_EQ(field("tier"), "web");
+    EXPECT_EQ(field("reason"), "OOMKilled");
+    EXPECT_EQ(field("pod"), "pod1");
+    EXPECT_EQ(field("container"), "web");
+    EXPECT_EQ(field("node"), "node1");
+    EXPECT_THAT(field("fix"), HasSubstr("`web.resources.limits.memory`"));
+    EXPECT_EQ(field("message") + "; " + field("fix"), readyMessage(plan));
+    EXPECT_EQ(plan.status.at("causes"), Json::array({plan.status.at("rootCause")}));
+}
+
+TEST(RootCause, FieldsChangeWithNeitherTimeNorTheOrderOfPods) {
+    auto spec = app();
+    auto seen = twoPodsOutOfMemory();
+    const auto first = plan::planApp(spec, seen);
+    remember(spec, first);
+    std::ranges::reverse(seen.children);
+    seen.now += 30s;
+    const auto second = plan::planApp(spec, seen);
+    EXPECT_EQ(second.status.at("rootCause"), first.status.at("rootCause"));
+    EXPECT_EQ(second.status, first.status);
+}
+
+TEST(RootCause, FieldsGoWhenTheApplicationIsReady) {
+    auto spec = app();
+    remember(spec, plan::planApp(spec, twoPodsOutOfMemory()));
+    const auto healed = plan::planApp(spec, seenAfter(spec));
+    EXPECT_FALSE(healed.status.contains("rootCause"));
+    EXPECT_FALSE(healed.status.contains("causes"));
+}
+
+TEST(RootCause, FieldsFollowReadyWithoutAFailingPod) {
+    const auto creating = plan::planApp(app(), {});
+    EXPECT_EQ(creating.status.at("rootCause"),
+              (Json{{"tier", "web"},
+                    {"reason", condition(creating, "Ready")->reason},
+                    {"message", readyMessage(creating)}}));
+    auto observed = app();
+    observed.management = api::Management::Observe;
+    const auto paused = plan::planApp(observed, {});
+    EXPECT_EQ(paused.status.at("rootCause"),
+              (Json{{"reason", "Paused"}, {"message", readyMessage(paused)}}));
 }
 
 TEST(RootCause, AContainerThatHasNotStartedFailsItsStartupProbe) {

@@ -39,6 +39,11 @@ TEST(Obstacles, AStrangersObjectIsNotTakenOver) {
         EXPECT_THAT(base::textAt(stalled, "/message"), HasSubstr("Service \"shop\""));
         EXPECT_THAT(base::textAt(stalled, "/message"), HasSubstr("delete or rename"));
         EXPECT_EQ(base::textAt(world.condition("Ready"), "/status"), "False");
+        const auto app = world.find("ScalableApp", "shop").value_or(Json());
+        EXPECT_EQ(base::textAt(app, "/status/rootCause/tier"), "web");
+        EXPECT_EQ(base::textAt(app, "/status/rootCause/reason"), "ObjectConflict");
+        EXPECT_EQ(base::textAt(app, "/status/rootCause/message"),
+                  base::textAt(stalled, "/message"));
         // The rest of the application stands.
         EXPECT_TRUE(world.find("Deployment", "shop-web"));
 

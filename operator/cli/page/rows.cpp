@@ -6,6 +6,7 @@
 #include "api/labels.h"
 #include "cli/common/pod_state.h"
 #include "cli/page/figures.h"
+#include "cli/status/causes.h"
 #include "cli/status/remedies.h"
 #include "plan/database/sharding/map.h"
 
@@ -157,10 +158,11 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
             {"figures", tierFigures(status.app, load, row.tier, load.select(row.tier, row.set))},
             {"pods", std::move(pods)},
             {"message", condition == nullptr ? "" : condition->message},
-            {"remedy", explains ? remedyFor(condition->reason, {.namespace_ = view.namespace_,
-                                                                .app = view.name,
-                                                                .tier = row.tier,
-                                                                .message = condition->message})
+            {"remedy", explains ? remedyFor(condition->reason,
+                                            {.namespace_ = view.namespace_,
+                                             .app = view.name,
+                                             .tier = row.tier,
+                                             .told = causeOfTier(status.app, row.tier, *condition)})
                                 : ""},
             {"notMeasured", missing == load.notMeasured.end() ? "" : missing->second},
             {"command", "kubectl scalableapp logs " + view.name + " -n " + view.namespace_ +

@@ -47,20 +47,12 @@ const Json* statusOf(const Json& pod, const std::string& container) {
 const plan::Failure* explained(const std::string& reason, const Where& where) {
     const auto* byLog =
         where.lastWords.empty() ? nullptr : plan::failureOf(plan::Source::Log, "", where.lastWords);
-    return byLog != nullptr && reason == byLog->reason
-               ? byLog
-               : plan::failureIn(reason, plan::toldIn(where.message).cause);
-}
-
-// The name in `NodeNotReady "kn6": ...`.
-std::string subjectIn(const std::string& cause) {
-    const size_t open = cause.find('"');
-    return open == std::string::npos ? ""
-                                     : cause.substr(open + 1, cause.find('"', open + 1) - open - 1);
+    return byLog != nullptr && reason == byLog->reason ? byLog
+                                                       : plan::failureIn(reason, where.told.cause);
 }
 
 std::string ofFailure(const plan::Failure& failure, const Where& where) {
-    auto told = plan::toldIn(where.message);
+    const auto& told = where.told;
     bool fromLog = failure.source == plan::Source::Log;
     std::string fix =
         fromLog || told.fix.empty() ? plan::fixFor(failure.fix, where.tier) : told.fix;
@@ -79,9 +71,8 @@ std::string ofFailure(const plan::Failure& failure, const Where& where) {
     plan::fillIn(command, "$LOGS", logs);
     plan::fillIn(command, "$POD",
                  where.pod == nullptr ? all : textAt(*where.pod, "/metadata/name"));
-    plan::fillIn(
-        command, "$NODE",
-        where.pod == nullptr ? subjectIn(told.cause) : textAt(*where.pod, "/spec/nodeName"));
+    plan::fillIn(command, "$NODE",
+                 where.pod == nullptr ? told.node : textAt(*where.pod, "/spec/nodeName"));
     return (fix.empty() ? "see why" : fix) + ": " + command;
 }
 

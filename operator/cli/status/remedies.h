@@ -9,6 +9,7 @@
 #include <string>
 
 #include "base/json_fwd.h"
+#include "plan/root_cause.h"
 
 namespace cli {
 
@@ -16,7 +17,7 @@ struct Where {
     std::string namespace_;
     std::string app;
     std::string tier = {};       // empty: not about one
-    std::string message = {};    // of the condition: it tells more than the reason
+    plan::Told told = {};        // the cause (causes.h): it tells more than the reason
     std::string lastWords = {};  // of the program that ended; empty: not known
     // One that fails so; null: none is known, and the command asks all of the tier.
     const base::Json* pod = nullptr;

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/table.h"
+#include "cli/status/causes.h"
 #include "cli/status/remedies.h"
 #include "plan/root_cause.h"
 
@@ -97,8 +98,14 @@ Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
     return hop;
 }
 
-// One that fails as the condition tells, else one that is not ready; null: there is none.
+// The pod that the cause names. If that is gone or has recovered, another that fails so, else one
+// that is not ready; null: there is none.
 const base::Json* podOf(const plan::Told& told, const std::vector<base::Json>& pods) {
+    for (const auto& pod : pods) {
+        if (base::textAt(pod, "/metadata/name") == told.pod && !isServing(pod)) {
+            return &pod;
+        }
+    }
     const base::Json* out = nullptr;
     for (const auto& pod : pods) {
         if (labelOf(pod, api::kTierLabel) != told.tier || isServing(pod)) {
@@ -146,23 +153,24 @@ std::string remedyOfHop(const AppView& view, const base::Json& app, const Hop& h
         return publicName(app).empty() ? "" : remedyOfName(view, app);
     }
     const auto* condition = api::findCondition(view.conditions, hop.condition);
-    return condition == nullptr ? ""
-                                : remedyFor(condition->reason, {.namespace_ = view.namespace_,
-                                                                .app = view.name,
-                                                                .tier = hop.tier,
-                                                                .message = condition->message});
+    return condition == nullptr
+               ? ""
+               : remedyFor(condition->reason, {.namespace_ = view.namespace_,
+                                               .app = view.name,
+                                               .tier = hop.tier,
+                                               .told = causeOfTier(app, hop.tier, *condition)});
 }
 
-std::string remedyOfRootCause(const AppView& view, const Evidence& evidence) {
+std::string remedyOfRootCause(const AppView& view, const plan::Told& told,
+                              const Evidence& evidence) {
     const auto* ready = api::findCondition(view.conditions, "Ready");
     if (ready == nullptr || view.ready) {
         return "";
     }
-    auto told = plan::toldIn(ready->message);
     Where where{.namespace_ = view.namespace_,
                 .app = view.name,
                 .tier = told.tier,
-                .message = ready->message,
+                .told = told,
                 .lastWords = evidence.log,
                 .pod = podOf(told, evidence.pods)};
     auto out = remedyFor(ready->reason, where);
@@ -183,11 +191,10 @@ std::string remedyOfFirstBroken(const AppView& view, const base::Json& app) {
 }
 
 // `remedy`: of the root cause. A pod that only starts has one too: to look at it.
-bool isOnItsWay(const AppView& view, const std::string& remedy) {
+bool isOnItsWay(const AppView& view, const plan::Told& told, const std::string& remedy) {
     const auto* reconciling = api::findCondition(view.conditions, "Reconciling");
-    const auto* ready = api::findCondition(view.conditions, "Ready");
     return reconciling != nullptr && reconciling->status == api::kTrue &&
-           (remedy.empty() || plan::toldIn(ready->message).reason == "Starting");
+           (remedy.empty() || told.reason == "Starting");
 }
 
 // About the root cause, by the deepest reason that has a remedy.
@@ -204,7 +211,7 @@ std::string whatToDo(const AppView& view, const base::Json& app, const std::stri
     return "";
 }
 
-std::string rollbackOf(const AppView& view, const base::Json& app) {
+std::string rollbackOf(const AppView& view, const plan::Told& told, const base::Json& app) {
     auto asked = base::textAt(app, "/spec/web/image");
     auto runs = [&](bool ready, bool newImage) {
         return std::any_of(view.pods.begin(), view.pods.end(), [&](const PodRow& pod) {
@@ -212,7 +219,7 @@ std::string rollbackOf(const AppView& view, const base::Json& app) {
         });
     };
     bool helps =
-        plan::toldIn(view.rootCause).tier == "web" && runs(false, true) && runs(true, false);
+        !view.rootCause.empty() && told.tier == "web" && runs(false, true) && runs(true, false);
     return helps ? "kubectl scalableapp rollback " + view.name + " -n " + view.namespace_ : "";
 }
 
@@ -347,9 +354,7 @@ std::string publicName(const base::Json& app) {
 }
 
 std::optional<Program> failingProgram(const base::Json& app, const std::vector<base::Json>& pods) {
-    auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(conditions, "Ready");
-    auto told = plan::toldIn(ready == nullptr ? "" : ready->message);
+    const auto told = rootCauseOf(app);
     const auto* pod = told.reason == "CrashLoopBackOff" ? podOf(told, pods) : nullptr;
     if (pod == nullptr) {
         return std::nullopt;
@@ -369,11 +374,12 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
     view.conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
     const auto* ready = api::findCondition(view.conditions, "Ready");
     view.ready = ready != nullptr && ready->status == api::kTrue;
-    auto remedy = remedyOfRootCause(view, evidence);
+    const auto told = rootCauseOf(app);
+    auto remedy = remedyOfRootCause(view, told, evidence);
     if (ready != nullptr && !view.ready) {
-        auto& told = isOnItsWay(view, remedy) ? view.progress : view.rootCause;
+        auto& line = isOnItsWay(view, told, remedy) ? view.progress : view.rootCause;
         // What mends it stands below.
-        told = ready->message.empty() ? ready->reason : plan::toldIn(ready->message).cause;
+        line = told.cause.empty() ? ready->reason : told.cause;
         view.lastWords = lastLine(evidence.log);
     }
     for (const auto& pod : evidence.pods) {
@@ -383,7 +389,7 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
               [](const PodRow& a, const PodRow& b) { return a.name < b.name; });
     followPath(app, evidence, tiers, view);
     view.whatToDo = whatToDo(view, app, remedy);
-    view.rollback = rollbackOf(view, app);
+    view.rollback = rollbackOf(view, told, app);
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
         view.operations.push_back(operation);
     }
