@@ -16,19 +16,21 @@ class Turn {
     Step take();
 
   private:
-    // machine.cpp: before anything is touched, and after everything
+    // turn_prepare.cpp: before anything is touched
     void pending();
     void predicting();
     void steady();
     void intend();
+    bool asksWhoIsThere(const std::vector<Effect>& effects);
+    // turn_pods.cpp: the run's own pods
     void startPods();
     probes::PodRequest probeRequest() const;
     probes::PodRequest ledgerRequest() const;
-    bool asksWhoIsThere(const std::vector<Effect>& effects);
     std::optional<std::string> probeLost();
     bool keepsLedger() const { return !ledgersOf(spec_).empty(); }
     std::string rejectedProbe() const;
     void cleanUp();
+    // machine.cpp: in every phase
     void unseen();
     void describe();
     bool watching() const;

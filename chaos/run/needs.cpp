@@ -1,0 +1,50 @@
+// What the controller has to read for a run in each phase.
+#include "chaos/effects/effect.h"
+#include "chaos/faults/fault.h"
+#include "chaos/predict/predict.h"
+#include "chaos/run/machine.h"
+
+namespace chaos::run {
+
+Needs needs(const Run& run) {
+    Needs out;
+    const auto* fault = predict::faultOf(run);
+    if (fault != nullptr) {
+        out = fault->needs();
+    }
+    auto phase = run.status.phase;
+    if (phase == Phase::Pending || (phase == Phase::Done && fault == nullptr)) {
+        out = {};
+    }
+    out.otherRuns = phase == Phase::Pending || phase == Phase::SteadyState;
+    bool active = phase != Phase::Pending && phase != Phase::Done;
+    out.app = active;
+    out.pods = active;
+    out.capacity = active;
+    out.probe = active || phase == Phase::Done;
+    out.ledger = out.probe && !ledgersOf(run.spec).empty();
+    // A long run has a long log: it is read as a whole before the fault and when all is over.
+    out.series = phase == Phase::SteadyState ||
+                 (phase == Phase::Verifying && run.status.observedUntil.has_value());
+    bool during = phase == Phase::Injecting || phase == Phase::Observing;
+    out.tail = during && run.spec.safety.abortErrorPercent.has_value();
+    out.stepTail = during && out.step && !run.spec.fault.burst && !run.status.stepClockSeen;
+    if (phase == Phase::Done) {
+        out.nodes = out.operators = out.policy = false;
+    }
+    out.cpu = out.cpu && active && run.status.intentAt && !run.status.observedUntil;
+    return out;
+}
+
+Needs needsToGiveBack(const Run& run) {
+    Needs out;
+    for (const auto& effect : run.status.effects) {
+        out.nodes = out.nodes || effect.kind == effects::kNodeMark;
+        out.step =
+            out.step || effect.kind == effects::kLoadPod || effect.kind == effects::kBurstPod;
+        out.policy = out.policy || effect.kind == effects::kIsolation;
+    }
+    return out;
+}
+
+}  // namespace chaos::run

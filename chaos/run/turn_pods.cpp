@@ -1,0 +1,146 @@
+// The run's own pods: where they run, whether they are lost, and their removal.
+#include "chaos/faults/plan.h"
+#include "chaos/probes/places.h"
+#include "chaos/run/steady.h"
+#include "chaos/run/turn.h"
+
+namespace chaos::run {
+namespace {
+
+using std::chrono::seconds;
+
+// `known`: the UID of the pod that it was to be.
+std::string whyLost(const ProbeSeen& pod, const std::string& known,
+                    const std::optional<probe::Series>& series) {
+    if (pod.uid.empty()) {
+        return "its pod was deleted, or its node is lost";
+    }
+    if (pod.uid != known) {
+        return "another pod has replaced it";
+    }
+    // It says itself what it could not do, unless it was ended.
+    bool plain = pod.problem.empty() || pod.problem == "Error" || pod.problem == "Completed";
+    if (plain && series && !series->end.empty()) {
+        return series->end;
+    }
+    return pod.problem.empty() ? "its pod ended without a reason" : pod.problem;
+}
+
+}  // namespace
+
+// Where a pod whose word this run relies on is not the one it started: what is known of why.
+std::optional<std::string> Turn::probeLost() {
+    auto lost = [](std::string& known, const ProbeSeen& pod) {
+        known = known.empty() ? pod.uid : known;
+        return pod.uid != known || pod.ended;
+    };
+    if (lost(status().probePodUid, seen_.probe)) {
+        return whyLost(seen_.probe, status().probePodUid, seen_.series);
+    }
+    if (!keepsLedger() || !lost(status().ledgerPodUid, seen_.ledger)) {
+        return std::nullopt;
+    }
+    return "the ledger ended: " + whyLost(seen_.ledger, status().ledgerPodUid, seen_.ledgerSeries);
+}
+
+void Turn::startPods() {
+    if (seen_.probe.uid.empty()) {
+        step_.actions.emplace_back(CreateProbe{probeRequest()});
+    }
+    if (keepsLedger() && seen_.ledger.uid.empty()) {
+        step_.actions.emplace_back(CreateProbe{ledgerRequest()});
+    }
+}
+
+probes::PodRequest Turn::probeRequest() const {
+    probes::PodRequest pod;
+    pod.name = probes::podName(run_.name);
+    pod.namespace_ = run_.namespace_;
+    pod.runName = run_.name;
+    pod.runUid = run_.uid;
+    pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
+    pod.headers = probes::headersOf(*seen_.app, spec_.load);
+    pod.imagePullSecrets = seen_.app->imagePullSecrets;
+    pod.tolerations = seen_.app->tolerations;
+    pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
+    pod.cpuMillicores = spec_.load.cpuMillicores;
+    const bool cutsOff = fault_->takesZone() && !fault_->kills();
+    pod.places =
+        probes::placesOf(*seen_.app, seen_.pods, spec_.load.path, cutsOff ? spec_.target.zone : "");
+    pod.placeRequestsPerSecond = probes::rateOf(pod.requestsPerSecond);
+    // Longer than the run may last: its end is never what a run sees last.
+    pod.lifetime = seconds(spec_.safety.abortAfterSeconds) + 2 * kProbeStart;
+    auto plan = fault_->plan(scene(), static_cast<uint64_t>(step_.status.seed.value_or(0)));
+    for (const auto& target : plan.targets) {
+        pod.avoidNodes.insert(target.node);
+        if (!target.zone.empty()) {
+            (fault_->takesZone() ? pod.avoidZones : pod.nearZones).insert(target.zone);
+        }
+    }
+    // A probe in a failed domain has nothing to say about visitors elsewhere.
+    pod.mustAvoid = fault_->lasts();
+    return pod;
+}
+
+// Acknowledgements are kept outside of what fails.
+probes::PodRequest Turn::ledgerRequest() const {
+    auto pod = probeRequest();
+    pod.name = probes::ledgerName(run_.name);
+    pod.places.clear();
+    pod.ledger = probes::Ledger{.app = spec_.app,
+                                .writesPerSecond = spec_.load.writesPerSecond.value_or(0),
+                                .messagesPerSecond = spec_.load.messagesPerSecond.value_or(0)};
+    if (seen_.app) {
+        for (const auto& set : seen_.app->sets) {
+            pod.ledger->databaseSecret =
+                set.tier == "database" ? set.binding : pod.ledger->databaseSecret;
+        }
+        // The outage is measured on the targeted cluster.
+        for (const auto& [shard, cluster] : seen_.app->shards) {
+            pod.ledger->shards.push_back(shard);
+            if (cluster != 0 && cluster == spec_.target.cluster && pod.ledger->database.empty()) {
+                pod.ledger->database = "shard_" + std::to_string(shard);
+            }
+        }
+    }
+    // The ledger's queue has to lose its leader when the application's queue does.
+    auto brokers = topology::ofTier(seen_.pods, "queue");
+    if (const auto* primary = topology::primaryOf(brokers)) {
+        pod.ledger->queueLeader = primary->address;
+    }
+    pod.avoidZones.merge(pod.nearZones);
+    pod.nearZones.clear();
+    return pod;
+}
+
+std::string Turn::rejectedProbe() const {
+    for (const auto& result : seen_.results) {
+        if (std::holds_alternative<CreateProbe>(result.action) && !result.error.empty() &&
+            !result.transient) {
+            return result.error;
+        }
+    }
+    return "";
+}
+
+void Turn::cleanUp() {
+    step_.lookAgain.reset();
+    if (run_.told) {
+        step_.actions.emplace_back(UntellRun{});
+        again(kWatch);
+    }
+    auto remove = [&](const std::string& name, const ProbeSeen& pod) {
+        if (pod.uid.empty()) {
+            return;
+        }
+        if (!pod.deleting) {
+            step_.actions.emplace_back(RemoveProbe{name, pod.uid});
+        }
+        again(kWatch);
+    };
+    remove(probes::podName(run_.name), seen_.probe);
+    remove(probes::stepName(run_.name), seen_.step);
+    remove(probes::ledgerName(run_.name), seen_.ledger);
+}
+
+}  // namespace chaos::run

@@ -1,0 +1,194 @@
+// The phases before anything is touched: Pending, Predicting and SteadyState.
+#include "chaos/effects/neighbours.h"
+#include "chaos/faults/plan.h"
+#include "chaos/kinds.h"
+#include "chaos/run/sight.h"
+#include "chaos/run/steady.h"
+#include "chaos/run/turn.h"
+
+namespace chaos::run {
+namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::seconds;
+
+constexpr uint64_t kSeedMask = (uint64_t{1} << 53U) - 1;
+// What a fault that ends by itself may take longer than it was asked to.
+constexpr auto kSlack = 30s;
+
+constexpr const char* kAnew = "the steady state starts over: ";
+
+// What kept it from holding for long enough, the last time; empty: nothing did.
+std::string lastSetback(const Status& status) {
+    for (auto entry = status.timeline.rbegin(); entry != status.timeline.rend(); ++entry) {
+        if (entry->what.starts_with(kAnew)) {
+            return "; it started over: " + entry->what.substr(std::string(kAnew).size());
+        }
+    }
+    return "";
+}
+
+}  // namespace
+
+void Turn::pending() {
+    if (!run_.abort.empty()) {
+        return finish(Verdict::Inconclusive, kAborted, {"aborted before it began: " + run_.abort});
+    }
+    if (!seen_.otherRun.empty() || run_.paused) {
+        waiting_ = run_.paused ? "paused" : "waiting for ChaosRun " + seen_.otherRun;
+        if (status().timeline.empty()) {
+            tell(waiting_);
+        }
+        again(kWatch);
+        return;
+    }
+    status().startedAt = now();
+    status().abortAt = now() + seconds(spec_.safety.abortAfterSeconds);
+    enter(Phase::Predicting);
+}
+
+void Turn::predicting() {
+    if (!status().seed) {
+        status().seed = static_cast<int64_t>(seen_.chance & kSeedMask);
+    }
+    if (auto refusal = predict::permission(run_, seen_)) {
+        return refuse(*refusal);
+    }
+    if (auto refusal = predict::feasibility(run_, seen_.site)) {
+        return refuse(*refusal);
+    }
+    if (auto refusal = predict::answerable(run_, seen_)) {
+        return refuse(*refusal);
+    }
+    auto plan = fault_->plan(scene(), static_cast<uint64_t>(*status().seed));
+    if (!plan.refusal && asksWhoIsThere(plan.effects)) {
+        return;
+    }
+    status().prediction = plan.prediction;
+    if (plan.refusal) {
+        return refuse(*plan.refusal);
+    }
+    tell("predicted: " + plan.prediction.message);
+    if (spec_.safety.dryRun) {
+        return finish(Verdict::Inconclusive, "DryRun",
+                      {"spec.safety.dryRun: predicted only, nothing was touched; " +
+                       plan.prediction.message});
+    }
+    enter(Phase::SteadyState);
+}
+
+// True when it has to be seen first who is on the nodes that these take something from.
+bool Turn::asksWhoIsThere(const std::vector<Effect>& effects) {
+    bool asks = false;
+    for (const auto& effect : effects) {
+        if (effects::takesNode(effect) && !effects::known(effect, seen_)) {
+            step_.tenantsOf.push_back(effect.name);
+            asks = true;
+        }
+    }
+    if (asks) {
+        again(0ms);
+    }
+    return asks;
+}
+
+void Turn::steady() {
+    if (!run_.abort.empty()) {
+        return finish(Verdict::Inconclusive, kAborted,
+                      {"aborted, nothing was injected: " + run_.abort});
+    }
+    if (auto refusal = predict::permission(run_, seen_)) {
+        return refuse(*refusal);
+    }
+    if (auto error = rejectedProbe(); !error.empty()) {
+        return finish(Verdict::Inconclusive, "ProbeNotRunning",
+                      {"the probe's pod was refused: " + error});
+    }
+    if (auto why = probeLost()) {
+        return finish(Verdict::Inconclusive, "ProbeFailed",
+                      {"the probe ended before the fault: " + *why});
+    }
+    startPods();
+    // It may have been unwell while nobody watched.
+    if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
+        if (status().steadySince) {
+            tell(kAnew + std::string("the controller missed part of the observation"));
+        }
+        status().steadySince.reset();
+    }
+    auto look = steadyState(spec_, status(), seen_);
+    if (!look.well) {
+        if (status().steadySince) {
+            tell(kAnew + look.problem);
+        }
+        status().steadySince.reset();
+    } else if (!status().steadySince) {
+        status().steadySince = now();
+    }
+    waiting_ = run_.paused ? "paused" : look.problem;
+    if (look.problem.empty() && !run_.paused) {
+        return intend();
+    }
+    auto limit = seconds(spec_.steadyState.holdSeconds) + kProbeStart;
+    if (late() || (now() - *status().phaseSince > limit && !run_.paused)) {
+        return finish(Verdict::Inconclusive, run_.paused ? "Paused" : look.reason,
+                      {"no fault was injected: " + waiting_ + lastSetback(status())});
+    }
+    again(kWatch);
+}
+
+// The last look before the fault; what it decides is durable before anything is touched.
+void Turn::intend() {
+    if (!seen_.otherRun.empty()) {
+        return finish(Verdict::Inconclusive, "AnotherRunActive",
+                      {"ChaosRun " + seen_.otherRun +
+                       " disturbs the same application, or closes a zone as this one would"});
+    }
+    auto plan = fault_->plan(scene(), static_cast<uint64_t>(status().seed.value_or(0)));
+    if (!plan.refusal && asksWhoIsThere(plan.effects)) {
+        return;
+    }
+    if (plan.prediction != *status().prediction) {
+        tell("predicted anew: " + plan.prediction.message);
+    }
+    status().prediction = plan.prediction;
+    if (plan.refusal) {
+        return refuse(*plan.refusal);
+    }
+    status().targets = plan.targets;
+    status().effects = plan.effects;
+    status().driver = plan.driver;
+    status().intentAt = now();
+    status().probeStartedAt = seen_.series->header->startedAt;
+    status().appGeneration = seen_.app->generation;
+    if (fault_->lasts()) {
+        status().deadline =
+            now() + seconds(spec_.fault.lasts()) + (fault_->endsItself() ? kSlack : 0s);
+    }
+    status().primary = primaryAtStake();
+    beginScaling();
+    auto subjects = fault_->subjects(scene());
+    status().readyBefore = topology::readyCount(subjects);
+    status().readyLowest = status().readyBefore;
+    for (const auto& [zone, ready] : topology::readyByZone(subjects)) {
+        status().readiness.push_back({now(), zone, ready});
+    }
+    std::string names;
+    for (const auto& target : plan.targets) {
+        if (fault_->kills()) {
+            status().evidence.push_back({.uid = target.uid,
+                                         .name = target.name,
+                                         .deletedAt = {},
+                                         .deadAt = {},
+                                         .message = ""});
+        }
+        names += (names.empty() ? "" : ", ") + target.name +
+                 (target.zone.empty() ? "" : " in " + target.zone);
+    }
+    std::string what = fault_->type() + (names.empty() ? "" : " of " + names);
+    tell("steady; going on with " + what);
+    step_.notes.push_back({true, "ChaosInjecting", what});
+    enter(Phase::Injecting);
+}
+
+}  // namespace chaos::run
