@@ -198,4 +198,12 @@ std::vector<Patch> readinessPatches(const ScalableApp& app, const Observed& obse
     return out;
 }
 
+std::vector<Patch> notReadyPatches(const ScalableApp& app, const Observed& observed) {
+    auto out = readinessPatches(app, observed);
+    std::erase_if(out, [](const Patch& patch) {
+        return base::viewAt(patch.operations.back(), "/value/reason") != kReason;
+    });
+    return out;
+}
+
 }  // namespace plan

@@ -24,4 +24,7 @@ std::vector<PodRequest> reachabilityPolls(const api::ScalableApp& app, const Obs
 
 std::vector<Patch> readinessPatches(const api::ScalableApp& app, const Observed& observed);
 
+// Those of readinessPatches that take a pod out.
+std::vector<Patch> notReadyPatches(const api::ScalableApp& app, const Observed& observed);
+
 }  // namespace plan

@@ -70,6 +70,18 @@ std::set<std::string> NodeLeases::overdueFor(const kube::ObjectKey& app,
     return nodes;
 }
 
+std::set<std::string> NodeLeases::overdueForLessThan(milliseconds limit) {
+    const std::lock_guard lock(mutex_);
+    const auto now = clock_.steady();
+    std::set<std::string> out;
+    for (const auto& [node, renewal] : renewals_) {
+        if (renewal.nextDue <= now && now < renewal.nextDue + limit) {
+            out.insert(node);
+        }
+    }
+    return out;
+}
+
 void NodeLeases::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
     nodesOfApps_.erase(app);

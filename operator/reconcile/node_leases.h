@@ -20,8 +20,11 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "kube/object.h"
+#include "kube/resource.h"
 
 namespace reconcile {
+
+inline const kube::ResourceType kLeaseType{"coordination.k8s.io", "v1", "leases", "Lease", true};
 
 class NodeLeases {
   public:
@@ -40,6 +43,9 @@ class NodeLeases {
     std::set<std::string> overdueFor(const kube::ObjectKey& app,
                                      const std::vector<base::Json>& children);
     void forget(const kube::ObjectKey& app);
+
+    // Needs no check() when a renewal is due, only on each change.
+    std::set<std::string> overdueForLessThan(std::chrono::milliseconds limit);
 
   private:
     struct Renewal {

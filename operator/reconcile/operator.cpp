@@ -43,6 +43,7 @@ runtime::Controller& makeController(runtime::Manager& manager, int workers, Reco
 
 Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
     : namespaces_(options.namespaces),
+      standby_(observer_, manager.clock()),
       environment_(manager.client(), at(options.exposure, manager.homeNamespace()), manager.clock(),
                    [this, &manager] { watchGatewayApi(manager); }),
       config_(options.secrets,
@@ -110,6 +111,9 @@ void Operator::watchChildren(runtime::Manager& manager, const kube::ResourceType
                                        .labelSelector = api::kAppLabel,
                                        .fieldSelector = ""});
     observer_.watch(type, namespace_, informer.store());
+    if (type.kind == "Pod") {
+        standby_.watchPods(informer.store());
+    }
     // The first list of children needs no reconcile of its own: their apps are listed too.
     runtime::relate(informer, controller_,
                     [](const kube::Meta& child) { return std::vector{appOf(child)}; },
@@ -137,11 +141,10 @@ void Operator::watchChaos(runtime::Manager& manager, const std::string& namespac
 
 // A controller of its own, so that a renewal costs no reconcile of an application.
 void Operator::watchNodeLeases(runtime::Manager& manager) {
-    auto& informer =
-        manager.informer({.type = {"coordination.k8s.io", "v1", "leases", "Lease", true},
-                          .namespace_ = "kube-node-lease",
-                          .labelSelector = "",
-                          .fieldSelector = ""});
+    auto& informer = manager.informer({.type = kLeaseType,
+                                       .namespace_ = "kube-node-lease",
+                                       .labelSelector = "",
+                                       .fieldSelector = ""});
     auto check = [this, &informer](const kube::ObjectKey& key, const runtime::ReconcileContext&) {
         const auto lease = informer.store().get(key);
         const auto result =
@@ -154,6 +157,15 @@ void Operator::watchNodeLeases(runtime::Manager& manager) {
     };
     runtime::relate(informer, manager.controller("node-lease", {.workers = 1}, check),
                     runtime::itself());
+    informer.onChange([this](const runtime::Store::Change& change, bool /*initial*/) {
+        const auto& lease = change.after ? change.after : change.before;
+        standby_.nodeLeaseChanged(lease->meta().key.name,
+                                  change.after ? lease->json() : base::Json());
+    });
+    manager.whileStandingBy(
+        [this](kube::Client& client, const kube::ObjectKey& lease, const std::stop_token& stop) {
+            standby_.run(client, lease, stop);
+        });
 }
 
 Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,

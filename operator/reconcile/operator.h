@@ -17,6 +17,7 @@
 #include "reconcile/observe.h"
 #include "reconcile/poller.h"
 #include "reconcile/reconciler.h"
+#include "reconcile/standby.h"
 #include "runtime/informer.h"
 #include "runtime/manager.h"
 
@@ -55,6 +56,7 @@ class Operator {
 
     std::vector<std::string> namespaces_;  // the empty one: all
     Observer observer_;
+    Standby standby_;
     EnvironmentReader environment_;
     ConfigWatch config_;
     Passwords passwords_;

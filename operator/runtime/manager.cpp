@@ -158,7 +158,7 @@ struct Manager::Impl {
     Metrics metrics;
     std::shared_ptr<ServerHealth> health = std::make_shared<ServerHealth>();
     std::shared_ptr<kube::Transport> transport;
-    kube::Client ungated;  // the elector's: it writes without the lease, to get it
+    kube::Client ungated;  // writes without the lease: for the elector and for standby tasks
     std::unique_ptr<LeaderElector> elector;
     kube::Client gated;
     std::unique_ptr<EventRecorder> events;
@@ -170,6 +170,7 @@ struct Manager::Impl {
     std::vector<std::unique_ptr<Controller>> controllers;
     std::atomic<bool> saidHung{false};
     std::vector<std::function<void(std::stop_token)>> tasks;
+    std::vector<StandbyTask> standbyTasks;
     std::vector<std::jthread> taskThreads;
     std::atomic<bool> ending{false};
     std::atomic<bool> started{false};
@@ -325,6 +326,7 @@ bool Manager::Impl::awaitSync() {
 }
 
 void Manager::Impl::lead() {
+    taskThreads.clear();  // the standby tasks end before a controller writes
     base::logInfo("leading", {{"name", options.name}});
     for (const auto& controller : controllers) {
         controller->start();
@@ -338,6 +340,11 @@ void Manager::Impl::awaitEnd() {
     if (elector == nullptr) {
         lead();
     } else {
+        for (const auto& task : standbyTasks) {
+            taskThreads.emplace_back([this, &task](const std::stop_token& stop) {
+                task(ungated, options.leader.lease, stop);
+            });
+        }
         elector->start(
             [this] {
                 started = true;
@@ -429,6 +436,10 @@ Controller& Manager::controller(const std::string& name, ControllerOptions optio
 
 void Manager::whileLeading(std::function<void(std::stop_token stop)> task) {
     impl_->tasks.push_back(std::move(task));
+}
+
+void Manager::whileStandingBy(StandbyTask task) {
+    impl_->standbyTasks.push_back(std::move(task));
 }
 
 const std::string& Manager::homeNamespace() const {

@@ -70,6 +70,11 @@ class Manager {
                            ReconcileFunction reconcile);
     // Runs on its own thread while this process leads; must return soon after `stop`.
     void whileLeading(std::function<void(std::stop_token stop)> task);
+    // Likewise from the first sync until this process leads; never without an election. Its client
+    // is not gated on `lease`, so the task may write only what is safe beside a leader.
+    using StandbyTask = std::function<void(kube::Client& client, const kube::ObjectKey& lease,
+                                           const std::stop_token& stop)>;
+    void whileStandingBy(StandbyTask task);
 
     kube::Client& client();  // gated on the lease
     // Where the process is at home: its pod's namespace, or that of its Lease where one is given.

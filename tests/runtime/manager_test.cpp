@@ -166,6 +166,35 @@ TEST_F(ManagerTest, AFollowerIsWarmReadyAndSilentAndTakesOver) {
     EXPECT_EQ(follower.exit.get(), 0);
 }
 
+TEST_F(ManagerTest, AStandbyTaskMayWriteAndEndsWhenItsProcessLeads) {
+    Process leader(server, "leader", 0);
+    leader.run();
+    ASSERT_TRUE(server->waitFor([&] { return leaseHolder() == "leader"; }));
+    std::atomic<bool> ended{false};
+    Process follower(server, "follower", 0);
+    follower.manager.whileStandingBy(
+        [&](kube::Client& client, const kube::ObjectKey& lease, const std::stop_token& stop) {
+            const base::Json map{{"apiVersion", "v1"},
+                                 {"kind", "ConfigMap"},
+                                 {"metadata", {{"namespace", "ns"}, {"name", lease.name}}}};
+            EXPECT_TRUE(client.apply(kMaps, map, {}));
+            std::mutex mutex;
+            std::unique_lock lock(mutex);
+            std::condition_variable_any().wait(lock, stop, [] { return false; });
+            ended = true;
+        });
+    follower.run();
+    EXPECT_TRUE(mirrored("operator"));
+    EXPECT_FALSE(ended);
+    leader.manager.shutdown();
+    EXPECT_EQ(leader.exit.get(), 0);
+    server->put(kPods, podJson("a"));
+    EXPECT_TRUE(mirrored("a"));
+    EXPECT_TRUE(ended);
+    follower.manager.shutdown();
+    EXPECT_EQ(follower.exit.get(), 0);
+}
+
 // The way to the server, until it is cut.
 class Cable final : public test::ToServer {
   public:
