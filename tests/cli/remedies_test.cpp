@@ -160,9 +160,9 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning :
-         {"DatabaseExposed", "EarlierDatabase", "ForwardedInClearText", "ImportNeedsAttention",
-          "NoResourceRequests", "ParameterOverridden", "Reindexing", "ReservedName",
-          "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce"}) {
+         {"DatabaseExposed", "EarlierDatabase", "EdgeConfigOutdated", "ForwardedInClearText",
+          "ImportNeedsAttention", "NoResourceRequests", "ParameterOverridden", "Reindexing",
+          "ReservedName", "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/cdn/cdn.h"
 #include "plan/cdn/epoch.h"
 #include "plan/cdn/reports.h"
 #include "plan/common/children.h"
@@ -57,6 +58,35 @@ TEST(Cdn, IsMadeOfTheseObjects) {
     EXPECT_EQ(cluster.last.status["cdn"]["summary"], "1/1");
     EXPECT_EQ(cluster.last.status["cdn"]["entry"], "Edge");
     EXPECT_EQ(cluster.last.status["singlePointsOfFailure"][0]["tier"], "cdn");
+}
+
+TEST(Cdn, EdgesKeepTheConfigurationOfTheEarlierReleaseUntilTheyRollAnyway) {
+    const Json::json_pointer config(
+        "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
+    const std::string fix = "        \"\" 1; # no body\n";
+    for (const bool byRequest : {false, true}) {
+        Simulation cluster(app(kWeb, kCdn));
+        cluster.settle();
+        auto edges = [&]() -> Json& { return *cluster.find("Deployment", "shop-edge"); };
+        auto warnings = [&] {
+            return base::dumpJson(cluster.last.status.value("warnings", Json()));
+        };
+        std::string earlier = edges()[config];
+        edges()[config] = earlier.erase(earlier.find(fix), fix.size());
+        cluster.settle();
+        EXPECT_EQ(edges()[config], earlier);
+        EXPECT_THAT(warnings(), HasSubstr("tier=cdn scalableapp.dev/restart-requested=true"));
+        EXPECT_TRUE(plan::edgesCurrent(cluster.app, cluster.seen));
+
+        if (byRequest) {
+            edges()["metadata"]["annotations"]["scalableapp.dev/restart-requested"] = "true";
+        } else {
+            cluster.app.cdn->image = "nginx:other";
+        }
+        cluster.settle();
+        EXPECT_THAT(edges()[config].get<std::string>(), HasSubstr(fix));
+        EXPECT_THAT(warnings(), testing::Not(HasSubstr("EdgeConfigOutdated")));
+    }
 }
 
 // Else it is written once more at every start of the operator, and its fate is told as an event.

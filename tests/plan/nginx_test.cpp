@@ -94,9 +94,12 @@ size_t occurrences(const std::string& text, const std::string& words) {
 
 TEST_F(Edge, ConnectsAgainWhenAPodOfTheWebOriginCannotBeReached) {
     const OwnPort closed;
-    EdgeProcess edge(edgeModel(), closed);
-    EXPECT_EQ(edge.get("/", "", "POST").status, 502);
-    EXPECT_EQ(occurrences(edge.log(), "connect() failed"), 5U) << edge.log();
+    // Only the POST has a Content-Length.
+    for (const char* method : {"GET", "POST"}) {
+        EdgeProcess edge(edgeModel(), closed);
+        EXPECT_EQ(edge.get("/", "", method).status, 502);
+        EXPECT_EQ(occurrences(edge.log(), "connect() failed"), 5U) << method << edge.log();
+    }
 }
 
 TEST_F(Edge, NeverRepeatsARequestThatAPodMayHaveReceived) {
@@ -123,6 +126,8 @@ TEST_F(Edge, ReachesTheWebOriginWhileDnsDoesNotAnswer) {
     model.webHost = "shop-origin";
     EdgeProcess edge(model, origin.port());
     EXPECT_THAT(edge.get("/a%2Fb?c=%20", "", "POST").body, HasSubstr("1 /a%2Fb?c=%20 "));
+    EXPECT_THAT(edge.get("/b").body, HasSubstr("2 /b "));
+    EXPECT_THAT(edge.get("/static/c").body, HasSubstr("3 /static/c "));
 }
 
 TEST_F(Edge, ServesRangesThatTheOriginDoesNotAnnounce) {

@@ -19,6 +19,7 @@
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
 #include "plan/routing.h"
+#include "plan/stateful/kept_template.h"
 #include "plan/stateful/secrets.h"
 
 namespace plan {
@@ -130,13 +131,29 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) 
     return done;
 }
 
+// An operator upgrade alone does not replace edges and their caches: they keep the configuration
+// of 0.2 until their template changes anyway, or until a user asks for the new one.
+void keepEarlierConfig(Json& pod, const Json* running) {
+    const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    if (runningPod == nullptr || !annotationOf(*running, kRestartRequested).empty()) {
+        return;
+    }
+    Json earlier = pod;
+    earlier["metadata"]["annotations"][kConfigAnnotation] =
+        withoutBodilessRetries(annotationOf(pod, kConfigAnnotation));
+    if (!differs(earlier, *runningPod)) {
+        pod = std::move(earlier);
+    }
+}
+
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
-                                const std::string& epoch) {
+                                const std::string& epoch, const Observed& observed) {
     auto pod = podTemplate(app, group.zone);
     if (!pod) {
         return base::fail(pod.error().message);
     }
+    keepEarlierConfig(*pod, findChild(observed, "Deployment", group.name));
     Json out = childOf(app, "apps/v1", "Deployment", group.name, kEdgeTier);
     out["metadata"]["labels"].update(selectorIn(app, group.zone));
     // Not of the pods: it would be a rollout.
@@ -211,7 +228,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     }
     closeEdges(app, observed, out.objects);
     for (const auto& group : groups) {
-        auto deployment = deploymentOf(app, group, epoch);
+        auto deployment = deploymentOf(app, group, epoch, observed);
         if (!deployment) {
             out.problem = invalidPatch(deployment.error().message);
             return out;
@@ -259,7 +276,7 @@ bool edgesCurrent(const ScalableApp& app, const Observed& observed) {
     auto epoch = epochOf(app, observed).value;
     return std::all_of(groups.begin(), groups.end(), [&](const EdgeGroup& group) {
         const auto* deployment = findChild(observed, "Deployment", group.name);
-        auto asked = deploymentOf(app, group, epoch);
+        auto asked = deploymentOf(app, group, epoch, observed);
         if (deployment == nullptr || !asked || differs(*asked, *deployment)) {
             return false;
         }
@@ -282,7 +299,28 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
 }
 
 bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
-    return annotationOf(pod, kConfigAnnotation) == configOf(app);
+    const auto has = annotationOf(pod, kConfigAnnotation);
+    const auto asked = configOf(app);
+    return has == asked || has == withoutBodilessRetries(asked);
+}
+
+std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observed& observed) {
+    const auto earlier = withoutBodilessRetries(configOf(app));
+    const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [&](const Json* child) {
+        const auto* pod = base::at(*child, "/spec/template");
+        return base::viewAt(*child, "/kind") == "Deployment" && pod != nullptr &&
+               annotationOf(*pod, kConfigAnnotation) == earlier;
+    });
+    if (!kept) {
+        return std::nullopt;
+    }
+    return Warning{.reason = "EdgeConfigOutdated",
+                   .message =
+                       "the edges do not retry a GET that reaches a pod on a lost node. The fix "
+                       "comes with their next rollout from a spec change, or with: kubectl "
+                       "annotate deployment -n " +
+                       app.namespace_ + " -l " + api::kAppLabel + "=" + app.name + "," +
+                       api::kTierLabel + "=" + kEdgeTier + " " + kRestartRequested + "=true"};
 }
 
 Tier cdnTier() {

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <cstdio>
 #include <cstring>
+#include <string_view>
 
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/timeouts.h"
@@ -17,6 +18,8 @@ using nginx::socketOf;
 using nginx::tally;
 
 constexpr int64_t kYear = 31536000;
+// A map tries no regular expression on an empty value, so this needs a line of its own.
+constexpr std::string_view kNoBodyIsRepeatable = "        \"\" 1; # no body\n";
 
 std::string headOf(const NginxModel& model) {
     return "# " + model.app +
@@ -107,7 +110,8 @@ std::string commonMaps() {
            "        default $http_host;\n"
            "    }\n"
            // The request has no body, or one that fits into nginx's buffer.
-           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n"
+           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n" +
+           std::string(kNoBodyIsRepeatable) +
            "        \"~^[0-9]{0,4}$\" 1;\n"
            "        default 0;\n"
            "    }\n"
@@ -304,6 +308,10 @@ std::string adminServer(const NginxModel& model) {
 
 int64_t spareMiB(const api::Cdn& cdn) {
     return cdn.cacheSizeMiB / 4 + 512;
+}
+
+std::string withoutBodilessRetries(std::string config) {
+    return config.erase(config.find(kNoBodyIsRepeatable), kNoBodyIsRepeatable.size());
 }
 
 std::string nginxConfig(const NginxModel& model) {

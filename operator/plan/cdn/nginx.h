@@ -58,6 +58,10 @@ struct NginxModel {
 
 std::string nginxConfig(const NginxModel& model);
 
+// A result of nginxConfig as release 0.2 rendered it: a request without a body gets one attempt to
+// connect.
+std::string withoutBodilessRetries(std::string config);
+
 // For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
 std::string nginxStart(const std::string& webHost);
 

@@ -305,6 +305,9 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
         {"edgesOnEpoch", std::to_string(purge.onEpoch) + "/" + std::to_string(purge.all)},
         {"entry", isEntry ? "Edge" : "Past"}};
     out.singlePoints = singlePoints(observed, wanted);
+    if (auto warning = earlierConfigWarning(app, observed)) {
+        out.warnings.push_back(std::move(*warning));
+    }
     out.endpoints = {{"origin", "http://" + originName(app) + "." + app.namespace_ + ".svc"}};
     if (auto state = stale(app, observed, said)) {
         tellOfStale(app, *state, out);

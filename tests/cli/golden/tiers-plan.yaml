@@ -1188,6 +1188,7 @@ spec:
                   default $http_host;
               }
               map $http_transfer_encoding$http_content_length $edge_repeatable {
+                  "" 1; # no body
                   "~^[0-9]{0,4}$" 1;
                   default 0;
               }
@@ -2050,6 +2051,7 @@ spec:
                   default $http_host;
               }
               map $http_transfer_encoding$http_content_length $edge_repeatable {
+                  "" 1; # no body
                   "~^[0-9]{0,4}$" 1;
                   default 0;
               }
