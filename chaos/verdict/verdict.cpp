@@ -4,6 +4,7 @@
 
 #include "chaos/predict/predict.h"
 #include "chaos/probes/window.h"
+#include "chaos/run/measure.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::verdict {
@@ -76,8 +77,40 @@ std::string unseen(const run::Measurements& all) {
     return "";
 }
 
+// From the first second that was unseen or had an error to the last. If the series does not place
+// all of them, as with those of a load step, they may lie at both ends of the run.
+int64_t longestPossibleErrorSeconds(const run::Status& status) {
+    using namespace std::chrono_literals;
+    const auto& all = *status.measurements;
+    const auto missing = all.during.missingSeconds + all.after.missingSeconds;
+    const auto whole = all.during.seconds + all.after.seconds + missing;
+    const auto& series = status.series;
+    if (!series || !series->startedAt || series->stepSeconds != 1 || !status.intentAt ||
+        !status.observedUntil) {
+        return whole;
+    }
+    std::vector<int64_t> suspects;
+    int64_t blind = 0;
+    int64_t failed = 0;
+    for (size_t i = 0; i < std::min(series->sent.size(), series->failed.size()); ++i) {
+        const auto second = static_cast<int64_t>(i);
+        const auto start = *series->startedAt + std::chrono::seconds(second);
+        const bool judged = start > *status.intentAt - run::kClocksApart - 1s &&
+                            start + 1s <= *status.observedUntil;
+        if (judged && (series->sent[i] < 0 || series->failed[i] > 0)) {
+            suspects.push_back(second);
+            blind += series->sent[i] < 0 ? 1 : 0;
+            failed += series->failed[i];
+        }
+    }
+    const bool placed =
+        !suspects.empty() && blind >= missing && failed >= all.during.failed + all.after.failed;
+    return placed ? suspects.back() - suspects.front() + 1 : whole;
+}
+
 // As if all that nobody saw had been well, or an outage from the first of these seconds to the last.
-run::Measurements imagined(run::Measurements all, int64_t requestsPerSecond, bool well) {
+run::Measurements imagined(const run::Status& status, int64_t requestsPerSecond, bool well) {
+    auto all = *status.measurements;
     auto outage = [&](int64_t gap, int64_t missing) {
         return well || missing == 0 ? gap : 2 * gap + missing * 1000;
     };
@@ -90,9 +123,9 @@ run::Measurements imagined(run::Measurements all, int64_t requestsPerSecond, boo
     }
     const auto unseen = all.during.missingSeconds + all.after.missingSeconds;
     if (all.errors && !well && unseen > 0) {
-        // The unseen seconds may lie anywhere: at both ends, or all within the worst five.
         auto& errors = *all.errors;
-        errors.lastedMilliseconds = 1000 * (all.during.seconds + all.after.seconds + unseen);
+        errors.lastedMilliseconds = 1000 * longestPossibleErrorSeconds(status);
+        // The unseen seconds may all lie within the worst five.
         errors.peakRequests = probes::kPeak.count() * requestsPerSecond;
         errors.peakFailed =
             std::min(errors.peakRequests, errors.peakFailed + unseen * requestsPerSecond);
@@ -224,7 +257,7 @@ Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
     }
     auto verdictIf = [&](bool well) {
         auto other = status;
-        other.measurements = imagined(*status.measurements, spec.load.requestsPerSecond, well);
+        other.measurements = imagined(status, spec.load.requestsPerSecond, well);
         return gradeAll(spec, other).verdict;
     };
     if (verdictIf(true) != verdictIf(false)) {
