@@ -26,6 +26,7 @@ h2{font-size:17px;margin:34px 0 10px}
 .sub{color:var(--soft);margin:2px 0 0}
 .badge{font-size:17px;font-weight:650;color:#fff;border-radius:8px;padding:9px 18px}
 .Resilient{background:#15803d}.Degraded{background:#b45309}.Failed{background:#b91c1c}.Inconclusive{background:#475569}
+.warning{border:2px solid #b45309;border-radius:8px;padding:9px 14px;margin:0 0 18px}
 ul.reasons{list-style:none;padding:0;margin:14px 0 0}
 ul.reasons li{padding:5px 0 5px 28px;position:relative}
 ul.reasons li:before{position:absolute;left:2px;font-weight:700}
@@ -355,13 +356,18 @@ std::string page(const std::string& title, const std::string& body) {
            "</body></html>\n";
 }
 
+std::string warningBox(const std::string& text) {
+    return text.empty() ? "" : "<p class=\"warning\"><b>Warning:</b> " + escaped(text) + "</p>\n";
+}
+
 std::string html(const base::Json& document) {
     auto title = base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") + ": " +
                  base::textAt(document, "/verdict");
     auto picture = timelinePicture(document);
     return page(
         title,
-        header(document) + reasons(document) + tiles(document) +
+        warningBox(base::textAt(document, "/warning")) + header(document) + reasons(document) +
+            tiles(document) +
             (picture.empty() ? ""
                              : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
                                    "</div><div class=\"narrow\">" +

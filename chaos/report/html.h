@@ -15,6 +15,9 @@ std::string page(const std::string& title, const std::string& body);
 // A table cell. `text` is escaped; `style` is a class of the style sheet.
 std::string cell(const std::string& text, const char* style = "");
 
+// A box for the top of a page. `text` is escaped. Empty if `text` is empty.
+std::string warningBox(const std::string& text);
+
 // A large figure with a caption, both escaped. Empty if `number` is empty.
 std::string tile(const std::string& number, const std::string& what);
 

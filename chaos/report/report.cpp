@@ -6,6 +6,7 @@
 #include "chaos/report/throughput.h"
 #include "chaos/run/compare.h"
 #include "chaos/verdict/expectations.h"
+#include "chaos/verdict/starvation.h"
 
 namespace chaos::report {
 namespace {
@@ -90,6 +91,9 @@ std::string xmlProperties(const base::Json& document) {
     if (auto summary = errorSummary(document); !summary.empty()) {
         properties.emplace(properties.begin(), "errors", summary);
     }
+    if (auto warning = base::textAt(document, "/warning"); !warning.empty()) {
+        properties.emplace(properties.begin(), "warning", warning);
+    }
     std::string out;
     for (const auto& [name, value] : properties) {
         out +=
@@ -140,6 +144,10 @@ std::string errorSummary(const base::Json& document) {
            (errors.peakFailed == 0 ? "" : "; " + verdict::errorPeak(errors));
 }
 
+std::string warningOf(const base::Json& run) {
+    return verdict::starvation(run::parseStatus(run.value("status", base::Json::object())));
+}
+
 base::Json document(const base::Json& run) {
     auto status = run.value("status", base::Json::object());
     auto spec = run.value("spec", base::Json::object());
@@ -149,11 +157,14 @@ base::Json document(const base::Json& run) {
                    {"uid", base::textAt(run, "/metadata/uid")},
                    {"app", base::textAt(spec, "/app")},
                    {"fault", base::textAt(spec, "/fault/type")},
-                   {"phase", base::textAt(status, "/phase", "Pending")},
-                   {"verdict", base::textAt(status, "/verdict", "Inconclusive")},
-                   {"reason", base::textAt(status, "/reason", "NotFinished")},
-                   {"reasons", base::arrayAt(status, "/reasons")},
-                   {"spec", spec}};
+                   {"phase", base::textAt(status, "/phase", "Pending")}};
+    if (auto warning = warningOf(run); !warning.empty()) {
+        out["warning"] = std::move(warning);
+    }
+    out["verdict"] = base::textAt(status, "/verdict", "Inconclusive");
+    out["reason"] = base::textAt(status, "/reason", "NotFinished");
+    out["reasons"] = base::arrayAt(status, "/reasons");
+    out["spec"] = std::move(spec);
     for (const auto* part : kParts) {
         if (const auto found = status.find(part); found != status.end() && !found->is_null()) {
             out[part] = *found;
@@ -200,7 +211,9 @@ std::string junit(const std::vector<base::Json>& documents) {
 }
 
 std::string text(const base::Json& document) {
-    std::string out = base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") +
+    const auto warning = base::textAt(document, "/warning");
+    std::string out = (warning.empty() ? "" : "Warning: " + warning + "\n") +
+                      base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") +
                       ", run " + base::textAt(document, "/name") + ": " +
                       base::textAt(document, "/verdict") + " (" +
                       base::textAt(document, "/reason") + ")\n";

@@ -18,6 +18,9 @@ namespace chaos::report {
 // `run`: the whole ChaosRun as the API server gave it; works for one that is still going on.
 base::Json document(const base::Json& run);
 
+// The document's `warning`, which every format shows before the verdict; empty if it has none.
+std::string warningOf(const base::Json& run);
+
 std::string html(const base::Json& document);
 std::string junit(const std::vector<base::Json>& documents);
 std::string text(const base::Json& document);

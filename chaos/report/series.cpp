@@ -83,7 +83,13 @@ base::Json seriesDocument(const base::Json& experiment, std::vector<base::Json> 
 }
 
 std::string seriesText(const base::Json& series) {
-    auto out = cellOf("RUN", 32) + cellOf("VERDICT", 14) + cellOf("REASON", 20) + "WHOLE AFTER\n";
+    std::string out;
+    for (const auto& run : base::arrayAt(series, "/runs")) {
+        if (const auto warning = base::textAt(run, "/warning"); !warning.empty()) {
+            out += "Warning: " + base::textAt(run, "/name") + ": " + warning + "\n";
+        }
+    }
+    out += cellOf("RUN", 32) + cellOf("VERDICT", 14) + cellOf("REASON", 20) + "WHOLE AFTER\n";
     for (const auto& run : base::arrayAt(series, "/runs")) {
         out += rowOf(run);
     }

@@ -7,6 +7,7 @@
 #include "chaos/run/scaling.h"
 #include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
+#include "chaos/verdict/starvation.h"
 #include "chaos/verdict/verdict.h"
 
 namespace chaos::run {
@@ -309,6 +310,9 @@ void Turn::measureAndJudge() {
     fault_->conclude(scene(), status());
     status().series = columns(series);
     status().comparison = compare(status());
+    if (auto warning = verdict::starvation(status()); !warning.empty()) {
+        tell(std::move(warning));
+    }
     if (!status().aborted.empty()) {
         // What a person ended proves nothing; what had to be ended because visitors suffered does.
         bool suffered = status().aborted.find("abortErrorPercent") != std::string::npos;

@@ -193,7 +193,8 @@ loseZone() {
     echo "   ${judged//$'\n'/$'\n'   }"
     await 60 "its nodes are Ready" nodesBack zoneStatus || return
     dark=
-    outcome="$verdict; $(sed -n '2s/^ *//p' <<<"$judged"); $(writesOf lose-a-zone-1); $(
+    outcome="$(sed -n '1s/^Warning: .*/&; /p' <<<"$judged")$verdict; $(
+        sed -n '/^  /{s/^ *//p;q}' <<<"$judged"); $(writesOf lose-a-zone-1); $(
         inShop get chaosrun lose-a-zone-1 -o 'jsonpath={range .status.comparison[*]}{.holds}{"\n"}{end}' |
             awk '/true/ { held++ } /true|false/ { all++ } END { printf "%d of %d predictions held", held, all }')"
     [ "$verdict" != Resilient ] || good "$outcome"

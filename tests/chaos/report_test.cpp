@@ -17,11 +17,15 @@ namespace {
 using namespace chaos;
 using base::Json;
 
-Json zoneOutage() {
+// `starvedSeconds`: for how long the probe gets no CPU during the fault.
+Json zoneOutage(int64_t starvedSeconds = 0) {
     fake::Cluster cluster;
     cluster.addApp("shop", 6, true);
     cluster.addBudget("shop", 3);
-    cluster.traffic = [](probe::Second& second) {
+    cluster.traffic = [starvedSeconds](probe::Second& second) {
+        if (second.second >= 15 && second.second < 15 + starvedSeconds) {
+            second.lateMs = 900;
+        }
         if (second.second >= 13 && second.second < 15) {
             fake::fail(second, 12, probe::Outcome::Connect);
             second.firstErrorMs = second.second * 1000 + 200;
@@ -47,6 +51,30 @@ Json zoneOutage() {
 // Left where REPORT_DIR says, for people and for the schema's check.
 void keep(const std::string& name, const std::string& text) {
     std::ofstream(std::string(REPORT_DIR) + "/" + name) << text;
+}
+
+TEST(Report, EveryFormatWarnsOfAStarvedObserverBeforeTheVerdict) {
+    auto formats = [](const Json& run) {
+        const auto document = report::document(run);
+        const auto page = report::html(document);
+        const Json series{{"runs", Json::array({document})}};
+        const auto verdict = base::textAt(document, "/verdict");
+        // Each with the first place at which it shows the verdict.
+        return std::vector<std::pair<std::string, std::string>>{
+            {report::text(document), verdict},
+            {base::dumpJson(document), verdict},
+            {page.substr(page.find("<body")), verdict},
+            {report::junit({document}), "<testcase"},
+            {report::seriesText(series), verdict},
+            {base::dumpJson(run.at("status").at("timeline")), verdict}};
+    };
+    for (const auto& [text, verdict] : formats(zoneOutage(15))) {
+        ASSERT_NE(text.find(verdict), std::string::npos) << text;
+        EXPECT_LT(text.find("the probe missed 15 of"), text.find(verdict)) << text;
+    }
+    for (const auto& [text, verdict] : formats(zoneOutage(1))) {
+        EXPECT_EQ(text.find("starved"), std::string::npos) << text;
+    }
 }
 
 TEST(Report, OnePageHoldsEverythingAndFetchesNothing) {

@@ -8,6 +8,7 @@
 
 #include "chaos/faults/fault.h"
 #include "chaos/support/samples.h"
+#include "chaos/verdict/starvation.h"
 
 namespace {
 
@@ -87,6 +88,59 @@ TEST(Verdict, BoundsHowLongErrorsLastAndTheirPeak) {
     EXPECT_EQ(reason(9, 100), "ProbeBlind");
     EXPECT_EQ(reason(60, 10), "ProbeBlind");
     EXPECT_EQ(reason(60, 25), "AllHold");
+}
+
+TEST(Verdict, AnUnseenSecondLengthensTheErrorsOnlyAsFarAsWhereItLies) {
+    using namespace std::chrono_literals;
+    auto spec = fake::usualSpec();
+    spec.expectations.webErrorPercent.reset();
+    spec.expectations.maxErrorSeconds = 5;
+    // Ten requests fail in second 12 of the probe, two seconds after the fault.
+    auto reason = [&](size_t unseenSecond, int64_t failedInAll) {
+        auto status = good();
+        status.intentAt = fake::kStart + 10s;
+        status.observedUntil = fake::kStart + 30s;
+        status.measurements->during = phase(9, failedInAll);
+        status.measurements->during.missingSeconds = 1;
+        status.measurements->errors = {
+            .lastedMilliseconds = 200, .peakRequests = 250, .peakFailed = 10};
+        auto& series = status.series.emplace();
+        series.startedAt = fake::kStart;
+        series.sent.assign(30, 50);
+        series.failed.assign(30, 0);
+        series.failed[12] = 10;
+        series.sent[unseenSecond] = -1;
+        return judge(spec, status).reason;
+    };
+    EXPECT_EQ(reason(16, 10), "AllHold");
+    EXPECT_EQ(reason(17, 10), "ProbeBlind");
+    EXPECT_EQ(reason(1, 10), "ProbeBlind") << "the series does not have the unseen second";
+    EXPECT_EQ(reason(16, 11), "ProbeBlind") << "nor every error";
+}
+
+TEST(Starvation, NamesEachObserverThatMissedAFifthOfItsTime) {
+    using namespace std::chrono_literals;
+    auto status = good();
+    status.intentAt = fake::kStart;
+    status.observedUntil = fake::kStart + 25s;
+    auto& all = *status.measurements;
+    all.after.missingSeconds = 4;
+    status.gaps = {{fake::kStart, fake::kStart + 4s}};
+    EXPECT_EQ(verdict::starvation(status), "");
+
+    all.during.missingSeconds = 1;
+    status.gaps.push_back({fake::kStart + 10s, fake::kStart + 14s});
+    all.writes.emplace().missingSeconds = 10;
+    all.writes->seconds = 15;
+    const std::string lead =
+        "the figures are incomplete, because an observer was starved of CPU or interrupted: ";
+    EXPECT_EQ(verdict::starvation(status),
+              lead +
+                  "the probe missed 5 of 25 s, the ledger of writes missed 10 of 25 s, the "
+                  "controller missed 8 of 25 s");
+
+    status.probeProblem = "its pod was deleted";
+    EXPECT_EQ(verdict::starvation(status), lead + "the controller missed 8 of 25 s");
 }
 
 TEST(Verdict, ASecondThatNobodySawBeforeTheFaultHidesNoOutage) {
