@@ -18,5 +18,6 @@ spec:
   safety:
     maxTargetsPercent: 50
   expectations:
+    maxErrorSeconds: 10
     webErrorPercent: 1
     redundancyRestoredSeconds: 60

@@ -12,5 +12,6 @@ spec:
     type: PodKill
     graceSeconds: 1
   expectations:
+    maxErrorSeconds: 30
     failover: Required
     redundancyRestoredSeconds: 120

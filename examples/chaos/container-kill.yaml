@@ -12,5 +12,6 @@ spec:
   load:
     requestsPerSecond: 50
   expectations:
+    maxErrorSeconds: 15
     webErrorPercent: 10
     redundancyRestoredSeconds: 30

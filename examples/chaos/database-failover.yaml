@@ -16,6 +16,7 @@ spec:
     requestsPerSecond: 50
     writesPerSecond: 50
   expectations:
+    maxErrorSeconds: 30
     failover: Required
     maxWriteOutageSeconds: 15
     lostWrites: 0

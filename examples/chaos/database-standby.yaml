@@ -14,6 +14,7 @@ spec:
     requestsPerSecond: 50
     writesPerSecond: 50
   expectations:
+    maxErrorSeconds: 30
     failover: Forbidden
     maxWriteOutageSeconds: 6
     lostWrites: 0

@@ -11,6 +11,7 @@ spec:
   fault:
     type: PodKill
   expectations:
+    maxErrorSeconds: 5
     webErrorPercent: 1
   safety:
     dryRun: true

@@ -17,6 +17,7 @@ spec:
   load:
     requestsPerSecond: 50
   expectations:
+    maxErrorSeconds: 60
     minRequestsPerSecond: 200
   safety:
     abortAfterSeconds: 600

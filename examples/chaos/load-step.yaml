@@ -12,6 +12,7 @@ spec:
   load:
     requestsPerSecond: 50
   expectations:
+    maxErrorSeconds: 60
     webErrorPercent: 1
     autoscaling:
       scaling: Required

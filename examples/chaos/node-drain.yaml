@@ -12,6 +12,7 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 5
     webErrorPercent: 0
     redundancyRestoredSeconds: 60
   safety:

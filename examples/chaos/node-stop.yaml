@@ -13,6 +13,7 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 30
     webErrorPercent: 5
     redundancyRestoredSeconds: 120
   safety:

@@ -11,6 +11,7 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 5
     webErrorPercent: 0
     redundancyRestoredSeconds: 60
     autoscaling:

@@ -15,6 +15,7 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 30
     webErrorPercent: 0
     redundancyRestoredSeconds: 60
   safety:

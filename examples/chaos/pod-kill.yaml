@@ -17,5 +17,6 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 5
     webErrorPercent: 0
     redundancyRestoredSeconds: 30

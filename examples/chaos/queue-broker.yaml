@@ -17,6 +17,7 @@ spec:
     requestsPerSecond: 50
     messagesPerSecond: 50
   expectations:
+    maxErrorSeconds: 30
     failover: Required
     queue:
       lostMessages: 0

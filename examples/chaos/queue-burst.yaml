@@ -15,5 +15,6 @@ spec:
       messages: 200
       body: no-such-order
   expectations:
+    maxErrorSeconds: 30
     backlogClearedSeconds: 90
     webErrorPercent: 1

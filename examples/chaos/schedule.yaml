@@ -27,6 +27,7 @@ spec:
     load:
       requestsPerSecond: 100
     expectations:
+      maxErrorSeconds: 30
       webErrorPercent: 1
       redundancyRestoredSeconds: 60
     safety:

@@ -8,5 +8,5 @@ spec:
   target: {tier: Database, cluster: 1, role: Primary}
   fault: {type: PodKill, graceSeconds: 1}
   load: {requestsPerSecond: 20, writesPerSecond: 20}
-  expectations: {failover: Required, maxWriteOutageSeconds: 30, lostWrites: 0, redundancyRestoredSeconds: 180}
+  expectations: {maxErrorSeconds: 30, failover: Required, maxWriteOutageSeconds: 30, lostWrites: 0, redundancyRestoredSeconds: 180}
   safety: {maxTargetsPercent: 50}       # one of two members, as in stage 11

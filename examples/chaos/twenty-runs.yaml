@@ -14,5 +14,6 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 10
     webErrorPercent: 1
     redundancyRestoredSeconds: 30

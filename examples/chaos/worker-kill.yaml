@@ -11,6 +11,7 @@ spec:
     type: PodKill
     graceSeconds: 1
   expectations:
+    maxErrorSeconds: 5
     webErrorPercent: 0
     redundancyRestoredSeconds: 60
   safety:

@@ -16,6 +16,7 @@ spec:
   load:
     requestsPerSecond: 100
   expectations:
+    maxErrorSeconds: 30
     webErrorPercent: 1
     maxReadOutageSeconds: 2
     redundancyRestoredSeconds: 60

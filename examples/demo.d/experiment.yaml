@@ -9,4 +9,4 @@ spec:
   fault: {type: PodKill, graceSeconds: 1}
   load: {requestsPerSecond: 20, writesPerSecond: 20, cpuMillicores: 300}
   steadyState: {holdSeconds: 5}
-  expectations: {webErrorPercent: 1, failover: Required, maxWriteOutageSeconds: 15, lostWrites: 0}
+  expectations: {maxErrorSeconds: 15, webErrorPercent: 1, failover: Required, maxWriteOutageSeconds: 15, lostWrites: 0}

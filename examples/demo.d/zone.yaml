@@ -10,5 +10,5 @@ spec:
   fault: {type: ZoneOutage, method: Power, durationSeconds: 20}
   load: {requestsPerSecond: 50, writesPerSecond: 20, cpuMillicores: 600}
   steadyState: {holdSeconds: 5}
-  expectations: {webErrorPercent: 20, maxReadOutageSeconds: 15, lostWrites: 0}
+  expectations: {maxErrorSeconds: 20, webErrorPercent: 20, maxReadOutageSeconds: 15, lostWrites: 0}
   safety: {maxTargets: 12, maxTargetsPercent: 67, abortAfterSeconds: 200, allowSharedNodes: true}

@@ -103,4 +103,4 @@ spec:
     app: shop
     fault: {type: PodKill}
     load: {requestsPerSecond: 50}
-    expectations: {webErrorPercent: 1, redundancyRestoredSeconds: 60}
+    expectations: {maxErrorSeconds: 5, webErrorPercent: 1, redundancyRestoredSeconds: 60}

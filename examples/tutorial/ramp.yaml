@@ -8,4 +8,4 @@ spec:
     type: LoadRamp
     ramp: {stepRequestsPerSecond: 10, steps: 5, stepSeconds: 30}
   load: {requestsPerSecond: 5, path: "/burn?ms=10"}
-  expectations: {minRequestsPerSecond: 35}
+  expectations: {maxErrorSeconds: 60, minRequestsPerSecond: 35}

@@ -28,6 +28,7 @@ lint(format)
 lint(scripts)
 lint(hosts)
 lint(links)
+lint(experiments)
 lint(python-new)
 lint(tidy-new)
 # Its first run takes many minutes, so it is no part of the stage unit. CI runs it.
