@@ -103,6 +103,7 @@ void expectAccepted(const Json& object, const api::ScalableApp& app, const Exper
         EXPECT_FALSE(refusal) << refusal->message;
     }
     EXPECT_FALSE(run.spec.safety.expectOutage);
+    EXPECT_TRUE(run.spec.expectations.maxErrorSeconds);
 
     const auto schedule = api::parseChaosSchedule(scheduleManifest(app, experiment));
     ASSERT_TRUE(schedule) << schedule.error().message;

@@ -125,6 +125,24 @@ TEST(SuiteScorecard, AsJsonAndYaml) {
     EXPECT_EQ(base::textAt(json, "/experiments/3/result"), "Skipped");
 }
 
+TEST(SuiteScorecard, WarnsOfAStarvedObserverBeforeTheVerdict) {
+    const auto card =
+        cardWith({rowWith("zone", "Resilient", "AllHold",
+                          "{measurements: {during: {seconds: 6, missingSeconds: 4}}}")});
+    for (const auto& [format, verdict] : {std::pair("text", "Resilient"),
+                                          {"json", "Resilient"},
+                                          {"yaml", "Resilient"},
+                                          {"html", "<header>"},
+                                          {"junit", "<testcase"}}) {
+        const auto shown = scorecardAs(card, format);
+        ASSERT_THAT(shown, HasSubstr(verdict));
+        EXPECT_LT(shown.find("zone: the figures are incomplete"), shown.find(verdict)) << shown;
+        EXPECT_THAT(scorecardAs(mixedCard(), format), Not(HasSubstr("starved")));
+    }
+    EXPECT_EQ(askXml(scorecardAs(card, "junit"), "root.find('.//property').get('name')"),
+              "warning");
+}
+
 TEST(SuiteScorecard, AsHtml) {
     const auto html = scorecardAs(mixedCard(), "html");
     for (const char* part :

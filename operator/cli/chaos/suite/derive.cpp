@@ -63,7 +63,8 @@ Json commonSpec(const Subject& subject, const Load& load, Json target, Json faul
             {"target", std::move(target)},
             {"fault", std::move(fault)},
             {"load", {{"requestsPerSecond", load.requestsPerSecond}, {"path", load.path}}},
-            {"expectations", Json::object()},
+            // A long recovery dilutes the share of errors, so their duration is always bounded too.
+            {"expectations", {{"maxErrorSeconds", kFailoverSeconds}}},
             {"safety", {{"abortAfterSeconds", kRunOverheadSeconds + seconds}}}};
 }
 

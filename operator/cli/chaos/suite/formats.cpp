@@ -56,6 +56,17 @@ std::string suiteProblem(const Scorecard& card) {
     return totalsOf(card).skipped == std::ssize(card.rows) ? "No experiment ran." : "";
 }
 
+// "web-pod: the figures are incomplete, …", for each run that has a warning.
+std::vector<std::string> warningsOf(const Scorecard& card) {
+    std::vector<std::string> out;
+    for (const auto& row : card.rows) {
+        if (!row.warning.empty()) {
+            out.push_back(row.name + ": " + row.warning);
+        }
+    }
+    return out;
+}
+
 std::string joinedWith(const std::vector<std::string>& parts, const char* separator) {
     std::string out;
     for (const auto& part : parts) {
@@ -72,8 +83,12 @@ std::string whatWasDone(const Row& row) {
 
 std::string scorecardText(const Scorecard& card) {
     const auto totals = totalsOf(card);
-    std::string out = "Chaos suite of " + card.app + " in " + card.namespace_ + ": " +
-                      nameOf(verdictOf(card)) + "\n  " + countsText(totals) + "\n";
+    std::string out;
+    for (const auto& warning : warningsOf(card)) {
+        out.append("Warning: ").append(warning).append("\n");
+    }
+    out += "Chaos suite of " + card.app + " in " + card.namespace_ + ": " +
+           nameOf(verdictOf(card)) + "\n  " + countsText(totals) + "\n";
     for (const auto& [caption, value] : figuresOf(totals)) {
         if (!value.empty()) {
             out.append("  ").append(caption).append(": ").append(value).append("\n");
@@ -141,10 +156,13 @@ base::Json scorecardDocument(const Scorecard& card) {
     base::Json out{{"schema", "scalableapp.dev/chaos-scorecard/v1"},
                    {"namespace", card.namespace_},
                    {"app", card.app},
-                   {"startedAt", card.startedAt},
-                   {"verdict", nameOf(verdictOf(card))},
-                   {"totals", std::move(summary)},
-                   {"experiments", base::Json::array()}};
+                   {"startedAt", card.startedAt}};
+    if (const auto warnings = warningsOf(card); !warnings.empty()) {
+        out["warnings"] = warnings;
+    }
+    out["verdict"] = nameOf(verdictOf(card));
+    out["totals"] = std::move(summary);
+    out["experiments"] = base::Json::array();
     for (const auto& row : card.rows) {
         out["experiments"].push_back(rowDocument(row));
     }
@@ -178,11 +196,15 @@ std::string scorecardHtml(const Scorecard& card) {
     const auto totals = totalsOf(card);
     const std::string verdict = nameOf(verdictOf(card));
     const auto title = "Chaos suite of " + card.app;
-    std::string body = "<header><span class=\"badge " + verdict + "\">" + verdict +
-                       "</span><div><h1>" + report::escaped(title) + "</h1><p class=\"sub\">" +
-                       report::escaped("namespace " + card.namespace_ + ", " + card.startedAt +
-                                       ": " + countsText(totals)) +
-                       "</p></div></header>\n";
+    std::string body;
+    for (const auto& warning : warningsOf(card)) {
+        body += report::warningBox(warning);
+    }
+    body += "<header><span class=\"badge " + verdict + "\">" + verdict + "</span><div><h1>" +
+            report::escaped(title) + "</h1><p class=\"sub\">" +
+            report::escaped("namespace " + card.namespace_ + ", " + card.startedAt + ": " +
+                            countsText(totals)) +
+            "</p></div></header>\n";
     if (const auto problem = suiteProblem(card); !problem.empty()) {
         body += "<p><b>" + report::escaped(problem) + "</b></p>\n";
     }
@@ -248,6 +270,10 @@ std::string scorecardJunit(Scorecard card) {
         xmlAttribute("errors", std::to_string(totals.inconclusive)) +
         xmlAttribute("skipped", std::to_string(totals.skipped)) +
         xmlAttribute("timestamp", card.startedAt.substr(0, card.startedAt.find('Z'))) + ">\n";
+    if (const auto warnings = warningsOf(card); !warnings.empty()) {
+        out += "    <properties>\n      <property name=\"warning\"" +
+               xmlAttribute("value", joinedWith(warnings, "; ")) + "/>\n    </properties>\n";
+    }
     for (const auto& row : card.rows) {
         out += junitCase(suite, row);
     }

@@ -4,6 +4,8 @@
 #include <array>
 #include <string_view>
 
+#include "chaos/report/report.h"
+
 namespace cli::suite {
 namespace {
 
@@ -80,7 +82,8 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
         .writeGapMilliseconds =
             base::intAt(run, "/status/measurements/writes/longestGapMilliseconds"),
         .lostWrites = lossOf(run, "writes", "writesPerSecond"),
-        .lostMessages = lossOf(run, "messages", "messagesPerSecond")};
+        .lostMessages = lossOf(run, "messages", "messagesPerSecond"),
+        .warning = chaos::report::warningOf(run)};
     for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
         if (reason.is_string()) {
             row.details.push_back(reason.get<std::string>());

@@ -39,6 +39,7 @@ struct Row {
         {};  // the longest between two acknowledged writes
     Loss lostWrites = {};
     Loss lostMessages = {};
+    std::string warning = {};  // that the run's observer was starved; empty if it was not
 };
 
 struct Scorecard {
