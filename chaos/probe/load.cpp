@@ -13,6 +13,7 @@
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 #include <deque>
+#include <map>
 #include <optional>
 
 #include "chaos/probe/ramp.h"
@@ -31,6 +32,11 @@ using Micros = std::chrono::microseconds;
 
 // Beast 1.74 takes the absence of a limit for one of nothing, where the head comes alone.
 constexpr auto kNoLimit = std::numeric_limits<uint64_t>::max();
+
+// The longest that a node tracks a connection whose packets are not acknowledged, by default.
+constexpr auto kPortRest = std::chrono::minutes(5);
+// In a long outage at a high rate, most ports rest.
+constexpr int kMostPortsSkipped = 16;
 
 // A body that is read and forgotten: how long it is must not decide how much memory slow answers
 // take.
@@ -55,6 +61,7 @@ struct Connection {
     beast::tcp_stream stream;
     beast::flat_buffer buffer;
     bool used = false;  // carried an answer before
+    uint16_t port = 0;  // the local one
 };
 using ConnectionPtr = std::unique_ptr<Connection>;
 
@@ -111,6 +118,7 @@ struct Load::Impl {
     // Of the last good answer. A name may stand for many pods.
     Turns<tcp::endpoint> addresses;
     std::deque<ConnectionPtr> idle;
+    std::map<uint16_t, Steady::time_point> restingUntil;  // local ports; load.h says why
     size_t kept = 0;  // kept-alive connections open, idle or busy
     Steady::time_point start;
     int64_t next = 0;
@@ -159,19 +167,42 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
             ++load.kept;
         }
         connection->stream.expires_at(deadline);
-        connection->stream.async_connect(load.addresses.next(), [self = shared_from_this()](
-                                                                    beast::error_code error,
-                                                                    const auto&) {
-            if (error) {
-                self->drop();
-                self->finish(error == beast::error::timeout ? Outcome::Timeout : Outcome::Connect);
-                return;
-            }
-            beast::error_code ignored;
-            self->connection->stream.socket().set_option(tcp::no_delay(true), ignored);
-            self->write();
-        });
+        connection->stream.async_connect(
+            load.addresses.next(),
+            [self = shared_from_this()](beast::error_code error, const auto&) {
+                self->connected(error);
+            });
+        // The kernel has chosen the port by now.
+        beast::error_code ignored;
+        connection->port = connection->stream.socket().local_endpoint(ignored).port();
+        const auto resting = load.restingUntil.find(connection->port);
+        skipsPort = resting != load.restingUntil.end() && Steady::now() < resting->second &&
+                    portsSkipped++ < kMostPortsSkipped;
+        if (skipsPort) {
+            connection->stream.socket().close(ignored);
+        }
     }
+
+    void connected(beast::error_code error) {
+        if (!error && !skipsPort) {
+            beast::error_code ignored;
+            connection->stream.socket().set_option(tcp::no_delay(true), ignored);
+            write();
+            return;
+        }
+        // The SYN of a skipped port has renewed the node's entry.
+        if (skipsPort || error != asio::error::connection_refused) {
+            restPort();
+        }
+        drop();
+        if (skipsPort) {
+            connect();
+        } else {
+            finish(error == beast::error::timeout ? Outcome::Timeout : Outcome::Connect);
+        }
+    }
+
+    void restPort() { load.restingUntil[connection->port] = Steady::now() + kPortRest; }
 
     void write() {
         connection->stream.expires_at(deadline);
@@ -219,6 +250,9 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 
     void broken(beast::error_code error) {
         bool stale = connection->used && !reconnected && !(parser && parser->got_some());
+        if (error == beast::error::timeout) {
+            restPort();
+        }
         drop();
         if (error == beast::error::timeout) {
             finish(Outcome::Timeout);
@@ -254,6 +288,8 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     Steady::time_point deadline;
     bool alone;
     bool reconnected = false;
+    bool skipsPort = false;
+    int portsSkipped = 0;
     ConnectionPtr connection;
     http::request<http::empty_body> message;
 

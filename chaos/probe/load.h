@@ -16,6 +16,10 @@
 // no address was ever found, requests fail as Resolve. A name with several addresses is asked at
 // each in turn; where one refuses, the next is tried. One thread; memory is bounded by rate ×
 // time-out, however long the answers are: bodies are read and not kept.
+//
+// A local port whose connection got no answer is not used again for five minutes. The node's
+// connection tracking would send the next connection from that port to the same lost pod, long
+// after it has left the Service, whereas a new visitor comes from an address of its own.
 // Thread safety: stop() from any thread and from signal handlers' threads; the rest from
 // one.
 #pragma once

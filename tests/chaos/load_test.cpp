@@ -3,8 +3,13 @@
 #include "chaos/probe/load.h"
 
 #include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
+#include <set>
 #include <thread>
+#include <utility>
 
 #include "chaos/support/flaky_server.h"
 
@@ -49,6 +54,56 @@ TEST(Load, SendsTheRateAskedForAndCountsEachRequestOnce) {
     // are all busy.
     EXPECT_GE(server.connections(), 40 + 16);
     EXPECT_LT(server.connections(), total.sent);
+}
+
+// Left to itself, the kernel comes back to a port within a few thousand connections.
+TEST(Load, SendsNoRequestFromAPortWhoseConnectionGotNoAnswer) {
+    constexpr size_t kUnanswered = 300;
+    const int listener = socket(AF_INET, SOCK_STREAM, 0);
+    sockaddr_in address{
+        .sin_family = AF_INET, .sin_port = 0, .sin_addr = {htonl(INADDR_LOOPBACK)}, .sin_zero = {}};
+    socklen_t size = sizeof address;
+    ASSERT_EQ(bind(listener, reinterpret_cast<sockaddr*>(&address), size), 0);
+    ASSERT_EQ(listen(listener, 4096), 0);
+    ASSERT_EQ(getsockname(listener, reinterpret_cast<sockaddr*>(&address), &size), 0);
+    std::set<uint16_t> unanswered;
+    int later = 0;
+    int reused = 0;
+    std::thread server([&] {
+        std::vector<int> open;
+        sockaddr_in peer{};
+        std::array<char, 512> text{};
+        for (int fd = 0; (fd = accept(listener, reinterpret_cast<sockaddr*>(&peer), &size)) >= 0;) {
+            // A reset leaves no TIME_WAIT, which would keep the client's port taken.
+            const linger reset{.l_onoff = 1, .l_linger = 0};
+            setsockopt(fd, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
+            const bool asked = read(fd, text.data(), text.size()) > 0;
+            if (asked && unanswered.size() < kUnanswered) {
+                unanswered.insert(peer.sin_port);
+                open.push_back(fd);
+                continue;
+            }
+            later += asked ? 1 : 0;
+            reused += asked && unanswered.contains(peer.sin_port) ? 1 : 0;
+            close(fd);
+            for (const int held : std::exchange(open, {})) {
+                while (read(held, text.data(), text.size()) > 0) {  // until the probe gives up
+                }
+                close(held);
+            }
+        }
+    });
+    const auto total = load({.port = ntohs(address.sin_port),
+                             .requestsPerSecond = 1000,
+                             .timeout = 500ms,
+                             .duration = 6s,
+                             .newConnectionEvery = 1});
+    shutdown(listener, SHUT_RDWR);
+    server.join();
+    close(listener);
+    EXPECT_EQ(total.sent, 6000);
+    EXPECT_GT(later, 0);
+    EXPECT_EQ(reused, 0);
 }
 
 // As proxies send them.
