@@ -9,16 +9,21 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-Json bucketSettings(const api::Bucket& bucket, const std::string& path) {
-    Json out{{"endpoint", bucket.endpoint},
-             {"bucket", bucket.bucket},
-             {"region", bucket.region},
-             {"path", path},
-             {"secretName", bucket.secretName}};
+constexpr const char* kArchiveCommand =
+    R"(/patroni/bin/pgbackrest --config=/tmp/scalableapp/archive.conf --stanza=app archive-push "%p")";
+
+contract::Buckets bucketSettings(const api::Bucket& bucket, const std::string& path) {
+    contract::Bucket settings{.endpoint = bucket.endpoint,
+                              .bucket = bucket.bucket,
+                              .region = bucket.region,
+                              .path = path,
+                              .secretName = bucket.secretName};
     if (bucket.store == api::Store::Azure) {
-        out["account"] = bucket.account;
+        settings.account = bucket.account;
+        return {.azure = settings};
     }
-    return out;
+    return bucket.store == api::Store::S3 ? contract::Buckets{.s3 = settings}
+                                          : contract::Buckets{.gcs = settings};
 }
 
 // Optional: a member must start even if one of these Secrets has been deleted.
@@ -43,6 +48,68 @@ std::string folderOf(const Cluster& db) {
     return db.number == 0 ? "" : "/" + db.id();
 }
 
+bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
+    const auto report = repositoryReport(db, observed);
+    return report && base::boolAt(*report, "/writable").value_or(false);
+}
+
+// WAL that cannot be archived fills the volume, so the members keep their repository until the
+// backup pod has written to the new one.
+void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
+    const auto& db = given.db;
+    if (const auto& backup = db.spec.backup) {
+        out.member.archive = given.observed != nullptr && repositoryIsWritable(db, *given.observed)
+                                 ? repositorySettings(db)
+                                 : given.before.archive;
+        out.member.backupServer = true;
+        if (backup->keepsServing) {
+            out.member.mostWaitingMiB = db.spec.storage.sizeGiB * 1024 / 2;
+        }
+    }
+    // It stays on when `backup` goes, which would otherwise cost a restart.
+    auto& parameters = out.patroni["postgresql"]["parameters"];
+    if (given.hasNewDefaults || db.spec.backup ||
+        base::viewAt(given.present, "/postgresql/parameters/archive_mode") == "on") {
+        parameters["archive_mode"] = "on";
+        parameters["archive_command"] = out.member.archive ? kArchiveCommand : "true";
+    }
+    if (out.member.archive) {
+        parameters["archive_timeout"] = "60s";
+    }
+}
+
+std::vector<SecretMount> memberBackupMounts(const Cluster& db) {
+    auto out = db.spec.backup ? bucketMounts(db) : std::vector<SecretMount>();
+    if (const auto& restore = db.spec.restore) {
+        if (restore->bucket) {
+            addBucketMounts("restore-", *restore->bucket, restore->encryptionSecretName, out);
+        } else {
+            out.push_back({.name = "restore-ca", .secret = caOfSource(*restore), .optional = true});
+        }
+    }
+    return out;
+}
+
+std::optional<contract::Restore> restoreSettings(const Cluster& db) {
+    const auto& restore = db.spec.restore;
+    if (!restore) {
+        return std::nullopt;
+    }
+    contract::Restore out{.targetTime = restore->targetTime,
+                          .application = db.app.namespace_ + "/" + db.app.name};
+    if (restore->bucket) {
+        out.source.buckets = bucketSettings(*restore->bucket, restore->bucket->path);
+        out.source.encryptionSecretName = restore->encryptionSecretName;
+        if (db.number != 0) {
+            out.source.folder = folderOf(db);
+        }
+    } else {
+        out.source.host = hostOf(db.app, backupName(restore->application) + numberInNames(db));
+        out.source.caSecretName = caOfSource(*restore);
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string bucketPath(const ScalableApp& app, const api::Bucket& bucket) {
@@ -59,15 +126,14 @@ std::string encryptionSecretName(const ScalableApp& app) {
     return name.empty() ? backupName(app.name) : name;
 }
 
-Json repositorySettings(const Cluster& db) {
-    Json out{{"encryptionSecretName", encryptionSecretName(db.app)}};
+contract::Repository repositorySettings(const Cluster& db) {
+    contract::Repository out{.encryptionSecretName = encryptionSecretName(db.app)};
     if (const auto& bucket = db.spec.backup->bucket) {
-        out[api::fieldOf(bucket->store)] = bucketSettings(*bucket, repositoryPath(db, *bucket));
+        out.buckets = bucketSettings(*bucket, repositoryPath(db, *bucket));
     } else {
-        out["host"] = hostOf(db.app, repositoryName(db));
+        out.host = hostOf(db.app, repositoryName(db));
     }
-    const std::string id = intentHash(out);
-    out["id"] = id;
+    out.id = intentHash(contract::toJson(out));
     return out;
 }
 
@@ -82,45 +148,16 @@ std::vector<SecretMount> bucketMounts(const Cluster& db) {
 std::optional<Json> repositoryReport(const Cluster& db, const Observed& observed) {
     for (const auto& [pod, answer] : answersTo(observed, kBackupPoll)) {
         auto report = base::parseJson(answer->body);
-        if (report && base::textAt(*report, "/id") == base::textAt(repositorySettings(db), "/id")) {
+        if (report && base::textAt(*report, "/id") == repositorySettings(db).id) {
             return std::make_optional<Json>(std::move(report).value());
         }
     }
     return std::nullopt;
 }
 
-bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
-    const auto report = repositoryReport(db, observed);
-    return report && base::boolAt(*report, "/writable").value_or(false);
-}
-
-std::vector<SecretMount> memberBackupMounts(const Cluster& db) {
-    auto out = db.spec.backup ? bucketMounts(db) : std::vector<SecretMount>();
-    if (const auto& restore = db.spec.restore) {
-        if (restore->bucket) {
-            addBucketMounts("restore-", *restore->bucket, restore->encryptionSecretName, out);
-        } else {
-            out.push_back({.name = "restore-ca", .secret = caOfSource(*restore), .optional = true});
-        }
-    }
-    return out;
-}
-
-Json restoreSettings(const Cluster& db) {
-    const auto& restore = *db.spec.restore;
-    Json source{{"host", hostOf(db.app, backupName(restore.application) + numberInNames(db))},
-                {"caSecretName", caOfSource(restore)}};
-    if (restore.bucket) {
-        source = {{api::fieldOf(restore.bucket->store),
-                   bucketSettings(*restore.bucket, restore.bucket->path)},
-                  {"encryptionSecretName", restore.encryptionSecretName}};
-        if (db.number != 0) {
-            source["folder"] = folderOf(db);
-        }
-    }
-    return {{"source", std::move(source)},
-            {"targetTime", restore.targetTime},
-            {"for", db.app.namespace_ + "/" + db.app.name}};
+DatabaseFeature backupFeature() {
+    return {
+        .settings = addArchiveSettings, .restore = restoreSettings, .mounts = memberBackupMounts};
 }
 
 }  // namespace plan

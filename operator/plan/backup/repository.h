@@ -1,7 +1,6 @@
-// What the database tier needs of the backups: where the members archive WAL, and where a restore
-// reads. The JSON is read by operator/patroni/backup.
+// Where the members archive WAL, and where a restore reads.
 //
-//   if (plan::repositoryIsWritable(db, observed)) { duties["archive"] = plan::repositorySettings(db); }
+//   const auto id = plan::repositorySettings(db).id;
 //
 // Thread safety: pure functions.
 #pragma once
@@ -18,26 +17,11 @@
 
 namespace plan {
 
-inline constexpr const char* kBackupTier = "backup";
 inline constexpr const char* kBackupContainer = "backup";
 inline constexpr const char* kBackupPoll = "backup/status";
 
-// Of the Secret with a generated passphrase, and of the Service and the CronJob of cluster 0.
-inline std::string backupName(const std::string& app) {
-    return app + "-backup";
-}
-
-// A further cluster's names end with its number alone: "-s3" is taken, and there is no room for more.
-inline std::string numberInNames(const Cluster& db) {
-    return db.number == 0 ? "" : std::to_string(db.number);
-}
-
 inline std::string repositoryName(const Cluster& db) {
     return backupName(db.app.name) + numberInNames(db);
-}
-
-inline std::string backupTierOf(const Cluster& db) {
-    return db.number == 0 ? kBackupTier : kShardingTier + ("/backup" + numberInNames(db));
 }
 
 // The folder of cluster 0 in the bucket. With the UID, an application of the same name in another
@@ -60,7 +44,7 @@ TierState backupState(const Cluster& db, const Observed& observed);
 std::string encryptionSecretName(const api::ScalableApp& app);
 
 // Its `id` changes with the destination.
-base::Json repositorySettings(const Cluster& db);
+contract::Repository repositorySettings(const Cluster& db);
 
 // The Secrets with which a pod reaches the bucket; none for a volume.
 std::vector<SecretMount> bucketMounts(const Cluster& db);
@@ -68,12 +52,7 @@ std::vector<SecretMount> bucketMounts(const Cluster& db);
 // The answer of the backup pod, if it is about the repository of the spec.
 std::optional<base::Json> repositoryReport(const Cluster& db, const Observed& observed);
 
-bool repositoryIsWritable(const Cluster& db, const Observed& observed);
-
-// For archiving and for a restore. Requires neither field.
-std::vector<SecretMount> memberBackupMounts(const Cluster& db);
-
-// Requires `database.restore`.
-base::Json restoreSettings(const Cluster& db);
+// WAL archiving and restores. Requires neither field.
+DatabaseFeature backupFeature();
 
 }  // namespace plan

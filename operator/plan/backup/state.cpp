@@ -85,13 +85,18 @@ std::string urlOfBucket(const api::Bucket& bucket) {
     return (bucket.store == api::Store::S3 ? "s3://" : "gs://") + bucket.bucket;
 }
 
+contract::ArchiveTag archiveTag(const Cluster& db, const Observed& observed) {
+    const auto tags = primaryTags(db, observed);
+    return tags && tags->archive ? *tags->archive : contract::ArchiveTag{};
+}
+
 // As each pod has found them: a webhook may have changed one pod and not the other.
 void reportCredentials(const Cluster& db, const Observed& observed,
                        const std::optional<Json>& report, TierState& out) {
-    const Json ofPrimary = primaryTag(db, observed, "archive").value_or(Json());
-    for (const auto& [field, from] :
-         {std::pair{"backupPod", report.value_or(Json())}, {"primary", ofPrimary}}) {
-        if (const auto kind = textAt(from, "/credentials"); !kind.empty()) {
+    for (const auto& [field, kind] :
+         {std::pair{"backupPod", textAt(report.value_or(Json()), "/credentials")},
+          {"primary", archiveTag(db, observed).credentials}}) {
+        if (!kind.empty()) {
             out.summary["credentials"][field] = kind.substr(0, kLongestValue);
         }
     }
@@ -187,10 +192,10 @@ std::string timeOfTag(int64_t seconds) {
 }
 
 // The member rounds down to a power of two, so that the status does not change with every write.
-std::string timeLeftIn(const Json& tag) {
+std::string timeLeftIn(const contract::ArchiveTag& tag) {
     constexpr int64_t kFirstInHours = 128;
     constexpr int64_t kMostMinutes = 1 << 20;
-    const auto reported = base::intAt(tag, "/minutesLeft");
+    const auto reported = tag.minutesLeft;
     if (!reported) {
         return "";
     }
@@ -201,15 +206,15 @@ std::string timeLeftIn(const Json& tag) {
                                  ? "less than a minute"
                                  : std::to_string(least) + " to " + std::to_string(least * 2) +
                                        (hours ? " hours" : " minutes");
-    return tag.contains("keepsServing")
+    return tag.keepsServing
                ? ", and at this rate it is discarded in " + span
                : ", and at this rate the volume is full and the database stops in " + span;
 }
 
 ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState& out) {
-    const Json tag = primaryTag(db, observed, "archive").value_or(Json());
-    const auto error = messageAt(tag, "/error");
-    if (db.spec.backup->keepsServing && tag.contains("id") && !tag.contains("keepsServing")) {
+    const auto tag = archiveTag(db, observed);
+    const auto error = base::oneLine(tag.error.substr(0, kLongestMessage));
+    if (db.spec.backup->keepsServing && tag.id && !tag.keepsServing) {
         out.warnings.push_back(
             {.reason = "WhenStalledNotInForce",
              .message = "the primary does not apply `whenStalled: KeepServing`; if that lasts: "
@@ -217,7 +222,7 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
                         db.app.name + " -n " + db.app.namespace_ + " --tier database"});
     }
     // The backup pod cannot see that gap while the repository is away.
-    if (const auto dropped = base::intAt(tag, "/discardedAt");
+    if (const auto dropped = tag.discardedAt;
         dropped && timeOfTag(*dropped) > textAt(out.summary, "/last/startedAt")) {
         return {.type = kArchiveCondition,
                 .reason = "WalMissing",
@@ -226,7 +231,7 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
                            "is back and a full backup has finished" +
                            (error.empty() ? "" : ": " + error)};
     }
-    if (const auto since = base::intAt(tag, "/stalledSince")) {
+    if (const auto since = tag.stalledSince) {
         return {.type = kArchiveCondition,
                 .reason = "ArchiveStalled",
                 .message = "WAL has waited on the primary's volume since " + timeOfTag(*since) +
@@ -235,7 +240,7 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
     if (auto gap = recentGap(observed.now, out)) {
         return *gap;
     }
-    const bool archives = textAt(tag, "/id") == textAt(repositorySettings(db), "/id");
+    const bool archives = tag.id == repositorySettings(db).id;
     return {.type = kArchiveCondition,
             .value = archives,
             .reason = archives ? "Archiving" : "NotArchivingYet",

@@ -198,14 +198,10 @@ SecretIntent loginSecret(const ScalableApp& app, const DatabaseLogin& login) {
                                       "&password=" + password}});
 }
 
-std::optional<Json> primaryTag(const Cluster& db, const Observed& observed,
-                               const std::string& name) {
+std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed) {
     const auto cluster = databaseCluster(db, observed);
     const auto* primary = cluster.primary();
-    if (primary == nullptr) {
-        return std::nullopt;
-    }
-    return std::make_optional<Json>(primary->duties.value(name, Json()));
+    return primary == nullptr ? std::nullopt : std::optional(primary->tags);
 }
 
 int64_t maxConnections(const api::Database& database) {

@@ -1,4 +1,4 @@
-// What other tiers need of the database tier: its names, the addresses of its shards, and pods that
+// What other tiers need of the database tier: its names, its tags, and pods that
 // run a program of the bundle (operator/patroni).
 //
 //   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(db, observed),
@@ -16,22 +16,15 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "plan/database/cluster.h"
+#include "plan/database/contract.h"
+#include "plan/database/feature.h"
 #include "plan/database/names.h"
-#include "plan/database/sharding/bindings.h"
+#include "plan/database/sets.h"
 #include "plan/plan.h"
 
 namespace plan {
 
 inline constexpr const char* kBundlePython = "/patroni/bin/python3";
-
-// A Secret as the folder /etc/scalableapp/NAME (operator/patroni/paths.py).
-struct SecretMount {
-    std::string name;
-    std::string secret;
-    // The program reports a missing Secret itself, with the field that names it.
-    bool optional = false;
-    std::string onlyKey = {};  // empty: all keys
-};
 
 // Into the first container of the template.
 void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
@@ -103,9 +96,8 @@ struct DatabaseLogin {
 };
 SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login);
 
-// A tag of the primary (operator/patroni/duties.py); null if it has none. Empty: no primary answers.
-std::optional<base::Json> primaryTag(const Cluster& db, const Observed& observed,
-                                     const std::string& name);
+// Empty: no primary answers.
+std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 
 int64_t maxConnections(const api::Database& database);
 

@@ -50,7 +50,7 @@ std::optional<std::chrono::milliseconds> untilCausesChange(
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
-        if (member.diskFull) {
+        if (member.tags.diskFull) {
             return Cause{.reason = "DiskFull",
                          .subject = "data-" + member.name,
                          .detail =
@@ -68,7 +68,7 @@ std::optional<Cause> unknownTimeZone(const api::Database& database,
                                      const DatabaseCluster& cluster) {
     // A tag outlives the correction by a moment.
     for (const auto& member : cluster.members) {
-        api::NameValue rejected{"timezone", member.unknownTimeZone};
+        api::NameValue rejected{"timezone", member.tags.unknownTimeZone};
         if (std::ranges::find(database.parameters, rejected) != database.parameters.end()) {
             return invalidParameter(rejected,
                                     "write a time zone that `database.image` knows, such as UTC "
@@ -114,8 +114,8 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
         {kTooManyConnections,
          "PostgreSQL refuses new connections; use smaller connection pools, or "
          "raise `max_connections` in `database.parameters`"}};
-    if (cluster.follows && primary->login == "LoginFailed") {
-        return Cause{.reason = primary->login,
+    if (cluster.follows && primary->tags.login == "LoginFailed") {
+        return Cause{.reason = primary->tags.login,
                      .subject = "",
                      .detail = secret +
                                " has another password than the primary region: apply the output "
@@ -123,7 +123,7 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
                                db.app.name + "` from there",
                      .since = ""};
     }
-    auto found = details.find(primary->login);
+    auto found = details.find(primary->tags.login);
     if (found == details.end()) {
         return std::nullopt;
     }
@@ -132,7 +132,8 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
 
 std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster, int64_t size) {
     if (std::ssize(cluster.members) < size ||
-        !std::ranges::all_of(cluster.members, &DatabaseMember::noData)) {
+        !std::ranges::all_of(cluster.members,
+                             [](const DatabaseMember& one) { return one.tags.noData; })) {
         return std::nullopt;
     }
     const auto scope = db.writeName();
@@ -148,7 +149,8 @@ std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster,
 }
 
 std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster) {
-    auto stalled = std::ranges::find_if(cluster.members, &DatabaseMember::stalled);
+    auto stalled = std::ranges::find_if(cluster.members,
+                                        [](const DatabaseMember& one) { return one.tags.stalled; });
     if (stalled == cluster.members.end() || cluster.primary() == nullptr) {
         return std::nullopt;
     }
@@ -165,7 +167,7 @@ std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCl
                                    base::WallTime now) {
     const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
     const bool regionObjects = std::ranges::any_of(cluster.members, [](const auto& member) {
-        return base::boolAt(member.duties, "/region/writable") == false;
+        return member.tags.region && member.tags.region->writable == false;
     });
     if (cluster.hasLeader() || regionObjects || ready == nullptr || ready->status != api::kFalse ||
         !hadTimeToConnect(ready->lastTransitionTime, now)) {

@@ -32,6 +32,15 @@ struct Cluster {
 // Requires `database`.
 Cluster clusterOf(const api::ScalableApp& app, int64_t number = 0);
 
+// A further cluster's names end with its number alone: "-s3" is taken, and there is no room for more.
+inline std::string numberInNames(const Cluster& db) {
+    return db.number == 0 ? "" : std::to_string(db.number);
+}
+
+inline std::string backupTierOf(const Cluster& db) {
+    return db.number == 0 ? kBackupTier : kShardingTier + ("/backup" + numberInNames(db));
+}
+
 // Makes a function of a Tier out of one that takes a Cluster.
 template <auto Function>
 auto ofFirstCluster(const api::ScalableApp& app, const Observed& observed) {

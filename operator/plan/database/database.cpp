@@ -16,7 +16,6 @@
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
-#include "plan/database/sharding/bindings.h"
 #include "plan/database/state.h"
 #include "plan/database/upgrade.h"
 #include "plan/database/validation.h"

@@ -5,10 +5,9 @@
 
 #include "base/text.h"
 #include "plan/database/bundle.h"
+#include "plan/database/feature.h"
 #include "plan/database/observed.h"
-#include "plan/database/sharding/bindings.h"
 #include "plan/diff.h"
-#include "plan/pooler/binding.h"
 #include "plan/stateful/secrets.h"
 
 namespace plan {
@@ -46,31 +45,29 @@ std::string purposeOf(const std::string& role) {
 }
 
 // Null until the primary has seen the spec as it is now.
-const Json* resultOf(const Cluster& db, const DatabaseCluster& cluster) {
+const contract::ObjectsTag* resultOf(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
-    const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/objects");
-    return tag != nullptr && base::textAt(*tag, "/id") == base::textAt(objectSettings(db), "/id")
-               ? tag
-               : nullptr;
+    if (primary == nullptr) {
+        return nullptr;
+    }
+    const auto& tag = primary->tags.objects;
+    return tag && tag->id == objectSettings(db).id ? &*tag : nullptr;
 }
 
-std::optional<Cause> causeIn(const Json& result) {
-    auto text = [&](const char* field) {
-        return base::oneLine(base::textAt(result, field).substr(0, kLongestObjectMessage));
-    };
-    if (text("/reason") == "ExtensionMissing") {
+std::optional<Cause> causeIn(const contract::ObjectsTag& result) {
+    if (result.reason == "ExtensionMissing") {
         return Cause{.reason = "ExtensionMissing",
-                     .subject = text("/subject"),
+                     .subject = lineOf(result.subject, kLongestObjectMessage),
                      .detail =
                          "the image does not have it: correct its name, or set "
                          "`database.image` to an image that has it",
                      .since = "",
                      .needsHelp = true};
     }
-    if (text("/reason") == "CannotCreate") {
+    if (result.reason == "CannotCreate") {
         return Cause{.reason = "CannotCreate",
-                     .subject = text("/subject"),
-                     .detail = text("/message"),
+                     .subject = lineOf(result.subject, kLongestObjectMessage),
+                     .detail = lineOf(result.message, kLongestObjectMessage),
                      .since = ""};
     }
     return std::nullopt;
@@ -96,24 +93,21 @@ std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects
     return out;
 }
 
-Json objectSettings(const Cluster& db) {
+contract::Objects objectSettings(const Cluster& db) {
     const auto& objects = db.spec.objects;
-    Json out{{"extensions", objects.extensions},
-             {"preloaded", preloadedExtensions(objects)},
-             {"databases", Json::array()},
-             {"roles", Json::array()},
-             {"owner", "ScalableApp " + db.app.name + " " + db.app.uid}};
+    contract::Objects out{.extensions = objects.extensions,
+                          .preloaded = preloadedExtensions(objects),
+                          .owner = "ScalableApp " + db.app.name + " " + db.app.uid};
     for (const auto& database : objects.databases) {
-        out["databases"].push_back({{"name", database.name}, {"extensions", database.extensions}});
+        out.databases.push_back({.name = database.name, .extensions = database.extensions});
     }
     for (const auto& role : objects.roles) {
-        out["roles"].push_back({{"name", role.name}, {"access", role.access}});
+        out.roles.push_back({.name = role.name, .access = role.access});
     }
     if (db.number != 0) {
-        out["cluster"] = db.number;
+        out.cluster = db.number;
     }
-    const std::string id = intentHash(out);
-    out["id"] = id;
+    out.id = intentHash(contract::toJson(out));
     return out;
 }
 
@@ -125,10 +119,10 @@ std::vector<Binding> declaredBindings(const ScalableApp& app) {
                         .secret = secretNameOf(app, login.role),
                         .environment = {{variableOf(login.role, "URL"), "uri"}},
                         .mounted = false};
-        if (isRouted(app, login.role)) {
-            binding.environment = {{variableOf(login.role, "PASSWORD"), "password"}};
-            binding.values = {{variableOf(login.role, "URL"),
-                               urlOf(app, poolerName(app), login.role, login.role)}};
+        for (const auto& feature : databaseFeatures()) {
+            if (feature.rebind != nullptr) {
+                feature.rebind(app, login.role, binding);
+            }
         }
         out.push_back(std::move(binding));
     }
@@ -162,10 +156,10 @@ std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& obse
     if (result == nullptr) {
         return out;
     }
-    const auto& lacking = base::arrayAt(*result, "/needPassword");
+    const auto& lacking = result->needPassword;
     // By the spec, because a pod's answer must not choose which password it is sent.
     for (const auto& login : loginsOf(db.spec.objects)) {
-        if (std::find(lacking.begin(), lacking.end(), Json(login.role)) == lacking.end()) {
+        if (std::ranges::find(lacking, login.role) == lacking.end()) {
             continue;
         }
         const Json body{{"role", login.role},
@@ -191,7 +185,7 @@ void reportDeclared(const Cluster& db, const DatabaseCluster& cluster, TierState
     }
     const auto* result = resultOf(db, cluster);
     if (cluster.follows ||
-        (result != nullptr && !result->contains("reason") && !result->contains("needPassword"))) {
+        (result != nullptr && result->reason.empty() && result->needPassword.empty())) {
         return;
     }
     out.preparing = true;

@@ -1,7 +1,7 @@
 // The extensions, further databases and roles of the spec, which the primary's agent creates
 // (operator/patroni/declared_objects.py).
 //
-//   duties["objects"] = plan::objectSettings(db);
+//   settings.objects = plan::objectSettings(db);
 //   plan::declaredIntents(app, observed, cluster, intents);
 //
 // Thread safety: pure functions.
@@ -19,7 +19,7 @@ namespace plan {
 // Those that only work with their library in `shared_preload_libraries`.
 std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects);
 
-base::Json objectSettings(const Cluster& db);
+contract::Objects objectSettings(const Cluster& db);
 
 std::vector<Binding> declaredBindings(const api::ScalableApp& app);
 

@@ -22,8 +22,7 @@ MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
         return set;
     }
     const auto* primary = cluster.primary();
-    const auto usedMiB =
-        primary == nullptr ? 0 : base::intAt(primary->duties, "/usedMiB").value_or(0);
+    const auto usedMiB = primary == nullptr ? 0 : primary->tags.usedMiB.value_or(0);
     auto size = static_cast<double>(std::max(set.storageGiB, largestGiB(view.claims)));
     if (static_cast<double>(usedMiB) / 1024 >=
         size * static_cast<double>(database.growAtPercent) / 100) {

@@ -7,7 +7,6 @@
 #include "plan/common/children.h"
 #include "plan/common/lost_status.h"
 #include "plan/database/names.h"
-#include "plan/pooler/binding.h"
 
 namespace plan {
 namespace {
@@ -23,9 +22,9 @@ constexpr size_t kLongestImportMessage = 400;
 constexpr std::chrono::minutes kCutoverTimeout{30};
 
 // Null while there is no primary, or its agent has not read its state yet.
-const Json* tagOf(const DatabaseCluster& cluster) {
+const contract::ImportTag* tagOf(const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
-    return primary == nullptr ? nullptr : base::at(primary->duties, "/import");
+    return primary != nullptr && primary->tags.import ? &*primary->tags.import : nullptr;
 }
 
 bool isOfImport(const Operation& operation) {
@@ -38,17 +37,17 @@ std::string requestOn(const SetView& view) {
                : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestWord);
 }
 
-Operation resume(const Cluster& db, const Operation& operation, const Json* tag) {
+Operation resume(const Cluster& db, const Operation& operation, const contract::ImportTag* tag) {
     if (!db.spec.import) {
         return operation.at(kFailed, "`database.import` was removed");
     }
-    if (tag == nullptr || base::textAt(*tag, "/request") != operation.parameter("request")) {
+    if (tag == nullptr || tag->request != operation.parameter("request")) {
         return operation;
     }
-    if (auto refusal = lineAt(*tag, "/refusal", kLongestImportMessage); !refusal.empty()) {
+    if (auto refusal = lineOf(tag->refusal, kLongestImportMessage); !refusal.empty()) {
         return operation.at(kFailed, refusal);
     }
-    if (operation.kind == kCutover && base::boolAt(*tag, "/sourceLost").value_or(false)) {
+    if (operation.kind == kCutover && tag->sourceLost) {
         return operation.at(kSucceeded,
                             "this database has the writes that had arrived; the source could not "
                             "be closed, so keep it from coming back");
@@ -58,15 +57,19 @@ Operation resume(const Cluster& db, const Operation& operation, const Json* tag)
                                         : "the copy and the source's replication slot are removed");
 }
 
-Json statusOf(const Json& tag) {
+Json statusOf(const contract::ImportTag& tag) {
     Json out = Json::object();
-    for (const std::string field : {"step", "slot", "request"}) {
-        if (auto value = lineAt(tag, ("/" + field).c_str(), kLongestWord); !value.empty()) {
-            out[field] = value;
+    for (const auto& [field, value] :
+         {std::pair{"step", tag.step}, {"slot", tag.slot}, {"request", tag.request}}) {
+        if (!value.empty()) {
+            out[field] = lineOf(value, kLongestWord);
         }
     }
-    for (const std::string field : {"tables", "copiedTables", "lagMiB", "copies"}) {
-        if (auto value = base::intAt(tag, "/" + field)) {
+    for (const auto& [field, value] : {std::pair{"tables", tag.tables},
+                                       {"copiedTables", tag.copiedTables},
+                                       {"lagMiB", tag.lagMiB},
+                                       {"copies", tag.copies}}) {
+        if (value) {
             out[field] = std::max<int64_t>(*value, 0);
         }
     }
@@ -114,15 +117,15 @@ void recoverImport(const ScalableApp& app, const Observed& observed, api::Rememb
 }
 
 // A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.
-Json importSettings(const Cluster& db, const Observed& observed) {
+std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     if (!db.spec.import || members == nullptr) {
-        return nullptr;
+        return std::nullopt;
     }
     const auto recorded = recordedOperation(db.app, db.name());
     const bool asked = recorded && recorded->running() && isOfImport(*recorded);
-    return {{"id", base::textAt(*members, "/metadata/uid")},
-            {"request", asked ? recorded->parameter("request") : ""}};
+    return contract::Import{.id = base::textAt(*members, "/metadata/uid"),
+                            .request = asked ? recorded->parameter("request") : ""};
 }
 
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
@@ -186,7 +189,7 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
                                        : checks              ? "CheckingSource"
                                                              : "CuttingOver",
                              .message = progressOf(db.app, status)};
-    if (auto why = tag == nullptr ? "" : lineAt(*tag, "/problem", kLongestImportMessage);
+    if (auto why = tag == nullptr ? "" : lineOf(tag->problem, kLongestImportMessage);
         !why.empty()) {
         condition.reason = "ImportBlocked";
         condition.message = why;
@@ -195,7 +198,7 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         }
     }
     out.conditions.push_back(std::move(condition));
-    if (auto note = tag == nullptr ? "" : lineAt(*tag, "/warning", kLongestImportMessage);
+    if (auto note = tag == nullptr ? "" : lineOf(tag->warning, kLongestImportMessage);
         !note.empty()) {
         out.warnings.push_back({.reason = "ImportNeedsAttention", .message = std::move(note)});
     }

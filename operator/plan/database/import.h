@@ -31,7 +31,7 @@ void recoverImport(const api::ScalableApp& app, const Observed& observed,
                    api::RememberedDatabase& out);
 
 // For the agent. Null: there is no import.
-base::Json importSettings(const Cluster& db, const Observed& observed);
+std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed);
 
 // Empty unless a cutover or a cancellation begins, runs or ends now.
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,

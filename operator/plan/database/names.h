@@ -7,6 +7,8 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <algorithm>
+#include <cctype>
 #include <string>
 
 #include "api/scalable_app.h"
@@ -86,6 +88,26 @@ inline std::string hostOf(const api::ScalableApp& app, const std::string& servic
 // The Secret with the address and the log-in of the application.
 inline std::string databaseBindingName(const api::ScalableApp& app) {
     return app.name + "-database";
+}
+
+// "DATABASE_BILLING_URL", of "billing" and "URL".
+inline std::string variableOf(const std::string& name, const std::string& part) {
+    std::string upper = name;
+    std::ranges::transform(upper, upper.begin(),
+                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+    return "DATABASE_" + upper + "_" + part;
+}
+
+// Of the pooler's Deployment, Service and Secret.
+inline std::string poolerName(const api::ScalableApp& app) {
+    return app.name + "-pooler";
+}
+
+inline constexpr const char* kBackupTier = "backup";
+
+// Of the Secret with a generated passphrase, and of the Service and the CronJob of cluster 0.
+inline std::string backupName(const std::string& app) {
+    return app + "-backup";
 }
 
 }  // namespace plan

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "api/labels.h"
-#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"

@@ -52,12 +52,10 @@ PodRequest requestTo(const Place& place, const char* what) {
 std::string clusterDigest(const PodAnswer& answer) {
     auto out = Json::array();
     for (const auto& member : clusterFrom(answer.body).members) {
-        const auto wal = member.divergedWal.value_or(DivergedWal{});
         out.push_back({member.name, member.role, member.state, member.timeline,
                        member.lagBytes < 0 ? -1 : coarseLagMiB(member.lagBytes),
-                       member.restartPending, member.onlyLowersLimits, member.diskFull,
-                       member.unknownTimeZone, wal.path, wal.bytes, wal.keptBytes, wal.commits,
-                       member.login, member.stalled, member.noData, member.waiting, member.duties});
+                       member.restartPending, member.onlyLowersLimits,
+                       contract::toJson(member.tags)});
     }
     return base::dumpJson(out);
 }

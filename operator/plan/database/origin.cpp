@@ -50,16 +50,17 @@ void reportFirstStart(const Cluster& db, const SetView& view, TierState& out) {
 }
 
 void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& out) {
-    const auto* record = base::at(primary.duties, "/restored");
-    if (record != nullptr &&
-        base::textAt(*record, "/for") == db.app.namespace_ + "/" + db.app.name) {
-        for (const char* field : {"backup", "targetTime", "lastTransactionAt", "finishedAt"}) {
-            if (auto value = base::textAt(*record, std::string("/") + field); !value.empty()) {
+    const auto& record = primary.tags.restored;
+    if (record && record->application == db.app.namespace_ + "/" + db.app.name) {
+        for (const auto& [field, value] : {std::pair{"backup", record->backup},
+                                           {"targetTime", record->targetTime},
+                                           {"lastTransactionAt", record->lastTransactionAt},
+                                           {"finishedAt", record->finishedAt}}) {
+            if (!value.empty()) {
                 out.summary["restored"][field] = value.substr(0, kLongestValue);
             }
         }
-        out.summary["restored"]["seconds"] =
-            std::max<int64_t>(base::intAt(*record, "/seconds").value_or(0), 0);
+        out.summary["restored"]["seconds"] = std::max<int64_t>(record->seconds, 0);
     }
     const auto& restore = db.spec.restore;
     if (restore && (!out.summary.contains("restored") ||

@@ -78,18 +78,6 @@ Json initdbOptions(const std::string& locale) {
     return out;
 }
 
-Json dutiesOf(const Json& member) {
-    Json out = Json::object();
-    for (const char* name :
-         {"tls", "archive", "objects", "restored", "usedMiB", "import", "major", "keptMajor",
-          "shards", "shardLoad", "region", "overridden", "bundle", "reindex"}) {
-        if (const auto* tag = base::at(member, std::string("/tags/") + name)) {
-            out[name] = *tag;
-        }
-    }
-    return out;
-}
-
 void addDifference(const Json& present, const Json& wanted, Json& patch) {
     for (const auto& [name, value] : wanted.items()) {
         auto there = present.find(name);
@@ -123,19 +111,17 @@ bool onlyLowersLimits(const Json& member) {
     return true;
 }
 
-std::optional<DivergedWal> divergedWalOf(const Json& member) {
-    const auto* tag = base::at(member, "/tags/divergedWal");
-    if (tag == nullptr) {
-        return std::nullopt;
-    }
+contract::Tags tagsOf(const Json& member) {
     constexpr size_t kLongestPath = 253;  // that the CRD takes
-    auto count = [&](const char* field) {
-        return std::max<int64_t>(base::intAt(*tag, field).value_or(0), 0);
-    };
-    return DivergedWal{.path = base::textAt(*tag, "/path").substr(0, kLongestPath),
-                       .bytes = count("/bytes"),
-                       .keptBytes = count("/keptBytes"),
-                       .commits = base::intAt(*tag, "/commits").value_or(-1)};
+    const auto* tags = base::at(member, "/tags");
+    auto out = tags == nullptr ? contract::Tags{} : contract::fromJson<contract::Tags>(*tags);
+    out.waiting = lineOf(out.waiting, kLongestMessage);
+    if (auto& wal = out.divergedWal) {
+        wal->path = wal->path.substr(0, kLongestPath);
+        wal->bytes = std::max<int64_t>(wal->bytes, 0);
+        wal->keptBytes = std::max<int64_t>(wal->keptBytes, 0);
+    }
+    return out;
 }
 
 void readStandbyCluster(DatabaseCluster& cluster) {
@@ -286,8 +272,8 @@ int64_t coarseLagMiB(int64_t bytes) {
     return step;
 }
 
-std::string lineAt(const Json& tag, const char* pointer, size_t longest) {
-    return base::oneLine(base::textAt(tag, pointer)).substr(0, longest);
+std::string lineOf(const std::string& text, size_t longest) {
+    return base::oneLine(text).substr(0, longest);
 }
 
 DatabaseCluster clusterFrom(const std::string& body) {
@@ -305,17 +291,9 @@ DatabaseCluster clusterFrom(const std::string& body) {
              .lagBytes = base::intAt(member, "/replay_lag").value_or(-1),
              .restartPending = base::boolAt(member, "/pending_restart").value_or(false),
              .onlyLowersLimits = onlyLowersLimits(member),
-             .diskFull = base::boolAt(member, "/tags/diskFull").value_or(false),
-             .unknownTimeZone = base::textAt(member, "/tags/unknownTimeZone"),
-             .divergedWal = divergedWalOf(member),
-             .login = base::textAt(member, "/tags/login"),
-             .stalled = base::boolAt(member, "/tags/stalled").value_or(false),
-             .noData = base::boolAt(member, "/tags/noData").value_or(false),
-             .waiting =
-                 base::oneLine(base::textAt(member, "/tags/waiting").substr(0, kLongestMessage)),
-             .duties = dutiesOf(member)});
+             .tags = tagsOf(member)});
         // Patroni reports `streaming` for a moment at each of its attempts to connect.
-        if (auto& added = out.members.back(); added.stalled && added.state == "streaming") {
+        if (auto& added = out.members.back(); added.tags.stalled && added.state == "streaming") {
             added.state = "running";
         }
     }

@@ -15,6 +15,7 @@
 
 #include "base/json.h"
 #include "plan/database/cluster.h"
+#include "plan/database/contract.h"
 
 namespace plan {
 
@@ -33,14 +34,6 @@ bool commitsWait(const base::Json& settings);
 // What to send so that the present settings become the wanted ones; empty: nothing.
 base::Json settingsPatch(const base::Json& present, const base::Json& wanted);
 
-// WAL of a former primary that its successor never got (operator/patroni/diverged_wal.py).
-struct DivergedWal {
-    std::string path;
-    int64_t bytes = 0;
-    int64_t keptBytes = 0;
-    int64_t commits = -1;  // in the part that was kept; negative: not counted
-};
-
 struct DatabaseMember {
     std::string name;   // of its pod
     std::string role;   // "leader", "sync_standby", "replica"
@@ -50,17 +43,7 @@ struct DatabaseMember {
     bool restartPending = false;
     // The pending restart only lowers limits that a standby may not have below the primary's.
     bool onlyLowersLimits = false;
-    // operator/patroni/member.py publishes these as tags.
-    bool diskFull = false;
-    std::string unknownTimeZone = {};
-    std::optional<DivergedWal> divergedWal = {};
-    // Tags of operator/patroni/agent.py, which an older bundle lacks.
-    std::string login = {};    // of a primary: "Checking", "Works", or why the binding does not
-    bool stalled = false;      // a standby that does not receive the primary's newer WAL
-    bool noData = false;       // its volume is empty, and there is no primary to clone
-    std::string waiting = {};  // Patroni's last message, while there is no leader
-    // The tags of operator/patroni/duties.py, by name.
-    base::Json duties = base::Json::object();
+    contract::Tags tags = {};
 
     // A standby that follows the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }
@@ -87,7 +70,7 @@ struct DatabaseCluster {
 int64_t coarseLagMiB(int64_t bytes);
 
 // Text of a member's tag, as one line that fits the bounds of the status.
-std::string lineAt(const base::Json& tag, const char* pointer, size_t longest);
+std::string lineOf(const std::string& text, size_t longest);
 
 // Of what GET /cluster says; no members where it is something else.
 DatabaseCluster clusterFrom(const std::string& body);

@@ -1,9 +1,9 @@
 #include "plan/database/pods.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/version.h"
-#include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/exporter.h"
 #include "plan/common/lost_status.h"
@@ -143,11 +143,10 @@ Json volumes(const ScalableApp& app) {
 
 std::vector<SecretMount> secretMounts(const Cluster& db) {
     auto out = certificateMounts(db.app);
-    for (auto& mount : memberBackupMounts(db)) {
-        out.push_back(std::move(mount));
-    }
-    if (api::hasRegions(db.app.geo)) {
-        out.push_back(regionsMount(db.app));
+    for (const auto& feature : databaseFeatures()) {
+        if (feature.mounts != nullptr) {
+            std::ranges::move(feature.mounts(db), std::back_inserter(out));
+        }
     }
     if (const auto& import = db.spec.import) {
         const auto& own = import->replicationSecretName;
@@ -157,24 +156,29 @@ std::vector<SecretMount> secretMounts(const Cluster& db) {
     return out;
 }
 
-// Read by operator/patroni/member.py, and ignored by Patroni.
-Json ownSettings(const Cluster& db) {
-    Json names = Json::array({"$POD." + hostOf(db.app, db.name()), "localhost"});
-    for (const auto& service : {db.writeName(), db.readName()}) {
-        for (const auto& name : tlsNamesOf(db.app, service)) {
-            names.push_back(name);
+std::optional<contract::Restore> restoreOf(const Cluster& db) {
+    for (const auto& feature : databaseFeatures()) {
+        if (feature.restore != nullptr) {
+            return feature.restore(db);
         }
     }
-    Json out{{"tlsNames", std::move(names)}};
+    return std::nullopt;
+}
+
+// Read by operator/patroni/member.py, and ignored by Patroni.
+Json ownSettings(const Cluster& db) {
+    contract::Startup out{.tlsNames = {"$POD." + hostOf(db.app, db.name()), "localhost"},
+                          .restore = restoreOf(db)};
+    for (const auto& service : {db.writeName(), db.readName()}) {
+        std::ranges::move(tlsNamesOf(db.app, service), std::back_inserter(out.tlsNames));
+    }
     if (db.spec.reindexes) {
-        out["reindex"] = true;
+        out.reindex = true;
     }
-    if (db.spec.restore) {
-        out["restore"] = restoreSettings(db);
-        // Not an input of the template. Its folder in the bucket is not one to restore from.
-        out["restore"]["source"]["ownUid"] = db.app.uid;
+    if (out.restore) {
+        out.restore->source.ownUid = db.app.uid;  // not an input of the template
     }
-    return out;
+    return contract::toJson(out);
 }
 
 // Volumes stay in the zones that they were made in, and so must the pods.
@@ -298,8 +302,8 @@ Json memberInputs(const Cluster& db, const std::string& image) {
             out["secrets"][mount.name] = mount.secret;
         }
     }
-    if (database.restore) {
-        out["restore"] = restoreSettings(db);
+    if (const auto restore = restoreOf(db)) {
+        out["restore"] = contract::toJson(*restore);
     }
     for (const auto& annotation : database.serviceAccount.annotations) {
         out["serviceAccount"][annotation.name] = Json::array({annotation.value});

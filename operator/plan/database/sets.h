@@ -6,10 +6,15 @@
 #pragma once
 
 #include "plan/database/cluster.h"
-#include "plan/pooler/binding.h"
 #include "plan/stateful/member_set.h"
 
 namespace plan {
+
+// An application whose database already serves changes over only after a pooler has been ready.
+inline bool poolerIsBound(const api::ScalableApp& app) {
+    return app.database && app.database->pooler &&
+           app.remembered.poolerBound.value_or(app.remembered.cluster(0).database.timeline == 0);
+}
 
 // The Secret that the application's pods connect with.
 inline std::string applicationBindingName(const api::ScalableApp& app) {

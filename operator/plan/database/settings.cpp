@@ -4,14 +4,11 @@
 #include <sstream>
 
 #include "base/quantity.h"
-#include "plan/backup/repository.h"
 #include "plan/database/declared.h"
+#include "plan/database/feature.h"
 #include "plan/database/import.h"
 #include "plan/database/pods.h"
-#include "plan/database/regions/settings.h"
-#include "plan/database/sharding/mover.h"
 #include "plan/database/upgrade.h"
-#include "plan/pooler/binding.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -24,8 +21,6 @@ constexpr const char* kDuties = "scalableapp";
 // because the newer ones need a restart.
 constexpr const char* kCreated = "scalableapp_created";
 constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
-constexpr const char* kArchiveCommand =
-    R"(/patroni/bin/pgbackrest --config=/tmp/scalableapp/archive.conf --stanza=app archive-push "%p")";
 constexpr int64_t kLeastTunedMiB = 512;  // below it PostgreSQL's own defaults fit
 
 std::string parameterIn(const Json& settings, const std::string& name) {
@@ -81,97 +76,49 @@ void preload(const api::Database& database, const Json& present, Json& parameter
     }
 }
 
-void archive(bool modeIsOn, bool hasRepository, Json& parameters) {
-    if (modeIsOn) {
-        parameters["archive_mode"] = "on";
-        parameters["archive_command"] = hasRepository ? kArchiveCommand : "true";
-    }
-    if (hasRepository) {
-        parameters["archive_timeout"] = "60s";
-    }
+SettingsInput inputOf(const Cluster& db, const Observed* observed, const Json& present,
+                      bool hasTls) {
+    const auto before = base::parseJson(base::viewAt(present, std::string("/") + kDuties));
+    return {.db = db,
+            .observed = observed,
+            .present = present,
+            .before = before ? contract::fromJson<contract::Member>(*before) : contract::Member{},
+            .hasTls = hasTls,
+            .hasNewDefaults = present.contains(kCreated),
+            .createdSharded =
+                base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false)};
 }
 
-// The other region reaches these users from outside the cluster. Members ask their own server for
-// its position without TLS.
-Json withEncryptedReplication(const Json& rules) {
-    Json out = Json::array();
-    for (const auto& rule : rules) {
-        const auto text = rule.get<std::string>();
-        if (text.starts_with("host replication ") || text.starts_with("host postgres rewind ")) {
-            out.push_back("hostssl" + text.substr(text.find(' ')));
-        } else if (text.starts_with("host all replicator ")) {
-            out.push_back("host replication replicator 127.0.0.1/32 scram-sha-256");
-            out.push_back("host all rewind all reject");
-            out.push_back(text);
-        } else {
-            out.push_back(text);
-        }
+// `member`: the settings that depend on what is observed.
+Json settingsOf(const SettingsInput& given, contract::Member member) {
+    const auto& database = given.db.spec;
+    DynamicSettings out{.patroni = patroniSettings(database), .member = std::move(member)};
+    const auto parameters = [&]() -> Json& { return out.patroni["postgresql"]["parameters"]; };
+    if (database.tls && database.tls->required && given.hasTls) {
+        out.patroni["postgresql"]["pg_hba"].back() = kTlsRule;
     }
-    return out;
-}
-
-// `duties`: those that depend on what is observed. `hasTls`: every member serves it.
-Json settingsOf(const Cluster& db, const Json& present, Json duties, bool hasTls) {
-    const auto& database = db.spec;
-    Json out = patroniSettings(database);
-    if (database.tls && database.tls->required && hasTls) {
-        out["postgresql"]["pg_hba"].back() = kTlsRule;
-    }
-    if (api::peerOf(db.app.geo) != nullptr && hasTls) {
-        out["postgresql"]["pg_hba"] = withEncryptedReplication(out["postgresql"]["pg_hba"]);
-    }
-    auto& parameters = out["postgresql"]["parameters"];
-    const bool hasNewDefaults = present.contains(kCreated);
     // It stays when `sharding` goes, which would otherwise cost a restart.
-    if (hasNewDefaults || database.sharding || parameterIn(present, "wal_level") == "logical") {
-        parameters["wal_level"] = "logical";
+    if (given.hasNewDefaults || parameterIn(given.present, "wal_level") == "logical") {
+        parameters()["wal_level"] = "logical";
     }
-    if (hasNewDefaults) {
-        followMemoryLimit(database, parameters);
+    if (given.hasNewDefaults) {
+        followMemoryLimit(database, parameters());
     }
-    archive(hasNewDefaults || database.backup || parameterIn(present, "archive_mode") == "on",
-            duties.contains("archive"), parameters);
-    preload(database, present, parameters);
-    // The source may send nothing for a while as it decodes a large transaction.
-    if (usesImportSource(db.app) || database.sharding) {
-        parameters["wal_receiver_timeout"] = "60s";
+    for (const auto& feature : databaseFeatures()) {
+        feature.settings(given, out);
     }
-    if (database.backup) {
-        duties["backupServer"] = true;
-    }
-    if (database.backup && database.backup->keepsServing) {
-        duties["mostWaitingMiB"] = database.storage.sizeGiB * 1024 / 2;
+    preload(database, given.present, parameters());
+    if (usesImportSource(given.db.app)) {
+        parameters()["wal_receiver_timeout"] = kLogicalReceiverTimeout;
     }
     if (!database.objects.empty()) {
-        duties["objects"] = objectSettings(db);
-    }
-    if (database.pooler && database.pooler->mode == api::kTransactionMode) {
-        duties["poolers"] = poolerSelector(db.app);
+        out.member.objects = objectSettings(given.db);
     }
     if (database.maxSizeGiB) {
-        duties["reportDiskUsage"] = true;
+        out.member.reportDiskUsage = true;
     }
-    if (database.sharding) {
-        duties["cluster"] = db.number;
-        // Patroni drops the slots that it does not know, also those of a move.
-        out["ignore_slots"] = Json::array({{{"type", "logical"}, {"plugin", "pgoutput"}}});
-    }
-    out[kDuties] = base::dumpJson(duties);
-    return out;
-}
-
-// WAL that cannot be archived fills the volume, so the members keep their repository until the
-// backup pod has written to the new one.
-Json repositoryInForce(const Cluster& db, const Observed& observed, const Json& present) {
-    if (!db.spec.backup) {
-        return nullptr;
-    }
-    if (repositoryIsWritable(db, observed)) {
-        return repositorySettings(db);
-    }
-    auto duties = base::parseJson(base::textAt(present, std::string("/") + kDuties));
-    const auto* before = duties ? base::at(*duties, "/archive") : nullptr;
-    return before == nullptr ? Json() : *before;
+    out.patroni[kDuties] = base::dumpJson(contract::toJson(out.member));
+    return std::move(out.patroni);
 }
 
 bool hasTlsRule(const Json& settings) {
@@ -190,11 +137,7 @@ Json firstSettings(const Cluster& db) {
     }
     Json origin{{kCreated, created}};
     origin["postgresql"]["parameters"]["shared_preload_libraries"] = "pg_stat_statements";
-    Json duties = Json::object();
-    if (api::hasRegions(db.app.geo) && db.number == 0) {
-        duties["regions"] = firstRegionSettings(db.app);
-    }
-    Json out = settingsOf(db, origin, std::move(duties), true);
+    Json out = settingsOf(inputOf(db, nullptr, origin, true), {});
     out[kCreated] = created;
     return out;
 }
@@ -204,27 +147,14 @@ Json wantedSettings(const Cluster& db, const Observed& observed, const DatabaseC
     // A member without TLS would refuse every client.
     const bool allHaveTls = cluster.primary() != nullptr &&
                             std::ranges::all_of(cluster.members, [](const DatabaseMember& member) {
-                                return member.duties.contains("tls");
+                                return !member.tags.tls.empty();
                             });
-    Json duties = Json::object();
-    if (Json repository = repositoryInForce(db, observed, present); !repository.is_null()) {
-        duties["archive"] = std::move(repository);
-    }
-    if (Json import = importSettings(db, observed); !import.is_null()) {
-        duties["import"] = std::move(import);
-    }
-    if (db.spec.sharding && db.number == 0) {
-        duties["sharding"] = moverSettings(db.app, observed);
-        duties["sharding"]["createdSharded"] =
-            base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false);
-    }
-    if (api::hasRegions(db.app.geo) && db.number == 0) {
-        duties["regions"] = regionSettings(db.app, observed);
-    }
+    contract::Member member{.import = importSettings(db, observed)};
     if (const int64_t major = confirmedMajor(db, cluster, observed); major > 0) {
-        duties["confirmedMajor"] = major;
+        member.confirmedMajor = major;
     }
-    return settingsOf(db, present, std::move(duties), allHaveTls || hasTlsRule(present));
+    return settingsOf(inputOf(db, &observed, present, allHaveTls || hasTlsRule(present)),
+                      std::move(member));
 }
 
 bool requiresTls(const Json& settings) {

@@ -4,7 +4,7 @@
 //   Json wanted = plan::wantedSettings(db, observed, cluster, present);
 //   Json patch = plan::settingsPatch(present, wanted);
 //
-// Its key `scalableapp` has the settings of operator/patroni/duties.py as JSON text, so that a patch
+// Its key `scalableapp` has contract::Member as JSON text, so that a patch
 // replaces them as a whole. Thread safety: pure functions.
 #pragma once
 

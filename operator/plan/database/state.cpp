@@ -89,8 +89,8 @@ bool takesWrites(const Cluster& db, const Database& database) {
 // In Patroni's words; empty: there is a leader, or the members have an older bundle.
 std::string whyNoLeader(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
-        if (!member.waiting.empty() && !cluster.hasLeader()) {
-            return "Patroni of " + member.name + ": " + member.waiting;
+        if (!member.tags.waiting.empty() && !cluster.hasLeader()) {
+            return "Patroni of " + member.name + ": " + member.tags.waiting;
         }
     }
     return "";
@@ -156,7 +156,7 @@ std::string doingOf(const Cluster& db, const Database& database) {
     if (!takesWrites(db, database)) {
         return "WaitingForSynchronousStandby";
     }
-    return database.cluster.primary()->login == "Checking" ? "CheckingLogin" : "";
+    return database.cluster.primary()->tags.login == "Checking" ? "CheckingLogin" : "";
 }
 
 std::string standbysOf(const Cluster& db, const Database& database) {
@@ -216,9 +216,10 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
         out["zone"] = zone;
     }
     if (&member == database.cluster.primary()) {
-        out["login"] = member.login.empty() ? "NotChecked" : member.login.substr(0, kLongestState);
+        out["login"] =
+            member.tags.login.empty() ? "NotChecked" : member.tags.login.substr(0, kLongestState);
     }
-    if (auto bundle = lineAt(member.duties, "/bundle", kLongestState); !bundle.empty()) {
+    if (auto bundle = lineOf(member.tags.bundle, kLongestState); !bundle.empty()) {
         out["bundleVersion"] = bundle;
     }
     if (member.timeline > 0) {
@@ -227,7 +228,7 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
     if (member.lagBytes >= 0) {
         out["lagMiB"] = coarseLagMiB(member.lagBytes);
     }
-    if (const auto& wal = member.divergedWal) {
+    if (const auto& wal = member.tags.divergedWal) {
         out["divergedWal"] = {
             {"path", wal->path}, {"bytes", wal->bytes}, {"keptBytes", wal->keptBytes}};
         if (wal->commits >= 0) {
@@ -283,7 +284,7 @@ void followTimeline(const Cluster& db, const Database& database, TierState& out)
 void reportDivergedWal(const Cluster& db, const Database& database, TierState& out) {
     const auto& before = db.remembered.database.divergedWal;
     for (const auto& member : database.cluster.members) {
-        const auto& wal = member.divergedWal;
+        const auto& wal = member.tags.divergedWal;
         if (!wal || (wal->commits == 0 && wal->keptBytes == wal->bytes)) {
             continue;
         }
@@ -306,7 +307,7 @@ void reportTls(const Cluster& db, const Database& database, TierState& out) {
     if (primary == nullptr || !database.settings) {
         return;
     }
-    const auto tag = base::textAt(primary->duties, "/tls");
+    const auto& tag = primary->tags.tls;
     const std::string mode = tag.empty()                       ? "Off"
                              : requiresTls(*database.settings) ? "Required"
                                                                : "Optional";

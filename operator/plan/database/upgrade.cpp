@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
@@ -52,11 +51,10 @@ void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& ou
     out.major = db.remembered.database.majorVersion;
     out.keptMajor = db.remembered.database.keptMajorVersion;
     if (const auto* primary = cluster.primary()) {
-        out.major = base::intAt(primary->duties, "/major").value_or(out.major);
+        out.major = primary->tags.major.value_or(out.major);
     }
-    if (const auto* first = cluster.find(firstMember(db));
-        first != nullptr && first->duties.contains("major")) {
-        out.keptMajor = base::intAt(first->duties, "/keptMajor").value_or(0);
+    if (const auto* first = cluster.find(firstMember(db)); first != nullptr && first->tags.major) {
+        out.keptMajor = first->tags.keptMajor.value_or(0);
     }
 }
 
@@ -282,8 +280,7 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
     const auto* primary = cluster.primary();
-    if (db.spec.upgradeTo || first == nullptr || primary == nullptr ||
-        !first->duties.contains("keptMajor")) {
+    if (db.spec.upgradeTo || first == nullptr || primary == nullptr || !first->tags.keptMajor) {
         return 0;
     }
     const auto view = observeSet(databaseSet(db), observed);
@@ -294,7 +291,7 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
         base::intAt(*view.statefulSet, "/status/observedGeneration") ==
             base::intAt(*view.statefulSet, "/metadata/generation") &&
         outdatedMembers(view).empty();
-    return settled ? base::intAt(primary->duties, "/major").value_or(0) : 0;
+    return settled ? primary->tags.major.value_or(0) : 0;
 }
 
 void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::Remembered& out) {

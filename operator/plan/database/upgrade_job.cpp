@@ -4,7 +4,6 @@
 
 #include "api/labels.h"
 #include "base/text.h"
-#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
@@ -56,12 +55,13 @@ Json serverOf(const Json& pod) {
 // database selects.
 Json podOf(const Cluster& db, const Observed& observed, const Operation& operation, UpgradeJob job,
            Json pod) {
-    const Json settings{{"from", operation.parameter("from")},
-                        {"to", operation.parameter("to")},
-                        {"member", db.name() + "-0"},
-                        {"primary", hostOf(db.app, db.writeName())},
-                        {"backup", hostOf(db.app, backupName(db.app.name))},
-                        {"volumeGiB", memberVolumeGiB(db, observed)}};
+    const Json settings =
+        contract::toJson(contract::UpgradeJob{.from = operation.parameter("from"),
+                                              .to = operation.parameter("to"),
+                                              .member = db.name() + "-0",
+                                              .primary = hostOf(db.app, db.writeName()),
+                                              .backup = hostOf(db.app, backupName(db.app.name)),
+                                              .volumeGiB = memberVolumeGiB(db, observed)});
     auto& labels = pod["metadata"]["labels"];
     labels.erase(kPatroniLabel);
     labels.update(labelsFor(db.app, kBackupTier));
@@ -134,10 +134,11 @@ std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed) {
         const bool isLater =
             !out || (kind == UpgradeJob::Switch && suffix == out->parameters.at(kJobSuffix));
         if (settings && old != inits.end() && isLater) {
+            const auto given = contract::fromJson<contract::UpgradeJob>(*settings);
             out = FoundUpgradeJob{.job = job,
                                   .kind = kind,
-                                  .parameters = {{"from", base::textAt(*settings, "/from")},
-                                                 {"to", base::textAt(*settings, "/to")},
+                                  .parameters = {{"from", given.from},
+                                                 {"to", given.to},
                                                  {"fromImage", base::textAt(*old, "/image")},
                                                  {"toImage", serverImage(*pod)},
                                                  {kJobSuffix, suffix}}};

@@ -21,7 +21,8 @@ void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& clust
                        TierState& out) {
     constexpr size_t kLongestParameter = 63;
     for (const auto& member : cluster.members) {
-        const auto name = lineAt(member.duties, "/overridden/0", kLongestParameter);
+        const auto& names = member.tags.overridden;
+        const auto name = names.empty() ? "" : lineOf(names.front(), kLongestParameter);
         if (name.empty() ||
             name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") != std::string::npos) {
             continue;
@@ -77,15 +78,15 @@ void warnOfImage(const DatabaseCluster& cluster, TierState& out) {
     if (primary == nullptr) {
         return;
     }
-    if (const auto major = base::intAt(primary->duties, "/major"); major > kNewestTestedMajor) {
+    if (const auto major = primary->tags.major.value_or(0); major > kNewestTestedMajor) {
         out.warnings.push_back({.reason = "UntestedVersion",
-                                .message = "PostgreSQL " + std::to_string(*major) +
+                                .message = "PostgreSQL " + std::to_string(major) +
                                            " is newer than " + std::to_string(kNewestTestedMajor) +
                                            ", the newest that this operator was tested with: try "
                                            "backups, imports and shard moves before you rely on "
                                            "them"});
     }
-    if (const auto step = lineAt(primary->duties, "/reindex", kLongestProgress); !step.empty()) {
+    if (const auto step = lineOf(primary->tags.reindex, kLongestProgress); !step.empty()) {
         out.warnings.push_back(
             {.reason = "Reindexing",
              .message = "the image sorts text differently, and lookups may miss rows until the "

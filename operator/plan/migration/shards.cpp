@@ -5,7 +5,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
-#include "plan/database/bundle.h"
+#include "plan/database/sharding/bindings.h"
 
 namespace plan {
 namespace {

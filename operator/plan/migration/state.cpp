@@ -8,7 +8,7 @@
 #include "plan/common/log_excerpt.h"
 #include "plan/common/region.h"
 #include "plan/common/release.h"
-#include "plan/database/bundle.h"
+#include "plan/database/sharding/bindings.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
 

@@ -19,18 +19,18 @@ constexpr int64_t kPoolerDrainSeconds = 10;
 constexpr int64_t kTransactionGraceSeconds = 30;
 constexpr const char* kKeyVolume = "ca-key";
 
-Json settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
+contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
     const auto& tls = app.database->tls;
-    return {{"mode", pooler.mode},
-            {"maxClientConnections", pooler.maxClientConnections},
-            {"poolSize", pooler.poolSize},
-            {"tlsRequired", tls && tls->required},
-            {"writeHost", hostOf(app, databaseWriteName(app))},
-            {"readHost", hostOf(app, databaseReadName(app))},
+    return {.mode = pooler.mode,
+            .maxClientConnections = pooler.maxClientConnections,
+            .poolSize = pooler.poolSize,
+            .tlsRequired = tls && tls->required,
+            .writeHost = hostOf(app, databaseWriteName(app)),
+            .readHost = hostOf(app, databaseReadName(app)),
             // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
-            {"secondHost", hostOf(app, databaseWriteName(app, 1))},
-            {"peersHost", hostOf(app, poolerPeersName(app))},
-            {"tlsNames", tlsNamesOf(app, poolerName(app))}};
+            .secondHost = hostOf(app, databaseWriteName(app, 1)),
+            .peersHost = hostOf(app, poolerPeersName(app)),
+            .tlsNames = tlsNamesOf(app, poolerName(app))};
 }
 
 Json containerFields() {
@@ -70,7 +70,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                     const Observed& observed) {
     const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
-    Json settings = settingsOf(app, pooler);
+    auto settings = settingsOf(app, pooler);
     auto secrets = certificateMounts(app);
     secrets.push_back({.name = "pooler", .secret = poolerName(app)});
     if (api::hasRegions(app.geo)) {
@@ -81,7 +81,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         {"topologySpreadConstraints", spreadOver({kZoneDomain, kNodeDomain}, selector)}};
     std::vector<Json> sidecars;
     if (bundleSignsApart(db, observed)) {
-        settings["hasSigner"] = true;
+        settings.hasSigner = true;
         secrets.front().onlyKey = "ca.crt";
         sidecars.push_back(signerContainer(app, bundleImage(db, observed)));
         podFields["volumes"].push_back(
@@ -95,7 +95,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                .image = bundleImage(db, observed),
                                .container = "pgbouncer",
                                .module = "pooler.main",
-                               .settings = settings,
+                               .settings = contract::toJson(settings),
                                .resources = proxyResources(pooler.resources),
                                .secrets = secrets,
                                .containerFields = containerFields(),
@@ -117,7 +117,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     Json inputs = templateInputs("", pooler.resources,
                                  withPlacementOf(pooler.overrides, app.database->overrides));
     inputs["settings"] = {pooler.mode, pooler.maxClientConnections, pooler.poolSize,
-                          settings["tlsRequired"]};
+                          settings.tlsRequired};
     inputs["certificate"] = app.database->tls ? app.database->tls->secretName : "";
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;

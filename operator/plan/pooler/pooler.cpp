@@ -121,7 +121,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     out.cause = rootCause(workload);
     // Its pods get ready by a query, so without a primary the cause is the database's.
     if (out.cause && (out.cause->starting || out.cause->reason == "NotReady") &&
-        !primaryTag(clusterOf(app), observed, "tls")) {
+        !primaryTags(clusterOf(app), observed)) {
         out.cause.reset();
     }
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
@@ -170,11 +170,22 @@ std::optional<Hop> hop(const HopEvidence& seen) {
     return hopByCondition(seen, kPoolerTier, kCondition);
 }
 
+void addPoolerSettings(const SettingsInput& given, DynamicSettings& out) {
+    const auto& pooler = given.db.spec.pooler;
+    if (pooler && pooler->mode == api::kTransactionMode) {
+        out.member.poolers = poolerSelector(given.db.app);
+    }
+}
+
 std::vector<TierRow> poolerRows(const base::Json& app) {
     return rowIfReported(app, kPoolerTier, {.title = "Pooler", .engine = "PgBouncer"});
 }
 
 }  // namespace
+
+DatabaseFeature poolerFeature() {
+    return {.settings = addPoolerSettings};
+}
 
 Tier poolerTier() {
     return {.name = kPoolerTier,

@@ -6,10 +6,14 @@
 // run it. Thread safety: pure functions.
 #pragma once
 
+#include "plan/database/bundle.h"
 #include "plan/tier.h"
 
 namespace plan {
 
 Tier poolerTier();
+
+// Members pause the poolers around a planned change.
+DatabaseFeature poolerFeature();
 
 }  // namespace plan

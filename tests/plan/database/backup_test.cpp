@@ -26,7 +26,7 @@ class Backups : public testing::Test {
     std::string ago(std::chrono::seconds time) const { return base::formatTime(seen.now - time); }
 
     void report(Json answer) {
-        answer["id"] = answer.value("id", plan::repositorySettings(plan::clusterOf(shop))["id"]);
+        answer["id"] = answer.value("id", *plan::repositorySettings(plan::clusterOf(shop)).id);
         seen.answers["backup/status/shop-backup-0"] = {200, base::dumpJson(answer)};
     }
 
@@ -88,9 +88,8 @@ TEST_F(Backups, AStallAndAGapAreNamedAndTheGapForADay) {
     start(kBucket, R"({"archive": {"stalledSince": 1800000000, "error": "no route"}})");
     EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),
                 HasSubstr("since 2027-01-15T08:00:00Z: no route"));
-    start(kBucket, R"({"archive": {"id": ")" +
-                       base::textAt(plan::repositorySettings(plan::clusterOf(shop)), "/id") +
-                       "\"}}");
+    start(kBucket,
+          R"({"archive": {"id": ")" + *plan::repositorySettings(plan::clusterOf(shop)).id + "\"}}");
     Json answer = backupFrom(1h);
     answer["gaps"] = Json::array({{{"from", ago(2h)}, {"to", ago(1h)}, {"missing", "0001"}}});
     report(answer);

@@ -112,7 +112,7 @@ plan::Observed LostStatus::observe() const {
     Json tags = tags_;
     if (tags.contains("shards")) {  // the mover repeats what it was told
         const auto settings = plan::moverSettings(app_, seen);
-        tags["shards"].update({{"id", settings["id"]}, {"held", settings["hold"]}});
+        tags["shards"].update({{"id", *settings.id}, {"held", settings.hold}});
     }
     for (const auto& child : seen.children) {
         const auto pod = textAt(child, "/metadata/name");

@@ -102,7 +102,7 @@ TEST(CloudIdentity, AChangeReplacesTheMembersAndTheBackupPod) {
 TEST(CloudIdentity, TheStatusHasTheCredentialsOfEachPod) {
     const auto shop = app(R"({"replicas": 0, "backup": {"encryptionSecretName": "phrase",
         "azure": {"account": "data", "container": "b", "secretName": "keys"}}})");
-    const Json repository = plan::repositorySettings(plan::clusterOf(shop));
+    const Json repository = plan::contract::toJson(plan::repositorySettings(plan::clusterOf(shop)));
     EXPECT_EQ(textAt(repository, "/azure/account"), "data");
     auto seen = running(shop, {{"leader", {.tags = R"({"archive": {"credentials": "SAS"}})"}}});
     seen.answers["backup/status/shop-backup-az-0"] = {

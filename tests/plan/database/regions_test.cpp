@@ -104,12 +104,12 @@ TEST_F(Regions, AHandoverStopsTheJobsOnlyIfItCanGoAhead) {
     ask(R"({"region":"east","term":3})");
     report(kLeading, R"({"reason":"HandoverRefused","message":"no"})");
     EXPECT_TRUE(has("CronJob", "shop-job-j"));
-    EXPECT_FALSE(plan::regionSettings(spec_, seen_).contains("drained"));
+    EXPECT_FALSE(plan::regionSettings(spec_, seen_).drained);
     report(kLeading);
     EXPECT_FALSE(has("CronJob", "shop-job-j"));
     EXPECT_TRUE(has("Deployment", "shop-worker-w"));
     EXPECT_EQ(textAt(plan_.status, "/geo/state"), "HandingOver");
-    EXPECT_TRUE(plan::regionSettings(spec_, seen_).contains("drained"));
+    EXPECT_TRUE(plan::regionSettings(spec_, seen_).drained);
 }
 
 TEST_F(Regions, AHandoverWaitsAMinuteForTheQueue) {

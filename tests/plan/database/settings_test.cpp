@@ -62,7 +62,7 @@ TEST(DatabaseObjects, AMigrationWaitsForThemAndOnlyDeclaredRolesGetAPassword) {
     const auto shop = app(R"({"replicas": 0, "roles": [{"name": "reports"}]})",
                           R"({"migration": {"command": ["m"]}})");
     auto planWith = [&](Json tag) {
-        tag["id"] = plan::objectSettings(plan::clusterOf(shop))["id"];
+        tag["id"] = *plan::objectSettings(plan::clusterOf(shop)).id;
         auto seen = running(shop, {{"leader", {.tags = base::dumpJson({{"objects", tag}})}}});
         std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Job"; });
         return plan::planApp(shop, seen);

@@ -72,7 +72,7 @@ class Sharded : public testing::Test {
         return database_test::conditionOf(plan_, type, field);
     }
 
-    Json told() { return plan::moverSettings(spec_, observe()); }
+    Json told() { return plan::contract::toJson(plan::moverSettings(spec_, observe())); }
 
     api::ScalableApp spec_;
     plan::Plan plan_;
@@ -90,7 +90,9 @@ class Sharded : public testing::Test {
             }
             seen.children.push_back(std::move(object));
         }
-        const auto settings = spec_.database->sharding ? plan::moverSettings(spec_, seen) : Json();
+        const auto settings = spec_.database->sharding
+                                  ? plan::contract::toJson(plan::moverSettings(spec_, seen))
+                                  : Json();
         for (const auto& child : seen.children) {
             const auto pod = textAt(child, "/metadata/name");
             Json member{{"name", pod}, {"role", "leader"}, {"state", "running"}, {"timeline", 1}};

@@ -59,50 +59,51 @@ const std::vector<Remedy>& remedies() {
 }
 
 // The leader's. Without one, any member says why.
-Json regionTag(const DatabaseCluster& cluster) {
+std::optional<contract::RegionTag> regionTag(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
-        if ((member.role == "leader" || !cluster.hasLeader()) && member.duties.contains("region")) {
-            return member.duties.at("region");
+        if ((member.role == "leader" || !cluster.hasLeader()) && member.tags.region) {
+            return member.tags.region;
         }
     }
-    return nullptr;
+    return std::nullopt;
 }
 
 // What the tag lacks stays: a new leader does not know what the last one saw.
-Json summaryOf(const ScalableApp& app, const Json& tag) {
+Json summaryOf(const ScalableApp& app, const contract::RegionTag& tag) {
     Json out = app.remembered.region.summary;
     if (const auto& writable = app.remembered.region.writable) {
         out["writable"] = *writable;  // it may have been recovered
     }
-    auto text = [&](const char* field, const char* pointer) {
-        if (base::stringAt(tag, pointer)) {
-            out[field] = lineAt(tag, pointer, kLongestName);
+    auto text = [&](const char* field, const std::optional<std::string>& value) {
+        if (value) {
+            out[field] = lineOf(*value, kLongestName);
         }
     };
-    auto count = [&](const char* field, const char* pointer) {
-        if (const auto value = base::intAt(tag, pointer)) {
+    auto count = [&](const char* field, std::optional<int64_t> value) {
+        if (value) {
             out[field] = std::max<int64_t>(*value, 0);
         }
     };
-    text("state", "/state");
-    text("primary", "/primary");
-    text("migrated", "/release");
-    text("peerPurge", "/peerPurge");
-    count("term", "/term");
-    count("forcedTerm", "/forced");
+    text("state", tag.state);
+    text("primary", tag.primary);
+    text("migrated", tag.release);
+    text("peerPurge", tag.peerPurge);
+    count("term", tag.term);
+    count("forcedTerm", tag.forced);
     if (out.value("term", 0) != app.remembered.region.term) {
         out.erase("behindBytes");
         out.erase("lastCaughtUp");
     }
-    count("behindBytes", "/behindBytes");
-    for (const std::string field : {"writable", "peerWrites"}) {
-        if (const auto value = base::boolAt(tag, "/" + field)) {
+    count("behindBytes", tag.behindBytes);
+    for (const auto& [field, value] :
+         {std::pair{"writable", tag.writable}, {"peerWrites", tag.peerWrites}}) {
+        if (value) {
             out[field] = *value;
         }
     }
-    if (base::boolAt(tag, "/inSync") == true) {
+    if (tag.inSync) {
         out.erase("lastCaughtUp");
-    } else if (const auto seconds = base::intAt(tag, "/lastCaughtUp")) {
+    } else if (const auto seconds = tag.lastCaughtUp) {
         out["lastCaughtUp"] = base::formatTime(base::WallTime(
             std::chrono::seconds(std::clamp<int64_t>(*seconds, 0, INT32_MAX * int64_t{2}))));
     }
@@ -114,14 +115,14 @@ Json summaryOf(const ScalableApp& app, const Json& tag) {
     return out;
 }
 
-std::optional<Cause> causeIn(const Json& tag, const Json& summary) {
-    const auto reason = textAt(tag, "/reason");
+std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary) {
+    const auto& reason = tag.reason;
     if (std::ranges::none_of(remedies(), [&](const Remedy& one) { return reason == one.reason; })) {
         return std::nullopt;
     }
     Cause out{.reason = reason,
               .subject = "",
-              .detail = lineAt(tag, "/message", kLongestMessage),
+              .detail = lineOf(tag.message.value_or(""), kLongestMessage),
               .since = ""};
     for (const char* lasting : {"Fenced", "ForeignData", "TwoPrimaries", "PromotionRefused"}) {
         out.needsHelp = out.needsHelp || reason == lasting;
@@ -155,12 +156,9 @@ void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& ob
     }
 }
 
-std::string progressOf(const api::Geo& geo, const Json& tag, const Json& summary) {
-    if (tag.is_null()) {
-        return "waiting for the database's members";
-    }
+std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag, const Json& summary) {
     if (!summary.contains("term")) {
-        return lineAt(tag, "/message", kLongestMessage);
+        return lineOf(tag.message.value_or(""), kLongestMessage);
     }
     const auto primary = textAt(summary, "/primary");
     const int64_t term = summary.value("term", int64_t{0});
@@ -168,8 +166,8 @@ std::string progressOf(const api::Geo& geo, const Json& tag, const Json& summary
                       : primary == geo.region ? geo.region + " is the primary region"
                                               : geo.region + " follows " + primary;
     out += " in term " + std::to_string(term);
-    if (tag.contains("message")) {
-        out += ", " + lineAt(tag, "/message", kLongestMessage);
+    if (tag.message) {
+        out += ", " + lineOf(tag.message.value_or(""), kLongestMessage);
     }
     if (term > geo.primary.term || (term == geo.primary.term && primary != geo.primary.region)) {
         out += ", which is newer than `geo.primary`";
@@ -202,21 +200,22 @@ void announceChange(const ScalableApp& app, TierState& out) {
 TierState state(const ScalableApp& app, const Observed& observed) {
     const auto geo = app.geo.value_or(api::Geo{});
     const bool hasPeer = api::peerOf(app.geo) != nullptr;
-    const Json tag = regionTag(databaseCluster(clusterOf(app), observed));
+    const auto reported = regionTag(databaseCluster(clusterOf(app), observed));
+    const auto tag = reported.value_or(contract::RegionTag{});
     TierState out;
     out.summary = summaryOf(app, tag);
     out.cause = causeIn(tag, out.summary);
-    out.progress = progressOf(geo, tag, out.summary);
-    const auto name = textAt(tag, "/state");
-    out.serving =
-        !out.cause && (base::boolAt(tag, "/inSync") == true || (!hasPeer && name == "Primary"));
+    out.progress =
+        reported ? progressOf(geo, tag, out.summary) : "waiting for the database's members";
+    const auto name = tag.state.value_or("");
+    out.serving = !out.cause && (tag.inSync || (!hasPeer && name == "Primary"));
     followDrain(app, geo, observed, out);
     const bool inForce = geo.primary.term <= out.summary.value("term", int64_t{0});
-    const bool copying = textAt(tag, "/reason") == "Copying";
+    const bool copying = tag.reason == "Copying";
     // The primary region serves without the other one, so it stays Ready.
     out.settled = inForce && !copying && (name == "Primary" || name == "Following") &&
-                  textAt(tag, "/reason") != "TwoPrimaries";
-    out.doing = tag.is_null()                       ? "WaitingForPrimary"
+                  tag.reason != "TwoPrimaries";
+    out.doing = !reported                           ? "WaitingForPrimary"
                 : copying                           ? "Copying"
                 : !inForce || name == "HandingOver" ? "HandingOver"
                                                     : "CatchingUp";
@@ -244,7 +243,8 @@ void recoverRegion(const ScalableApp& app, const Observed& observed, api::Rememb
     if (!api::hasRegions(app.geo) || out.region.term) {
         return;
     }
-    const Json tag = regionTag(databaseCluster(clusterOf(app), observed));
+    const auto tag =
+        regionTag(databaseCluster(clusterOf(app), observed)).value_or(contract::RegionTag{});
     auto region = api::parseRemembered({{kTier, summaryOf(app, tag)}}).region;
     if (!region.writable && hasLostStatus(app, observed)) {
         region.writable = runsWhatWrites(app, observed);

@@ -29,35 +29,76 @@ std::vector<std::string> queuesWithWorkers(const ScalableApp& app) {
     return out;
 }
 
-}  // namespace
-
-Json firstRegionSettings(const ScalableApp& app) {
+// Only what a new database needs, because it is part of the pod template.
+contract::Regions firstRegionSettings(const ScalableApp& app) {
     const auto geo = app.geo.value_or(api::Geo{});
-    Json out{{"name", geo.region},
-             {"primary", geo.primary.region},
-             {"term", geo.primary.term},
-             {"force_term", geo.primary.forceTerm.value_or(0)},
-             {"discard_term", geo.primary.discardTerm.value_or(0)}};
+    contract::Regions out{.name = geo.region,
+                          .primary = geo.primary.region,
+                          .term = geo.primary.term,
+                          .forceTerm = geo.primary.forceTerm.value_or(0),
+                          .discardTerm = geo.primary.discardTerm.value_or(0)};
     if (const auto* peer = api::peerOf(app.geo)) {
         const size_t colon = peer->database.rfind(':');
-        out["peer"] = peer->name;
-        out["host"] = peer->database.substr(0, colon);
-        out["port"] = std::strtoll(peer->database.substr(colon + 1).c_str(), nullptr, 10);
+        out.peer = peer->name;
+        out.host = peer->database.substr(0, colon);
+        out.port = std::strtoll(peer->database.substr(colon + 1).c_str(), nullptr, 10);
     }
     return out;
 }
 
-Json regionSettings(const ScalableApp& app, const Observed& observed) {
-    Json out = firstRegionSettings(app);
+// The other region reaches these users from outside the cluster. Members ask their own server for
+// its position without TLS.
+Json withEncryptedReplication(const Json& rules) {
+    Json out = Json::array();
+    for (const auto& rule : rules) {
+        const auto text = rule.get<std::string>();
+        if (text.starts_with("host replication ") || text.starts_with("host postgres rewind ")) {
+            out.push_back("hostssl" + text.substr(text.find(' ')));
+        } else if (text.starts_with("host all replicator ")) {
+            out.push_back("host replication replicator 127.0.0.1/32 scram-sha-256");
+            out.push_back("host all rewind all reject");
+            out.push_back(text);
+        } else {
+            out.push_back(text);
+        }
+    }
+    return out;
+}
+
+void addRegionSettings(const SettingsInput& given, DynamicSettings& out) {
+    const auto& app = given.db.app;
+    if (api::peerOf(app.geo) != nullptr && given.hasTls) {
+        auto& rules = out.patroni["postgresql"]["pg_hba"];
+        rules = withEncryptedReplication(rules);
+    }
+    if (api::hasRegions(app.geo) && given.db.number == 0) {
+        out.member.regions = given.observed == nullptr ? firstRegionSettings(app)
+                                                       : regionSettings(app, *given.observed);
+    }
+}
+
+std::vector<SecretMount> regionMounts(const Cluster& db) {
+    return api::hasRegions(db.app.geo) ? std::vector{regionsMount(db.app)}
+                                       : std::vector<SecretMount>();
+}
+
+}  // namespace
+
+DatabaseFeature regionsFeature() {
+    return {.settings = addRegionSettings, .mounts = regionMounts};
+}
+
+contract::Regions regionSettings(const ScalableApp& app, const Observed& observed) {
+    auto out = firstRegionSettings(app);
     if (drainDeadline(app) && undrained(app, observed).empty()) {
-        out["drained"] = true;
+        out.drained = true;
     }
     if (app.cdn && !app.cdn->purgeToken.empty()) {
-        out["purge"] = intentHash({{"purge", app.cdn->purgeToken}}).substr(0, kPurgeDigits);
+        out.purge = intentHash({{"purge", app.cdn->purgeToken}}).substr(0, kPurgeDigits);
     }
     if (app.migration) {
-        out["release"] = migrationName(app);
-        out["migrated"] = isMigratedHere(app, observed);
+        out.release = migrationName(app);
+        out.migrated = isMigratedHere(app, observed);
     }
     return out;
 }

@@ -1,9 +1,9 @@
 // What the members are told about `geo.regions`. They decide by themselves which region writes
 // (operator/patroni/regions), and the operator only says when a handover may begin.
 //
-//   duties["regions"] = plan::regionSettings(app, observed);
+//   const bool mayHandOver = plan::undrained(app, observed).empty();
 //
-// Thread safety: pure functions. All require `geo.regions`.
+// Thread safety: pure functions.
 #pragma once
 
 #include <chrono>
@@ -12,15 +12,14 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
+#include "plan/database/feature.h"
 #include "plan/plan.h"
 
 namespace plan {
 
-// Only what a new database needs, because it is part of the pod template.
-base::Json firstRegionSettings(const api::ScalableApp& app);
+DatabaseFeature regionsFeature();
 
-base::Json regionSettings(const api::ScalableApp& app, const Observed& observed);
+contract::Regions regionSettings(const api::ScalableApp& app, const Observed& observed);
 
 // When a handover stops waiting for jobs and queues. Empty: none is being prepared.
 std::optional<base::WallTime> drainDeadline(const api::ScalableApp& app);

@@ -1,7 +1,6 @@
 #include "plan/database/sharding/bindings.h"
 
 #include <algorithm>
-#include <cctype>
 
 #include "plan/common/lost_status.h"
 #include "plan/database/names.h"
@@ -11,13 +10,6 @@
 namespace plan {
 
 using api::ScalableApp;
-
-std::string variableOf(const std::string& name, const std::string& part) {
-    std::string upper = name;
-    std::ranges::transform(upper, upper.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-    return "DATABASE_" + upper + "_" + part;
-}
 
 std::string urlOf(const ScalableApp& app, const std::string& service, const std::string& database,
                   const std::string& owner) {

@@ -13,13 +13,11 @@
 #include <vector>
 
 #include "api/scalable_app.h"
+#include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
 #include "plan/tier.h"
 
 namespace plan {
-
-// "DATABASE_BILLING_URL", of "billing" and "URL".
-std::string variableOf(const std::string& name, const std::string& part);
 
 // `owner`: one of `database.databases`; empty: the application's own login.
 std::string urlOf(const api::ScalableApp& app, const std::string& service,

@@ -53,9 +53,9 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
 }
 
 // None while the map is unknown: the fewest moves depend on where the shards are.
-Json targetsFor(const ScalableApp& app, const Observed& observed) {
+std::map<std::string, int64_t> targetsFor(const ScalableApp& app, const Observed& observed) {
     const auto& map = app.remembered.sharding.map;
-    Json out = Json::object();
+    std::map<std::string, int64_t> out;
     if (map.empty()) {
         return out;
     }
@@ -69,23 +69,52 @@ Json targetsFor(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-Json tablesOf(const api::Sharding& sharding) {
-    Json out{{"sharded", Json::array()}, {"copied", sharding.copiedTables}};
+contract::Tables tablesOf(const api::Sharding& sharding) {
+    contract::Tables out{.copied = sharding.copiedTables};
     for (const auto& table : sharding.tables) {
-        out["sharded"].push_back({{"name", table.name}, {"key", table.key}});
+        out.sharded.push_back({.name = table.name, .column = table.key});
     }
     return out;
 }
 
+void addShardSettings(const SettingsInput& given, DynamicSettings& out) {
+    const auto& db = given.db;
+    if (!db.spec.sharding) {
+        return;
+    }
+    auto& parameters = out.patroni["postgresql"]["parameters"];
+    parameters["wal_level"] = "logical";
+    parameters["wal_receiver_timeout"] = kLogicalReceiverTimeout;
+    // Patroni drops the slots that it does not know, also those of a move.
+    out.patroni["ignore_slots"] = Json::array({{{"type", "logical"}, {"plugin", "pgoutput"}}});
+    out.member.cluster = db.number;
+    if (db.number == 0 && given.observed != nullptr) {
+        auto mover = moverSettings(db.app, *given.observed);
+        mover.createdSharded = given.createdSharded;
+        out.member.sharding = std::move(mover);
+    }
+}
+
+void bindThroughPooler(const ScalableApp& app, const std::string& role, Binding& out) {
+    if (isRouted(app, role)) {
+        out.environment = {{variableOf(role, "PASSWORD"), "password"}};
+        out.values = {{variableOf(role, "URL"), urlOf(app, poolerName(app), role, role)}};
+    }
+}
+
 }  // namespace
+
+DatabaseFeature shardingFeature() {
+    return {.settings = addShardSettings, .rebind = bindThroughPooler};
+}
 
 bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
     if (mayRollOut(app, observed) || unfinishedMigration(observed) != nullptr ||
         app.database->sharding->paused) {
         return false;
     }
-    const Json tag = primaryTag(clusterOf(app), observed, "shards").value_or(Json());
-    return base::boolAt(tag, "/splitFirst").value_or(false) ||
+    const auto tags = primaryTags(clusterOf(app), observed);
+    return (tags && tags->shards && tags->shards->splitFirst) ||
            (isSplitting(app.remembered.sharding.map) && releaseHasFailedJob(app, observed));
 }
 
@@ -93,34 +122,31 @@ int64_t connectionsPerPooler(const api::Database& database) {
     return (maxConnections(database) - kReservedConnections) / database.pooler->replicas;
 }
 
-Json moverSettings(const ScalableApp& app, const Observed& observed) {
+contract::Sharding moverSettings(const ScalableApp& app, const Observed& observed) {
     const auto& database = *app.database;
-    Json out{{"logicalShards", database.sharding->logicalShards},
-             {"target", targetsFor(app, observed)},
-             {"tables", tablesOf(*database.sharding)},
-             {"extensions", database.objects.extensions},
-             {"paused", database.sharding->paused},
-             {"hold", migrationToWaitFor(app, observed)},
-             {"backups", database.backup.has_value()},
-             {"connections", connectionsPerPooler(database)},
-             {"ready", Json::array()},
-             {"accepting", Json::array()}};
+    contract::Sharding out{.logicalShards = database.sharding->logicalShards,
+                           .target = targetsFor(app, observed),
+                           .tables = tablesOf(*database.sharding),
+                           .extensions = database.objects.extensions,
+                           .paused = database.sharding->paused,
+                           .hold = migrationToWaitFor(app, observed),
+                           .backups = database.backup.has_value(),
+                           .connections = connectionsPerPooler(database)};
     auto clusters = furtherClusters(app, observed);
     clusters.insert(0);
     for (const int64_t number : clusters) {
         const auto cluster = clusterOf(app, number);
-        out["hosts"][std::to_string(number)] = {{"write", hostOf(app, cluster.writeName())},
-                                                {"read", hostOf(app, cluster.readName())}};
+        out.hosts[number] = {.write = hostOf(app, cluster.writeName()),
+                             .read = hostOf(app, cluster.readName())};
         if (!cluster.remembered.ready) {
             continue;
         }
-        out["ready"].push_back(number);
+        out.ready.push_back(number);
         if (!database.backup || cluster.remembered.backup.exists) {
-            out["accepting"].push_back(number);
+            out.accepting.push_back(number);
         }
     }
-    const std::string id = intentHash(out);
-    out["id"] = id;
+    out.id = intentHash(contract::toJson(out));
     return out;
 }
 

@@ -1,7 +1,7 @@
 // What the mover on the primary of cluster 0 is told (operator/patroni/shards/coordinator.py). It
 // works while the operator is down, and answers with the tag `shards`.
 //
-//   duties["sharding"] = plan::moverSettings(app, observed);
+//   const bool holds = !plan::moverSettings(app, observed).hold.empty();
 //
 // Thread safety: pure functions.
 #pragma once
@@ -9,13 +9,15 @@
 #include <cstdint>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
+#include "plan/database/feature.h"
 #include "plan/plan.h"
 
 namespace plan {
 
+DatabaseFeature shardingFeature();
+
 // The tag repeats `id` once the mover acts on these settings, and `hold` once no shard moves.
-base::Json moverSettings(const api::ScalableApp& app, const Observed& observed);
+contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& observed);
 
 // Whether a migration that is due waits for the split. Until the split ends, `app` has rows that
 // have moved and refuses to change them, which fails a backfill. The migration goes first if the

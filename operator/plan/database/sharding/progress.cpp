@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/database/bundle.h"
 #include "plan/database/observed.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/mover.h"
@@ -20,41 +21,39 @@ constexpr size_t kLongestMessage = 400;
 constexpr size_t kMostDatabases = 64;
 constexpr size_t kMostKept = 8;
 
-std::optional<int64_t> countIn(const Json& object, const std::string& pointer) {
-    const auto value = base::intAt(object, pointer);
-    return value && *value >= 0 ? value : std::nullopt;
+std::optional<int64_t> countIn(const std::map<std::string, int64_t>& counts,
+                               const std::string& name) {
+    const auto found = counts.find(name);
+    return found != counts.end() && found->second >= 0 ? std::optional(found->second)
+                                                       : std::nullopt;
 }
 
-std::optional<int64_t> clusterIn(const Json& object, const std::string& pointer) {
-    const auto value = countIn(object, pointer);
-    return value && *value < api::kMostClusters ? value : std::nullopt;
+std::optional<int64_t> validCluster(std::optional<int64_t> number) {
+    return number && *number >= 0 && *number < api::kMostClusters ? number : std::nullopt;
 }
 
 // A database is listed once the poolers have it, because that changes its binding.
-ShardMap mapIn(const ScalableApp& app, const Json& tag, const Json& load, bool routed) {
+ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
+               const contract::ShardLoadTag& load, bool routed) {
     ShardMap out;
-    for (int64_t number = 0; number < app.database->sharding->logicalShards; ++number) {
-        const auto place = "/shards/" + to_string(number);
-        const bool inApp = base::intAt(tag, place) == kInApp;
-        out.push_back({.name = shardName(number),
-                       .cluster = inApp ? 0 : clusterIn(tag, place),
-                       .inApp = inApp,
-                       .moves = std::max<int64_t>(
-                                    countIn(tag, "/epochs/" + to_string(number)).value_or(0), 1) -
-                                1});
+    for (const auto& place : tag.shards) {
+        const int64_t epoch = out.size() < tag.epochs.size() ? tag.epochs[out.size()] : 0;
+        out.push_back({.name = shardName(std::ssize(out)),
+                       .cluster = place == kInApp ? 0 : validCluster(place),
+                       .inApp = place == kInApp,
+                       .moves = std::max<int64_t>(epoch, 1) - 1});
     }
     const auto& before = app.remembered.sharding.map;
-    const Json databases = tag.value("databases", Json::object());
     const size_t most = out.size() + kMostDatabases;
-    for (const auto& [name, cluster] : databases.items()) {
+    for (const auto& [name, cluster] : tag.databases) {
         if ((routed || findShard(before, name) != nullptr || isRouted(app, name)) &&
             out.size() < most && name.size() <= kLongestName && !isShard(name)) {
-            out.push_back({.name = name, .cluster = clusterIn(cluster, "")});
+            out.push_back({.name = name, .cluster = validCluster(cluster)});
         }
     }
     for (auto& one : out) {
-        one.sizeMiB = countIn(load, "/sizeMiB/" + one.name);
-        one.transactionsPerSecond = countIn(load, "/rate/" + one.name);
+        one.sizeMiB = countIn(load.sizeMiB, one.name);
+        one.transactionsPerSecond = countIn(load.rate, one.name);
     }
     return out;
 }
@@ -78,17 +77,19 @@ Json statusOf(const Shard& shard, std::optional<int64_t> target) {
     return out;
 }
 
-void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
-    if (const auto to = clusterIn(tag, "/move/to")) {
-        out.summary["move"] = {{"name", lineAt(tag, "/move/name", kLongestName)},
+void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierState& out) {
+    const auto move = tag.move.value_or(contract::Move{});
+    if (const auto to = validCluster(move.to)) {
+        out.summary["move"] = {{"name", lineOf(move.name, kLongestName)},
                                {"to", *to},
-                               {"step", lineAt(tag, "/move/step", kLongestName)}};
+                               {"step", lineOf(move.step, kLongestName)}};
     }
     const auto& before = app.remembered.sharding.lastMove;
-    if (const auto to = clusterIn(tag, "/last/cluster")) {
-        const auto seconds = countIn(tag, "/last/seconds").value_or(0);
-        const auto pause = countIn(tag, "/last/pauseMilliseconds").value_or(0);
-        const Json last{{"name", lineAt(tag, "/last/name", kLongestName)},
+    const auto moved = tag.last.value_or(contract::LastMove{});
+    if (const auto to = validCluster(moved.cluster)) {
+        const auto seconds = std::max<int64_t>(moved.seconds, 0);
+        const auto pause = std::max<int64_t>(moved.pauseMilliseconds, 0);
+        const Json last{{"name", lineOf(moved.name, kLongestName)},
                         {"to", *to},
                         {"seconds", seconds},
                         {"pauseMilliseconds", pause}};
@@ -96,7 +97,7 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
         if (before != last) {
             out.events.push_back({.reason = "ShardMoved",
                                   .action = "Move",
-                                  .note = "sharding: " + lineAt(tag, "/last/name", kLongestName) +
+                                  .note = "sharding: " + lineOf(moved.name, kLongestName) +
                                           " moved to cluster " + to_string(*to) + " in " +
                                           to_string(seconds) + " s, with a pause of " +
                                           to_string(pause) + " ms"});
@@ -104,12 +105,12 @@ void reportMoves(const ScalableApp& app, const Json& tag, TierState& out) {
     } else if (!before.is_null()) {
         out.summary["lastMove"] = before;
     }
-    for (const auto& kept : base::arrayAt(tag, "/kept")) {
+    for (const auto& kept : tag.kept) {
         if (out.summary["keptCopies"].size() < kMostKept) {
             out.summary["keptCopies"].push_back(
-                {{"name", lineAt(kept, "/name", kLongestName)},
-                 {"cluster", clusterIn(kept, "/cluster").value_or(0)},
-                 {"why", lineAt(kept, "/why", kLongestMessage)}});
+                {{"name", lineOf(kept.name, kLongestName)},
+                 {"cluster", validCluster(kept.cluster).value_or(0)},
+                 {"why", lineOf(kept.why, kLongestMessage)}});
         }
     }
 }
@@ -123,15 +124,14 @@ ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
     if (app.database->sharding->paused) {
         return notPlaced("MovesPaused", "`database.sharding.paused` is true; " + left);
     }
-    if (const auto hold = base::textAt(report.settings, "/hold"); !hold.empty()) {
+    if (const auto& hold = report.settings.hold; !hold.empty()) {
         return notPlaced("WaitingForMigration",
                          "no shard moves until " + hold + " is done; " + left);
     }
     const auto& next = *pending.front();
-    const auto target = base::intAt(report.settings, "/target/" + next.name);
-    const auto& accepting = report.settings.at("accepting");
-    if (!target ||
-        std::find(accepting.begin(), accepting.end(), Json(*target)) == accepting.end()) {
+    const auto target = countIn(report.settings.target, next.name);
+    const auto& accepting = report.settings.accepting;
+    if (!target || std::ranges::find(accepting, *target) == accepting.end()) {
         return notPlaced("WaitingForCluster",
                          next.name + " moves when its cluster is ready" +
                              (app.database->backup ? " and has a backup; " : "; ") + left);
@@ -147,17 +147,17 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
         return std::string("kubectl scalableapp shards ") + name + " " + app.name + " -n " +
                app.namespace_;
     };
-    if (report.tag.is_null()) {
+    if (!report.reported) {
         auto out = notPlaced("MoverSilent", "the primary of cluster 0 has not reported the shards");
         out.unknown = true;
         return out;
     }
-    if (auto problem = lineAt(report.tag, "/problem", kLongestMessage); !problem.empty()) {
+    if (auto problem = lineOf(report.tag.problem, kLongestMessage); !problem.empty()) {
         return notPlaced("MoveBlocked", std::move(problem));
     }
-    const bool awaitsSplit =
-        !base::boolAt(report.tag, "/split").value_or(false) &&
-        std::erase_if(pending, [](const Shard* one) { return one->inApp; }) > 0;
+    const bool awaitsSplit = !report.tag.split && std::erase_if(pending, [](const Shard* one) {
+                                                      return one->inApp;
+                                                  }) > 0;
     const auto left = to_string(pending.size()) + " to move";
     if (summary.contains("move")) {
         return notPlaced("Moving", base::textAt(summary, "/move/name") + " to cluster " +
@@ -178,7 +178,7 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
                              " is kept, because " + base::textAt(summary, "/keptCopies/0/why") +
                              "; to drop it: " + verb("discard"));
     }
-    if (!report.current || base::boolAt(report.tag, "/oldCopies").value_or(false)) {
+    if (!report.current || report.tag.oldCopies) {
         return notPlaced("Moving", "waiting for the mover to confirm, and to drop old copies");
     }
     return {.type = kPlacedCondition,
@@ -190,22 +190,18 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
 }  // namespace
 
 MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
-    MoverReport out{
-        .settings = moverSettings(app, observed), .tag = {}, .map = app.remembered.sharding.map};
-    const auto cluster = databaseCluster(clusterOf(app), observed);
-    const auto* primary = cluster.primary();
-    const auto* tag = primary == nullptr ? nullptr : base::at(primary->duties, "/shards");
-    if (tag == nullptr || !tag->is_object()) {
+    MoverReport out{.settings = moverSettings(app, observed), .map = app.remembered.sharding.map};
+    const auto tags = primaryTags(clusterOf(app), observed);
+    if (!tags || !tags->shards) {
         return out;
     }
-    out.tag = *tag;
+    out.reported = true;
+    out.tag = *tags->shards;
     const auto count = app.database->sharding->logicalShards;
-    if (std::ssize(base::arrayAt(*tag, "/shards")) == count) {
-        const auto* databases = base::at(*tag, "/databases");
-        out.current = base::textAt(*tag, "/id") == base::textAt(out.settings, "/id");
-        out.routed = base::intAt(*tag, "/routed") ==
-                     count + (databases == nullptr ? 0 : std::ssize(*databases));
-        out.map = mapIn(app, *tag, primary->duties.value("shardLoad", Json()), out.routed);
+    if (std::ssize(out.tag.shards) == count) {
+        out.current = out.tag.id == out.settings.id;
+        out.routed = out.tag.routed == count + std::ssize(out.tag.databases);
+        out.map = mapIn(app, out.tag, tags->shardLoad, out.routed);
     }
     return out;
 }
@@ -223,15 +219,14 @@ void reportShards(const ScalableApp& app, const MoverReport& report, TierState& 
         }
     }
     reportMoves(app, report.tag, out);
-    for (const auto& finding : base::arrayAt(report.tag, "/findings")) {
-        out.warnings.push_back({.reason = lineAt(finding, "/reason", kLongestName),
-                                .message = lineAt(finding, "/message", kLongestMessage)});
+    for (const auto& finding : report.tag.findings) {
+        out.warnings.push_back({.reason = lineOf(finding.reason, kLongestName),
+                                .message = lineOf(finding.message, kLongestMessage)});
     }
     const bool holdsData = std::ranges::any_of(report.map, [](const Shard& one) {
         return one.cluster && (isShard(one.name) ? !one.inApp : one.cluster != 0);
     });
-    if (holdsData || out.summary.contains("move") ||
-        base::boolAt(report.tag, "/split").value_or(false)) {
+    if (holdsData || out.summary.contains("move") || report.tag.split) {
         out.summary["holdsData"] = true;
     }
     auto condition = placed(app, report, out.summary, std::move(pending));

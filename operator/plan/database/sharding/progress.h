@@ -11,6 +11,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/database/contract.h"
 #include "plan/database/sharding/map.h"
 #include "plan/tier.h"
 
@@ -19,8 +20,9 @@ namespace plan {
 inline constexpr const char* kPlacedCondition = "ShardsPlaced";
 
 struct MoverReport {
-    base::Json settings;   // that it should have
-    base::Json tag;        // null: cluster 0 has no primary, or its mover has not begun
+    contract::Sharding settings;  // that it should have
+    bool reported = false;        // cluster 0 has a primary, whose mover has begun
+    contract::ShardsTag tag = {};
     ShardMap map;          // that of the last status if there is no tag
     bool current = false;  // it acts on `settings`
     bool routed = false;   // every pooler has every name

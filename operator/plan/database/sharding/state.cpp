@@ -101,10 +101,10 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
 bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& report,
              const Observed& observed) {
     const int64_t number = db.number;
-    const auto& empty = base::arrayAt(report.tag, "/empty");
+    const auto& empty = report.tag.empty;
     return report.current && namesOn(report.map, number).empty() &&
-           base::intAt(report.tag, "/move/to") != number &&
-           (std::find(empty.begin(), empty.end(), Json(number)) != empty.end() ||
+           !(report.tag.move && report.tag.move->to == number) &&
+           (std::ranges::find(empty, number) != empty.end() ||
             (!state.summary.contains("timeline") &&
              !anyPredates(observeSet(databaseSet(db), observed).claims, db.app)));
 }
@@ -186,8 +186,8 @@ void warnOfBackups(const ScalableApp& app, TierState& out) {
 
 // A migration gets its addresses from the last status, which must be from after the last move.
 void holdMigration(const ScalableApp& app, const MoverReport& report, TierState& out) {
-    const auto hold = base::textAt(report.settings, "/hold");
-    const bool held = !hold.empty() && report.routed && base::textAt(report.tag, "/held") == hold;
+    const auto& hold = report.settings.hold;
+    const bool held = !hold.empty() && report.routed && report.tag.held == hold;
     if (held) {
         out.summary["heldFor"] = hold;
     }
@@ -207,7 +207,7 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     if (splitGoesFirst(app, observed)) {
         out.summary["migrationWaits"] = true;
     }
-    reportTypeChanges(app, report.tag, observed.now, out);
+    reportTypeChanges(app, report.tag.typeChanges, observed.now, out);
     const auto shards = to_string(sharding.logicalShards) + " shards";
     const auto clusters = out.summary["clusters"].size();
     out.summary["summary"] =

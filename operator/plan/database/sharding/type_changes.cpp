@@ -9,17 +9,14 @@
 namespace plan {
 namespace {
 
-using base::Json;
-
 constexpr const char* kTypesAnnotation = "scalableapp.dev/shard-types";
 
 }  // namespace
 
 // The mover's count is lower while a cluster is down, so only a rise is a change.
-void reportTypeChanges(const api::ScalableApp& app, const Json& tag, base::WallTime now,
+void reportTypeChanges(const api::ScalableApp& app, int64_t count, base::WallTime now,
                        TierState& out) {
     const auto& before = app.remembered.sharding;
-    const int64_t count = base::intAt(tag, "/typeChanges").value_or(0);
     if (count > before.typeChanges) {
         out.summary["typeChanges"] = {{"count", count}, {"lastSeenAt", base::formatTime(now)}};
     } else if (before.typeChanges > 0) {

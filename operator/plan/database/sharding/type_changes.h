@@ -1,7 +1,7 @@
 // A shard that moves gets new OIDs for its enum and extension types. Clients cache those, and the
 // pooler hides the move from them, so the application's Deployments are rolled.
 //
-//   plan::reportTypeChanges(app, report.tag, observed.now, state);
+//   plan::reportTypeChanges(app, report.tag.typeChanges, observed.now, state);
 //   intents.patches = plan::rolloutsForTypeChanges(app, observed);
 //
 // Thread safety: pure functions.
@@ -15,8 +15,8 @@
 
 namespace plan {
 
-// `tag`: the mover's, whose count rises with each such move.
-void reportTypeChanges(const api::ScalableApp& app, const base::Json& tag, base::WallTime now,
+// `count`: the mover's, which rises with each such move.
+void reportTypeChanges(const api::ScalableApp& app, int64_t count, base::WallTime now,
                        TierState& out);
 
 // Patches, so that they also reach Deployments which wait for a migration.

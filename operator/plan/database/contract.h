@@ -1,0 +1,651 @@
+// The settings that the operator gives the bundle, and the tags that members answer with. The other
+// side is operator/patroni/contract.py, and the fixtures in tests/contract hold the two together.
+//
+//   Json sent = plan::contract::toJson(plan::contract::Pooler{.mode = "Transaction"});
+//   auto tags = plan::contract::fromJson<plan::contract::Tags>(member.at("tags"));
+//
+// Each struct lists its keys in `keys`. Running members keep their bundle, so add keys, and never
+// rename one. Keep their order too: some of this JSON is part of pod templates. An empty optional is
+// not sent, and a key that is missing or of another type leaves its field as it is.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/json.h"
+
+namespace plan::contract {
+
+// Raised when one side has to know that the other understands something new. A member without the
+// tag `protocol` has the bundle of release 0.2 or 0.1.
+inline constexpr int64_t kProtocol = 1;
+
+// contract.cpp lists the types that these are defined for.
+template <class Value>
+base::Json toJson(const Value& value);
+template <class Value>
+Value fromJson(const base::Json& json);
+
+// ---- Settings
+
+struct Bucket {
+    std::string endpoint = {};
+    std::string bucket = {};
+    std::string region = {};
+    std::string path = {};
+    std::string secretName = {};
+    std::optional<std::string> account = {};  // of Azure
+
+    static void keys(auto& self, auto& key) {
+        key("endpoint", self.endpoint);
+        key("bucket", self.bucket);
+        key("region", self.region);
+        key("path", self.path);
+        key("secretName", self.secretName);
+        key("account", self.account);
+    }
+};
+
+// At most one is set.
+struct Buckets {
+    std::optional<Bucket> s3 = {};
+    std::optional<Bucket> gcs = {};
+    std::optional<Bucket> azure = {};
+
+    static void keys(auto& self, auto& key) {
+        key("s3", self.s3);
+        key("gcs", self.gcs);
+        key("azure", self.azure);
+    }
+};
+
+struct Repository {
+    std::string encryptionSecretName = {};
+    Buckets buckets = {};
+    std::optional<std::string> host = {};  // of the backup pod, if there is no bucket
+    std::optional<std::string> id = {};    // changes with the destination
+
+    static void keys(auto& self, auto& key) {
+        key("encryptionSecretName", self.encryptionSecretName);
+        Buckets::keys(self.buckets, key);
+        key("host", self.host);
+        key("id", self.id);
+    }
+};
+
+struct RestoreSource {
+    std::optional<std::string> host = {};
+    std::optional<std::string> caSecretName = {};
+    Buckets buckets = {};
+    std::optional<std::string> encryptionSecretName = {};
+    std::optional<std::string> folder = {};  // of a further cluster
+    std::optional<std::string> ownUid = {};  // its folder in the bucket is not one to restore from
+
+    static void keys(auto& self, auto& key) {
+        key("host", self.host);
+        key("caSecretName", self.caSecretName);
+        Buckets::keys(self.buckets, key);
+        key("encryptionSecretName", self.encryptionSecretName);
+        key("folder", self.folder);
+        key("ownUid", self.ownUid);
+    }
+};
+
+struct Restore {
+    RestoreSource source = {};
+    std::string targetTime = {};
+    std::string application = {};  // NAMESPACE/NAME of the one that is restored into
+
+    static void keys(auto& self, auto& key) {
+        key("source", self.source);
+        key("targetTime", self.targetTime);
+        key("for", self.application);
+    }
+};
+
+struct Import {
+    std::string id = {};
+    std::string request = {};
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("request", self.request);
+    }
+};
+
+struct DeclaredDatabase {
+    std::string name = {};
+    std::vector<std::string> extensions = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("extensions", self.extensions);
+    }
+};
+
+struct DeclaredRole {
+    std::string name = {};
+    std::string access = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("access", self.access);
+    }
+};
+
+struct Objects {
+    std::vector<std::string> extensions = {};
+    std::vector<std::string> preloaded = {};
+    std::vector<DeclaredDatabase> databases = {};
+    std::vector<DeclaredRole> roles = {};
+    std::string owner = {};
+    std::optional<int64_t> cluster = {};
+    std::optional<std::string> id = {};
+
+    static void keys(auto& self, auto& key) {
+        key("extensions", self.extensions);
+        key("preloaded", self.preloaded);
+        key("databases", self.databases);
+        key("roles", self.roles);
+        key("owner", self.owner);
+        key("cluster", self.cluster);
+        key("id", self.id);
+    }
+};
+
+struct ShardedTable {
+    std::string name = {};
+    std::string column = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("key", self.column);
+    }
+};
+
+struct Tables {
+    std::vector<ShardedTable> sharded = {};
+    std::vector<std::string> copied = {};
+
+    static void keys(auto& self, auto& key) {
+        key("sharded", self.sharded);
+        key("copied", self.copied);
+    }
+};
+
+struct Hosts {
+    std::string write = {};
+    std::string read = {};
+
+    static void keys(auto& self, auto& key) {
+        key("write", self.write);
+        key("read", self.read);
+    }
+};
+
+struct Sharding {
+    int64_t logicalShards = 0;
+    std::map<std::string, int64_t> target = {};  // the cluster of each name
+    Tables tables = {};
+    std::vector<std::string> extensions = {};
+    bool paused = false;
+    std::string hold = {};  // what no move may overlap; empty: nothing
+    bool backups = false;
+    int64_t connections = 0;
+    std::vector<int64_t> ready = {};
+    std::vector<int64_t> accepting = {};
+    std::map<int64_t, Hosts> hosts = {};
+    std::optional<std::string> id = {};
+    std::optional<bool> createdSharded = {};
+
+    static void keys(auto& self, auto& key) {
+        key("logicalShards", self.logicalShards);
+        key("target", self.target);
+        key("tables", self.tables);
+        key("extensions", self.extensions);
+        key("paused", self.paused);
+        key("hold", self.hold);
+        key("backups", self.backups);
+        key("connections", self.connections);
+        key("ready", self.ready);
+        key("accepting", self.accepting);
+        key("hosts", self.hosts);
+        key("id", self.id);
+        key("createdSharded", self.createdSharded);
+    }
+};
+
+struct Regions {
+    std::string name = {};
+    std::string primary = {};
+    int64_t term = 0;
+    int64_t forceTerm = 0;
+    int64_t discardTerm = 0;
+    std::optional<std::string> peer = {};
+    std::optional<std::string> host = {};
+    std::optional<int64_t> port = {};
+    std::optional<bool> drained = {};  // a handover may begin
+    std::optional<std::string> purge = {};
+    std::optional<std::string> release = {};
+    std::optional<bool> migrated = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("primary", self.primary);
+        key("term", self.term);
+        key("force_term", self.forceTerm);
+        key("discard_term", self.discardTerm);
+        key("peer", self.peer);
+        key("host", self.host);
+        key("port", self.port);
+        key("drained", self.drained);
+        key("purge", self.purge);
+        key("release", self.release);
+        key("migrated", self.migrated);
+    }
+};
+
+// The key `scalableapp` of Patroni's dynamic configuration, which changes without a restart.
+struct Member {
+    std::optional<Repository> archive = {};
+    std::optional<Import> import = {};
+    std::optional<Sharding> sharding = {};
+    std::optional<Regions> regions = {};
+    std::optional<int64_t> confirmedMajor = {};
+    std::optional<bool> backupServer = {};
+    std::optional<int64_t> mostWaitingMiB = {};
+    std::optional<Objects> objects = {};
+    std::optional<std::string> poolers = {};  // a label selector
+    std::optional<bool> reportDiskUsage = {};
+    std::optional<int64_t> cluster = {};
+    std::optional<int64_t> protocol = {};
+
+    static void keys(auto& self, auto& key) {
+        key("archive", self.archive);
+        key("import", self.import);
+        key("sharding", self.sharding);
+        key("regions", self.regions);
+        key("confirmedMajor", self.confirmedMajor);
+        key("backupServer", self.backupServer);
+        key("mostWaitingMiB", self.mostWaitingMiB);
+        key("objects", self.objects);
+        key("poolers", self.poolers);
+        key("reportDiskUsage", self.reportDiskUsage);
+        key("cluster", self.cluster);
+        key("protocol", self.protocol);
+    }
+};
+
+// The key `scalableapp` of patroni.yml, which a member reads when it starts.
+struct Startup {
+    std::vector<std::string> tlsNames = {};
+    std::optional<bool> reindex = {};
+    std::optional<Restore> restore = {};
+
+    static void keys(auto& self, auto& key) {
+        key("tlsNames", self.tlsNames);
+        key("reindex", self.reindex);
+        key("restore", self.restore);
+    }
+};
+
+struct Pooler {
+    std::string mode = {};
+    int64_t maxClientConnections = 0;
+    int64_t poolSize = 0;
+    bool tlsRequired = false;
+    std::string writeHost = {};
+    std::string readHost = {};
+    std::string secondHost = {};
+    std::string peersHost = {};
+    std::vector<std::string> tlsNames = {};
+    std::optional<bool> hasSigner = {};
+
+    static void keys(auto& self, auto& key) {
+        key("mode", self.mode);
+        key("maxClientConnections", self.maxClientConnections);
+        key("poolSize", self.poolSize);
+        key("tlsRequired", self.tlsRequired);
+        key("writeHost", self.writeHost);
+        key("readHost", self.readHost);
+        key("secondHost", self.secondHost);
+        key("peersHost", self.peersHost);
+        key("tlsNames", self.tlsNames);
+        key("hasSigner", self.hasSigner);
+    }
+};
+
+struct BackupPod {
+    Repository repository = {};
+    int64_t retentionDays = 0;
+    std::string members = {};  // their headless Service
+    std::string dataDirectory = {};
+    std::string sockets = {};
+    std::string volumePath = {};
+    std::vector<std::string> tlsNames = {};
+
+    static void keys(auto& self, auto& key) {
+        key("repository", self.repository);
+        key("retentionDays", self.retentionDays);
+        key("members", self.members);
+        key("dataDirectory", self.dataDirectory);
+        key("sockets", self.sockets);
+        key("volumePath", self.volumePath);
+        key("tlsNames", self.tlsNames);
+    }
+};
+
+struct Rehearsal {
+    Repository repository = {};
+    std::string dataDirectory = {};
+    std::string query = {};
+
+    static void keys(auto& self, auto& key) {
+        key("repository", self.repository);
+        key("dataDirectory", self.dataDirectory);
+        key("query", self.query);
+    }
+};
+
+struct UpgradeJob {
+    std::string from = {};
+    std::string to = {};
+    std::string member = {};
+    std::string primary = {};
+    std::string backup = {};
+    int64_t volumeGiB = 0;
+
+    static void keys(auto& self, auto& key) {
+        key("from", self.from);
+        key("to", self.to);
+        key("member", self.member);
+        key("primary", self.primary);
+        key("backup", self.backup);
+        key("volumeGiB", self.volumeGiB);
+    }
+};
+
+// ---- Tags. They come from a pod: bound each value before it enters the status.
+
+// WAL of a former primary that its successor never got.
+struct DivergedWalTag {
+    std::string path = {};
+    int64_t bytes = 0;
+    int64_t keptBytes = 0;
+    int64_t commits = -1;  // in the part that was kept; negative: not counted
+
+    static void keys(auto& self, auto& key) {
+        key("path", self.path);
+        key("bytes", self.bytes);
+        key("keptBytes", self.keptBytes);
+        key("commits", self.commits);
+    }
+};
+
+// Times are seconds since the epoch.
+struct ArchiveTag {
+    std::optional<std::string> id = {};
+    std::string error = {};
+    std::string credentials = {};
+    bool keepsServing = false;
+    std::optional<int64_t> stalledSince = {};
+    std::optional<int64_t> minutesLeft = {};
+    std::optional<int64_t> discardedAt = {};
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("error", self.error);
+        key("credentials", self.credentials);
+        key("keepsServing", self.keepsServing);
+        key("stalledSince", self.stalledSince);
+        key("minutesLeft", self.minutesLeft);
+        key("discardedAt", self.discardedAt);
+    }
+};
+
+struct ObjectsTag {
+    std::string id = {};
+    std::string reason = {};  // empty: all are there
+    std::string subject = {};
+    std::string message = {};
+    std::vector<std::string> needPassword = {};  // roles
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("reason", self.reason);
+        key("subject", self.subject);
+        key("message", self.message);
+        key("needPassword", self.needPassword);
+    }
+};
+
+struct RestoredTag {
+    std::string application = {};
+    std::string backup = {};
+    std::string targetTime = {};
+    std::string lastTransactionAt = {};
+    std::string finishedAt = {};
+    int64_t seconds = 0;
+
+    static void keys(auto& self, auto& key) {
+        key("for", self.application);
+        key("backup", self.backup);
+        key("targetTime", self.targetTime);
+        key("lastTransactionAt", self.lastTransactionAt);
+        key("finishedAt", self.finishedAt);
+        key("seconds", self.seconds);
+    }
+};
+
+struct ImportTag {
+    std::string step = {};
+    std::string slot = {};
+    std::string request = {};  // the last one that it has answered
+    std::string refusal = {};  // of that request
+    std::string problem = {};
+    std::string warning = {};
+    bool sourceLost = false;
+    std::optional<int64_t> tables = {};
+    std::optional<int64_t> copiedTables = {};
+    std::optional<int64_t> lagMiB = {};
+    std::optional<int64_t> copies = {};
+
+    static void keys(auto& self, auto& key) {
+        key("step", self.step);
+        key("slot", self.slot);
+        key("request", self.request);
+        key("refusal", self.refusal);
+        key("problem", self.problem);
+        key("warning", self.warning);
+        key("sourceLost", self.sourceLost);
+        key("tables", self.tables);
+        key("copiedTables", self.copiedTables);
+        key("lagMiB", self.lagMiB);
+        key("copies", self.copies);
+    }
+};
+
+struct Move {
+    std::string name = {};
+    std::optional<int64_t> to = {};
+    std::string step = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("to", self.to);
+        key("step", self.step);
+    }
+};
+
+struct LastMove {
+    std::string name = {};
+    std::optional<int64_t> cluster = {};
+    int64_t seconds = 0;
+    int64_t pauseMilliseconds = 0;
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("cluster", self.cluster);
+        key("seconds", self.seconds);
+        key("pauseMilliseconds", self.pauseMilliseconds);
+    }
+};
+
+struct KeptCopy {
+    std::string name = {};
+    std::optional<int64_t> cluster = {};
+    std::string why = {};
+
+    static void keys(auto& self, auto& key) {
+        key("name", self.name);
+        key("cluster", self.cluster);
+        key("why", self.why);
+    }
+};
+
+struct Finding {
+    std::string reason = {};
+    std::string message = {};
+
+    static void keys(auto& self, auto& key) {
+        key("reason", self.reason);
+        key("message", self.message);
+    }
+};
+
+struct ShardsTag {
+    std::string id = {};                              // of the settings that the mover acts on
+    std::string held = {};                            // their `hold`, once no shard moves
+    std::vector<std::optional<int64_t>> shards = {};  // the cluster; -1: in `app`; less: nowhere
+    std::vector<int64_t> epochs = {};
+    std::map<std::string, std::optional<int64_t>> databases = {};
+    std::vector<int64_t> empty = {};  // clusters
+    int64_t typeChanges = 0;
+    std::optional<int64_t> routed = {};  // how many names every pooler has
+    bool split = false;
+    bool splitFirst = false;
+    bool oldCopies = false;
+    std::string problem = {};
+    std::optional<Move> move = {};
+    std::optional<LastMove> last = {};
+    std::vector<KeptCopy> kept = {};
+    std::vector<Finding> findings = {};
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("held", self.held);
+        key("shards", self.shards);
+        key("epochs", self.epochs);
+        key("databases", self.databases);
+        key("empty", self.empty);
+        key("typeChanges", self.typeChanges);
+        key("routed", self.routed);
+        key("split", self.split);
+        key("splitFirst", self.splitFirst);
+        key("oldCopies", self.oldCopies);
+        key("problem", self.problem);
+        key("move", self.move);
+        key("last", self.last);
+        key("kept", self.kept);
+        key("findings", self.findings);
+    }
+};
+
+struct ShardLoadTag {
+    std::map<std::string, int64_t> sizeMiB = {};
+    std::map<std::string, int64_t> rate = {};  // of transactions
+
+    static void keys(auto& self, auto& key) {
+        key("sizeMiB", self.sizeMiB);
+        key("rate", self.rate);
+    }
+};
+
+// A new leader lacks what only the last one saw, so most fields are optional.
+struct RegionTag {
+    std::optional<std::string> state = {};
+    std::string reason = {};
+    std::optional<std::string> message = {};
+    std::optional<std::string> primary = {};
+    std::optional<std::string> release = {};
+    std::optional<std::string> peerPurge = {};
+    std::optional<int64_t> term = {};
+    std::optional<int64_t> forced = {};
+    std::optional<int64_t> behindBytes = {};
+    std::optional<int64_t> lastCaughtUp = {};
+    std::optional<bool> writable = {};
+    std::optional<bool> peerWrites = {};
+    bool inSync = false;
+
+    static void keys(auto& self, auto& key) {
+        key("state", self.state);
+        key("reason", self.reason);
+        key("message", self.message);
+        key("primary", self.primary);
+        key("release", self.release);
+        key("peerPurge", self.peerPurge);
+        key("term", self.term);
+        key("forced", self.forced);
+        key("behindBytes", self.behindBytes);
+        key("lastCaughtUp", self.lastCaughtUp);
+        key("writable", self.writable);
+        key("peerWrites", self.peerWrites);
+        key("inSync", self.inSync);
+    }
+};
+
+// Of one member in Patroni's answer to GET /cluster.
+struct Tags {
+    int64_t protocol = 0;
+    std::string bundle = {};  // its version
+    bool diskFull = false;
+    std::string unknownTimeZone = {};
+    std::optional<DivergedWalTag> divergedWal = {};
+    std::string login = {};    // of a primary: "Checking", "Works", or why the binding does not
+    bool stalled = false;      // a standby that does not receive the primary's newer WAL
+    bool noData = false;       // its volume is empty, and there is no primary to clone
+    std::string waiting = {};  // Patroni's last message, while there is no leader
+    std::string tls = {};      // "On" or "InvalidCertificate"; empty: it serves none
+    std::optional<int64_t> usedMiB = {};
+    std::optional<int64_t> major = {};
+    std::optional<int64_t> keptMajor = {};
+    std::vector<std::string> overridden = {};  // parameters, by ALTER SYSTEM
+    std::string reindex = {};
+    std::optional<ArchiveTag> archive = {};
+    std::optional<ObjectsTag> objects = {};
+    std::optional<RestoredTag> restored = {};
+    std::optional<ImportTag> import = {};
+    std::optional<ShardsTag> shards = {};
+    ShardLoadTag shardLoad = {};
+    std::optional<RegionTag> region = {};
+
+    static void keys(auto& self, auto& key) {
+        key("protocol", self.protocol);
+        key("bundle", self.bundle);
+        key("diskFull", self.diskFull);
+        key("unknownTimeZone", self.unknownTimeZone);
+        key("divergedWal", self.divergedWal);
+        key("login", self.login);
+        key("stalled", self.stalled);
+        key("noData", self.noData);
+        key("waiting", self.waiting);
+        key("tls", self.tls);
+        key("usedMiB", self.usedMiB);
+        key("major", self.major);
+        key("keptMajor", self.keptMajor);
+        key("overridden", self.overridden);
+        key("reindex", self.reindex);
+        key("archive", self.archive);
+        key("objects", self.objects);
+        key("restored", self.restored);
+        key("import", self.import);
+        key("shards", self.shards);
+        key("shardLoad", self.shardLoad);
+        key("region", self.region);
+    }
+};
+
+}  // namespace plan::contract

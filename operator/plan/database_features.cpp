@@ -1,0 +1,16 @@
+#include "plan/backup/repository.h"
+#include "plan/database/feature.h"
+#include "plan/database/regions/settings.h"
+#include "plan/database/sharding/mover.h"
+#include "plan/pooler/pooler.h"
+
+namespace plan {
+
+// Their mounts are in this order in the pod template, so a new feature goes last.
+const std::vector<DatabaseFeature>& databaseFeatures() {
+    static const std::vector<DatabaseFeature> kFeatures{backupFeature(), poolerFeature(),
+                                                        shardingFeature(), regionsFeature()};
+    return kFeatures;
+}
+
+}  // namespace plan
