@@ -58,11 +58,6 @@ def initdb_with_our_options(initdb: Method, bootstrap: Any, options: list[Any]) 
     return False
 
 
-def pooler_settings(ha: Any) -> dict[str, Any]:
-    settings = duties.settings_of(ha)
-    return {"poolers": settings.poolers, "cluster": settings.cluster or 0}
-
-
 def install(config: dict[str, Any], ours: contract.StartSettings, own: certificates.Certificates | None) -> None:
     """config: the content of patroni.yml."""
     data, namespace = config["postgresql"]["data_dir"], config["kubernetes"]["namespace"]
@@ -83,7 +78,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     if ours.restore:
         restore.install(Bootstrap, ours.restore, data)  # replaces initdb, so it follows the other patch of that method
     image_support.guard(ConfigHandler, data, serves_tls)
-    poolers.install(RestApiHandler, namespace, pooler_settings)
+    poolers.install(RestApiHandler, namespace, duties.settings_of)
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
     checks = agent.install(Ha, RestApiHandler)

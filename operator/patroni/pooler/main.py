@@ -1,5 +1,4 @@
 """python3 -m pooler.main SETTINGS: the program of a pooler pod. It runs PgBouncer and keeps its logins and certificate current."""
-import json
 import logging
 import os
 import resource
@@ -8,9 +7,8 @@ import subprocess
 import sys
 import threading
 import time
-from typing import Any
 
-from .. import certificates, http_api, logins, paths
+from .. import certificates, contract, http_api, logins, paths
 from ..shards import number_of
 from . import failover, freshness, holds, moves, pause, peers, pgbouncer, routes
 
@@ -18,7 +16,7 @@ REFRESH_EVERY_SECONDS = 3
 
 
 class Configuration:
-    def __init__(self, settings: dict[str, Any]) -> None:
+    def __init__(self, settings: contract.PoolerSettings) -> None:
         self._settings = settings
         self._lock = threading.Lock()
         self._databases: list[pgbouncer.Database] = []
@@ -55,9 +53,8 @@ def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
 
 def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
-    with open(sys.argv[1], encoding="utf-8") as file:
-        settings: dict[str, Any] = json.load(file)
-    own = certificates.Certificates(settings["tlsNames"], settings.get("hasSigner", False))
+    settings = contract.load(contract.PoolerSettings, sys.argv[1])
+    own = certificates.Certificates(settings.tls_names, settings.has_signer)
     own.refresh(time.time())
     pgbouncer.configure(settings, [], [])
     # Container runtimes set a soft limit of 1,024 open files, and each client needs one.
@@ -72,8 +69,8 @@ def main() -> None:
     threading.Thread(target=shards.follow, daemon=True).start()
     threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
-    if "peersHost" in settings:
-        threading.Thread(target=peers.follow, args=(settings["peersHost"], lambda found: configuration.apply(others=found)),
+    if settings.peers_host:
+        threading.Thread(target=peers.follow, args=(settings.peers_host, lambda found: configuration.apply(others=found)),
                          daemon=True).start()
     threading.Thread(target=await_first_login, args=(ready, shards), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if ready.is_set() else 503, {}),

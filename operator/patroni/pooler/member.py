@@ -8,7 +8,7 @@ import urllib.parse
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from .. import first_member, http_api
+from .. import contract, first_member, http_api
 from ..patching import Method, add_route, patch
 from . import pause
 
@@ -54,14 +54,14 @@ def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
         tell_all(hosts, "/resume", cluster)
 
 
-def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[str, Any]]) -> None:
+def install(api_class: Any, namespace: str, settings_of: Callable[[Any], contract.MemberSettings]) -> None:
     """api_class: Patroni's."""
     changing = threading.Lock()
 
     def with_pause(applies: Callable[[Any], bool]) -> Callable[[Method, Any], None]:
         def handle(handler: Method, request: Any) -> None:
             ha = request.server.patroni.ha
-            selector = settings_of(ha).get("poolers")
+            selector = settings_of(ha).poolers
             if not selector or not applies(ha):
                 handler(request)
             elif request.server.check_access(request):
@@ -70,7 +70,7 @@ def install(api_class: Any, namespace: str, settings_of: Callable[[Any], dict[st
                     request.write_response(409, "another planned change is in progress")
                     return
                 try:
-                    with paused(namespace, selector, settings_of(ha).get("cluster", 0)):
+                    with paused(namespace, selector, settings_of(ha).cluster or 0):
                         handler(request)
                 finally:
                     changing.release()

@@ -4,6 +4,7 @@ import threading
 import time
 from typing import Any
 
+from .. import contract
 from . import pgbouncer
 from .holds import Holds
 from .routes import Routes
@@ -17,10 +18,10 @@ logger = logging.getLogger("pooler")
 class Pause:
     """Of the databases on one cluster."""
 
-    def __init__(self, settings: dict[str, Any], cluster: int, routes: Routes, holds: Holds) -> None:
+    def __init__(self, settings: contract.PoolerSettings, cluster: int, routes: Routes, holds: Holds) -> None:
         self._cluster, self._routes, self._holds = cluster, routes, holds
         self._write_host, self._read_host = routes.hosts_of(cluster)["write"], routes.hosts_of(cluster)["read"]
-        self._longest = settings.get("longestPauseSeconds", LONGEST_PAUSE_SECONDS)
+        self._longest = settings.longest_pause_seconds or LONGEST_PAUSE_SECONDS
         self._lock = threading.Lock()
         self._paused = False
         self._change_is_over = False
@@ -67,7 +68,7 @@ class Pause:
 
 
 class Pauses:
-    def __init__(self, settings: dict[str, Any], routes: Routes, holds: Holds) -> None:
+    def __init__(self, settings: contract.PoolerSettings, routes: Routes, holds: Holds) -> None:
         self._settings, self._routes, self._holds = settings, routes, holds
         self._pauses: dict[int, Pause] = {}
 

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions
 
-from .. import certificates, logins, paths, shards
+from .. import certificates, contract, logins, paths, shards
 from . import peers
 
 PORT = 5432
@@ -75,7 +75,7 @@ def without_taken_names(databases: list[Database], first: str) -> list[Database]
     return [database for database in databases if database.name not in taken]
 
 
-def configure(settings: dict[str, Any], databases: list[Database], others: list[str]) -> bool:
+def configure(settings: contract.PoolerSettings, databases: list[Database], others: list[str]) -> bool:
     """others: the addresses of the other pooler pods. True if PgBouncer has to reload."""
     client, server = client_login(), server_login()
     databases = without_taken_names(databases, client["dbname"])
@@ -87,10 +87,10 @@ def configure(settings: dict[str, Any], databases: list[Database], others: list[
     options = {"listen_addr": paths.LISTEN, "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
                "auth_type": "hba", "auth_hba_file": os.path.join(paths.WORK, "hba.conf"),
                "auth_file": os.path.join(paths.WORK, "users.txt"), "peer_id": peers.id_of(peers.own_address()),
-               "pool_mode": settings["mode"].lower(), "max_client_conn": settings["maxClientConnections"],
-               "default_pool_size": settings["poolSize"], "max_prepared_statements": 200,
+               "pool_mode": settings.mode.lower(), "max_client_conn": settings.max_client_connections,
+               "default_pool_size": settings.pool_size, "max_prepared_statements": 200,
                "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
-               "client_tls_sslmode": "require" if settings["tlsRequired"] else "prefer", "server_tls_sslmode": "prefer",
+               "client_tls_sslmode": "require" if settings.tls_required else "prefer", "server_tls_sslmode": "prefer",
                "client_tls_cert_file": certificates.FOR_CLIENTS, "client_tls_key_file": certificates.FOR_CLIENTS,
                # Not used to verify, but PgBouncer would otherwise load the system's CAs, which the image lacks.
                "client_tls_ca_file": certificates.CA, "server_tls_ca_file": certificates.CA,
@@ -103,8 +103,8 @@ def configure(settings: dict[str, Any], databases: list[Database], others: list[
                # Reads return to a standby that was away, because connections are replaced in time.
                "server_lifetime": 300, "log_connections": 0, "log_disconnections": 0, "log_stats": 0}
     changed |= paths.write_private("hba.conf", access_rules(list(owners)))
-    lines = ["[databases]", f"{client['dbname']} = host={settings['writeHost']} {target}",
-             f"{client['dbname']}{READ_SUFFIX} = host={settings['readHost']} {target}",
+    lines = ["[databases]", f"{client['dbname']} = host={settings.write_host} {target}",
+             f"{client['dbname']}{READ_SUFFIX} = host={settings.read_host} {target}",
              *(line for database in databases for line in lines_of(database)),
              "[pgbouncer]", *(f"{name} = {value}" for name, value in options.items()),
              "[peers]", *(f"{peers.id_of(address)} = host={address} port={PORT}" for address in others), ""]

@@ -11,6 +11,7 @@ from typing import Any
 
 import psycopg2
 
+from .. import contract
 from ..shards import number_of, records
 from ..shards.records import Record
 from . import pgbouncer
@@ -58,16 +59,16 @@ class Reader:
 
 
 class Routes:
-    def __init__(self, settings: dict[str, Any], on_change: Callable[[list[pgbouncer.Database]], None]) -> None:
+    def __init__(self, settings: contract.PoolerSettings, on_change: Callable[[list[pgbouncer.Database]], None]) -> None:
         self._settings, self._on_change = settings, on_change
         self._lock = threading.Lock()
-        self._readers = {0: Reader(0, settings["writeHost"])}
+        self._readers = {0: Reader(0, settings.write_host)}
         self.routing: dict[str, Any] = {}
         self.located: dict[str, Record] = {}
         self.is_known = False  # a cluster has answered, and PgBouncer has what it said
 
     def hosts_of(self, cluster: int) -> dict[str, str]:
-        first = {"write": self._settings["writeHost"], "read": self._settings["readHost"]}
+        first = {"write": self._settings.write_host, "read": self._settings.read_host}
         return first if cluster == 0 else dict(self.routing.get("hosts", {}).get(str(cluster), {}))
 
     def names_on(self, cluster: int) -> list[str]:
@@ -75,7 +76,7 @@ class Routes:
 
     def _is_own(self, routing: dict[str, Any]) -> bool:
         """A restored cluster has the hosts of the original application until the mover has replaced them."""
-        return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings["writeHost"])
+        return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings.write_host)
 
     def _merge(self) -> bool:
         """True if there is a new cluster to read."""
@@ -113,8 +114,8 @@ class Routes:
                     logger.warning("cannot apply the shards' routes: %s", error)
                 except Exception:
                     logger.exception("cannot follow the shards")
-            if not self.is_known and "secondHost" in self._settings:  # every cluster knows the others
-                self._readers.setdefault(1, Reader(1, self._settings["secondHost"]))
+            if not self.is_known and self._settings.second_host:  # every cluster knows the others
+                self._readers.setdefault(1, Reader(1, self._settings.second_host))
             time.sleep(POLL_SECONDS)
 
     def _databases(self, routing: dict[str, Any], located: dict[str, Record]) -> list[pgbouncer.Database]:
@@ -122,8 +123,8 @@ class Routes:
         sharing = collections.Counter(record.cluster for record in located.values())
         found = []
         for name, record in sorted(located.items()):
-            room = routing["connections"] - (self._settings["poolSize"] if record.cluster == 0 else 0)
-            size = max(min(room // sharing[record.cluster], self._settings["poolSize"]), 1)
+            room = routing["connections"] - (self._settings.pool_size if record.cluster == 0 else 0)
+            size = max(min(room // sharing[record.cluster], self._settings.pool_size), 1)
             verifier = None if number_of(name) is not None else routing["verifiers"].get(name, "")
             found.append(pgbouncer.Database(name, routing["hosts"][str(record.cluster)], record.database, size, verifier))
         return found
