@@ -13,6 +13,9 @@ from typing import Any
 from scalableapp import contract
 
 FIXTURES = pathlib.Path(__file__).resolve().parent.parent / "contract"
+# By the first word of a file's name.
+READERS: dict[str, Any] = {"member": contract.MemberSettings, "startup": contract.StartSettings, "pooler": contract.PoolerSettings,
+                           "backup": contract.BackupSettings, "rehearsal": contract.RehearsalSettings, "upgrade": contract.UpgradeSettings}
 
 COLLATION = contract.CollationTag(libc="glibc 2.36", icu="ICU 72", uses=("C.UTF-8", "icu"))
 MEMBER = contract.Tags(protocol=contract.PROTOCOL, bundle="0.3.0", login="Works", tls="On", major=17, collation=COLLATION)
@@ -96,6 +99,29 @@ def documents(pattern: str) -> dict[pathlib.Path, Any]:
     if not found:
         raise AssertionError(f"{FIXTURES} has no {pattern}")
     return found
+
+
+def reader_of(path: pathlib.Path) -> Any:
+    return READERS[path.stem.partition("-")[0]]
+
+
+def within(sent: Any, read: Any) -> Any:
+    """`read` without the defaults that were added to `sent`."""
+    if isinstance(sent, dict):
+        return {key: within(item, read[key]) for key, item in sent.items()}
+    return [within(*pair) for pair in zip(sent, read, strict=True)] if isinstance(sent, list) else read
+
+
+class Settings(unittest.TestCase):
+    def test_the_operator_sends_exactly_the_keys_that_the_bundle_knows(self) -> None:
+        sent = {name for path, settings in documents("current/settings/*.json").items() for name, _ in entries(reader_of(path), settings)}
+        self.assertEqual(sent, set().union(*map(declared, contract.Settings.__subclasses__())))
+
+    def test_those_of_every_release_are_read_without_loss(self) -> None:
+        """A pod may start with this bundle before the operator has rewritten its settings, or after the operator was rolled back."""
+        for path, settings in {**documents("0.2/settings/*.json"), **documents("*/settings/*.json")}.items():
+            with self.subTest(path):
+                self.assertEqual(within(settings, contract.encode(contract.load(reader_of(path), str(path)))), settings)
 
 
 class Tags(unittest.TestCase):

@@ -165,7 +165,7 @@ std::optional<contract::Restore> restoreOf(const Cluster& db) {
     return std::nullopt;
 }
 
-// Read by operator/patroni/member.py, and ignored by Patroni.
+// Read by the bundle, and ignored by Patroni.
 Json ownSettings(const Cluster& db) {
     contract::Startup out{.tlsNames = {"$POD." + hostOf(db.app, db.name()), "localhost"},
                           .restore = restoreOf(db)};

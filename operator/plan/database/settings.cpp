@@ -117,6 +117,7 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     if (database.maxSizeGiB) {
         out.member.reportDiskUsage = true;
     }
+    out.member.protocol = contract::kProtocol;
     out.patroni[kDuties] = base::dumpJson(contract::toJson(out.member));
     return std::move(out.patroni);
 }

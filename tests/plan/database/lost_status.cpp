@@ -104,6 +104,9 @@ plan::Observed LostStatus::observe() const {
             object["status"] = {
                 {"replicas", count}, {"readyReplicas", ready}, {"updatedReplicas", count}};
         }
+        if (annotations_.contains(key)) {
+            object["metadata"]["annotations"].update(annotations_.at(key));
+        }
         if (members) {
             addMember(object, seen);
         }

@@ -23,18 +23,19 @@ class LostStatus : public testing::Test {
 
     void loseStatus();
     plan::Plan reconcile();
+    plan::Observed observe() const;
     bool has(const std::string& object) const { return objects_.contains(object); }
     std::string variable(const std::string& name) const;  // of the web pods: its value or Secret
     std::string jobNamed(const std::string& prefix) const;
     void endJob(const std::string& job, const char* how);
 
     api::ScalableApp app_;
-    std::map<std::string, base::Json> objects_;  // by "Kind/name"
-    base::Json tags_ = base::Json::object();     // of the primary of cluster 0
-    std::set<std::string> down_;                 // workloads without a ready pod
+    std::map<std::string, base::Json> objects_;      // by "Kind/name"
+    base::Json tags_ = base::Json::object();         // of the primary of cluster 0
+    std::map<std::string, base::Json> annotations_;  // that a user has put on objects
+    std::set<std::string> down_;                     // workloads without a ready pod
 
   private:
-    plan::Observed observe() const;
     void addMember(const base::Json& set, plan::Observed& seen) const;
     std::map<std::string, base::Json> workloads() const;
 };
