@@ -7177,11 +7177,11 @@ spec:
                   - set
                   properties:
                     set:
-                      description: "Name of the set in `sets`."
+                      description: "Name of the set in `sets`; `NAME/move` and the like for work that its pods carry out."
                       type: string
                       maxLength: 63
                     kind:
-                      description: "Kind of the operation: `Switchover`, `Cutover`, `CancelImport` or `MajorUpgrade`."
+                      description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`."
                       type: string
                       maxLength: 63
                     step:

@@ -131,6 +131,12 @@ TEST(StatusView, ShowsAnOperationUntilAnHourAfterItsDeadline) {
                 HasSubstr("Switchover of shop-pg, started 5s ago: Preparing: waiting"));
     EXPECT_THAT(cli::text(view, now + std::chrono::hours(2), false), Not(HasSubstr("Switchover")));
     EXPECT_EQ(cli::json(view)["operations"].size(), 1U);
+
+    auto& operation = shop["status"]["operations"][0];
+    operation.update({{"kind", "Restore"}, {"set", "shop-pg/restore"}});
+    operation.erase("deadline");
+    EXPECT_THAT(cli::text(cli::viewOf(shop, {}), now + std::chrono::hours(2), false),
+                HasSubstr("Restore of shop-pg, started 2h"));
 }
 
 TEST(StatusView, AReadyAppHasNoRootCause) {

@@ -49,8 +49,12 @@ Json inProgress(const Json& app, const Activity& activity) {
         }
     }
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        if (const auto step = textAt(operation, "/step"); step != "Succeeded" && step != "Failed") {
-            add(textAt(operation, "/kind") + " of " + textAt(operation, "/set") + ": " + step,
+        const auto kind = textAt(operation, "/kind");
+        const auto set = textAt(operation, "/set");
+        // A move follows below, from the field that every operator writes.
+        if (const auto step = textAt(operation, "/step");
+            step != "Succeeded" && step != "Failed" && kind != "Move" && kind != "Split") {
+            add(textAt(operation, "/kind") + " of " + set.substr(0, set.find('/')) + ": " + step,
                 textAt(operation, "/message"));
         }
     }

@@ -326,17 +326,19 @@ std::string conditionsTable(const AppView& view, base::WallTime now) {
     return alignedTable(rows);
 }
 
-// The status keeps a set's last operation for good; the screen shows it for an hour.
+// The status keeps a set's last operation for good; the screen shows it for an hour. One without a
+// deadline is listed only while it runs.
 std::string operationLines(const AppView& view, base::WallTime now) {
     std::string out;
     for (const auto& operation : view.operations) {
         base::WallTime started;
         base::WallTime deadline;
         if (base::parseTime(base::textAt(operation, "/startedAt"), started) &&
-            base::parseTime(base::textAt(operation, "/deadline"), deadline) &&
-            now < deadline + std::chrono::hours(1)) {
-            out += "  " + base::textAt(operation, "/kind") + " of " +
-                   base::textAt(operation, "/set") + ", started " +
+            (!base::parseTime(base::textAt(operation, "/deadline"), deadline) ||
+             now < deadline + std::chrono::hours(1))) {
+            const auto set = base::textAt(operation, "/set");
+            out += "  " + base::textAt(operation, "/kind") + " of " + set.substr(0, set.find('/')) +
+                   ", started " +
                    base::formatAge(std::chrono::floor<std::chrono::seconds>(now - started)) +
                    " ago: " + base::textAt(operation, "/step") + ": " +
                    base::textAt(operation, "/message") + "\n";

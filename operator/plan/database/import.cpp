@@ -6,7 +6,9 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_status.h"
+#include "plan/database/busy.h"
 #include "plan/database/names.h"
+#include "plan/database/sets.h"
 
 namespace plan {
 namespace {
@@ -129,7 +131,8 @@ std::optional<contract::Import> importSettings(const Cluster& db, const Observed
 }
 
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
-                                        const DatabaseCluster& cluster, base::WallTime now) {
+                                        const DatabaseCluster& cluster, const Observed& observed) {
+    const auto now = observed.now;
     const auto recorded = recordedOperation(db.app, db.name());
     if (recorded && recorded->running()) {
         if (!isOfImport(*recorded)) {
@@ -145,15 +148,20 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
         return std::nullopt;
     }
     const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
-    return advance(recorded,
-                   Operation{.kind = kind,
-                             .set = db.name(),
-                             .step = "Requested",
-                             .message = "waiting for the primary's answer",
-                             .startedAt = second,
-                             .deadline = second + kCutoverTimeout,
-                             .parameters = {{"request", request}}},
-                   now);
+    const Operation requested{.kind = kind,
+                              .set = db.name(),
+                              .step = "Requested",
+                              .message = "waiting for the primary's answer",
+                              .startedAt = second,
+                              .deadline = second + kCutoverTimeout,
+                              .parameters = {{"request", request}}};
+    // It is refused, not queued: the user chose this moment for the downtime.
+    const auto busy = kind == kCutover ? busyWith(db, observed, Work::Cutover) : std::nullopt;
+    return advance(
+        recorded,
+        busy ? requested.at(kFailed, busy->what + " is running: try again when it has ended")
+             : requested,
+        now);
 }
 
 void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out) {
@@ -203,8 +211,9 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         out.warnings.push_back({.reason = "ImportNeedsAttention", .message = std::move(note)});
     }
     // The pods get the new binding in the next reconcile, and Ready has to wait for that.
-    if (done && usesImportSource(db.app) && out.doing.empty()) {
-        out.doing = "CuttingOver";
+    if (done && usesImportSource(db.app)) {
+        out.doing = out.doing.empty() ? "CuttingOver" : out.doing;
+        out.preparing = true;
     }
 }
 

@@ -35,7 +35,7 @@ std::optional<contract::Import> importSettings(const Cluster& db, const Observed
 
 // Empty unless a cutover or a cancellation begins, runs or ends now.
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
-                                        const DatabaseCluster& cluster, base::WallTime now);
+                                        const DatabaseCluster& cluster, const Observed& observed);
 
 // Removes a request whose operation is over, so that it cannot act again.
 void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out);

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cctype>
 #include <string>
+#include <string_view>
 
 #include "api/scalable_app.h"
 
@@ -43,6 +44,8 @@ inline constexpr const char* kPatroniLabel = "scalableapp.dev/patroni";
 
 // The further clusters of a sharded database, with their backups.
 inline constexpr const char* kShardingTier = "sharding";
+
+inline constexpr std::string_view kShardPrefix = "shard_";  // of their names
 
 // "s2"; "main" for cluster 0.
 inline std::string clusterId(int64_t cluster) {

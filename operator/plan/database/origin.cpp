@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "plan/database/settings.h"
+#include "plan/stateful/operation.h"
 
 namespace plan {
 namespace {
@@ -34,7 +35,7 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
     return "";
 }
 
-void reportFirstStart(const Cluster& db, const SetView& view, TierState& out) {
+void reportFirstStart(const Cluster& db, const SetView& view, base::WallTime now, TierState& out) {
     if (auto why = lastWords(view, "restore failed: "); !why.empty()) {
         out.cause = Cause{.reason = "RestoreFailed",
                           .subject = "",
@@ -46,6 +47,13 @@ void reportFirstStart(const Cluster& db, const SetView& view, TierState& out) {
             .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
     } else if (db.spec.restore && out.doing == "WaitingForPrimary") {
         out.doing = "Restoring";
+        const auto& time = db.spec.restore->targetTime;
+        reportObserved(db.app,
+                       {.kind = "Restore",
+                        .set = db.name(),
+                        .step = "Restoring",
+                        .message = "to " + (time.empty() ? "the end of the archive" : time)},
+                       now, out);
     }
 }
 
@@ -80,11 +88,11 @@ void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& 
 }  // namespace
 
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
-                  const std::optional<Json>& settings, TierState& out) {
+                  const std::optional<Json>& settings, base::WallTime now, TierState& out) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
         if (db.remembered.database.timeline == 0) {
-            reportFirstStart(db, view, out);
+            reportFirstStart(db, view, now, out);
         }
         return;
     }

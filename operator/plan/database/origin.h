@@ -1,7 +1,7 @@
 // Whether the data is what the spec asked for when the database was created: restored from a backup,
 // or new and with a locale.
 //
-//   plan::reportOrigin(db, view, cluster, settings, state);
+//   plan::reportOrigin(db, view, cluster, settings, observed.now, state);
 //
 // Thread safety: pure function.
 #pragma once
@@ -17,6 +17,6 @@ namespace plan {
 
 // `settings`: those in force, if a primary has answered.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
-                  const std::optional<base::Json>& settings, TierState& out);
+                  const std::optional<base::Json>& settings, base::WallTime now, TierState& out);
 
 }  // namespace plan

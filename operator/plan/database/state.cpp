@@ -7,6 +7,7 @@
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
+#include "plan/database/busy.h"
 #include "plan/database/causes.h"
 #include "plan/database/declared.h"
 #include "plan/database/growth.h"
@@ -336,7 +337,7 @@ Progress operationOf(const Cluster& db, const SetView& view, const DatabaseClust
     if (upgrade.progress) {
         return *upgrade.progress;
     }
-    auto import = importOperation(db, view, cluster, observed.now);
+    auto import = importOperation(db, view, cluster, observed);
     return import ? *import : switchoverOf(db, view, cluster, observed).progress;
 }
 
@@ -368,7 +369,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     }
     out.summary = summaryOf(database);
     reportDeclared(db, database.cluster, out);
-    reportOrigin(db, view, database.cluster, database.settings, out);
+    reportOrigin(db, view, database.cluster, database.settings, observed.now, out);
     reportTls(db, database, out);
     reportImport(db, database.cluster, out);
     reportWarnings(db, database.cluster, out);
@@ -406,6 +407,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     out.requeueAfter = untilCausesChange(db.app, database.workload.readyPods, observed.now);
     const auto progress = operationOf(db, view, database.cluster, upgrade, observed);
     report(progress, observed.now, out);
+    // Also a cutover that begins with this plan, which busyWith() cannot know yet.
+    out.preparing = out.preparing || (progress.running() && progress.operation->kind == kCutover) ||
+                    (db.app.migration && busyWith(db, observed, Work::Migration));
     if (!out.settled || progress.running() || changesRegions(db.app)) {
         out.pollEvery = kPollSoon;
     }

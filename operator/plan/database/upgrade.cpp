@@ -8,7 +8,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/release.h"
-#include "plan/database/import.h"
+#include "plan/database/busy.h"
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
 #include "plan/database/upgrade_job.h"
@@ -19,7 +19,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kMajorUpgrade = "MajorUpgrade";
 constexpr const char* kChecking = "Checking";
 constexpr const char* kShrinking = "Shrinking";
 constexpr const char* kStopping = "Stopping";
@@ -80,7 +79,18 @@ Operation waitFor(const Operation& operation, const Json& job, const Observed& o
             (cause && !cause->starting ? cause->text(name).substr(0, kLongestCause) : name));
 }
 
-Operation afterCheck(const Cluster& db, const Operation& operation, const Observed& observed) {
+// A move may have begun just before the mover got its hold. One that reports a problem starts none.
+bool moverMayWork(const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    if (primary == nullptr || !primary->tags.shards) {
+        return false;
+    }
+    const auto& mover = *primary->tags.shards;
+    return mover.move || (mover.held.empty() && mover.problem.empty());
+}
+
+Operation afterCheck(const Cluster& db, const Operation& operation, const DatabaseCluster& cluster,
+                     const Observed& observed) {
     const auto* job =
         findChild(observed, "Job", upgradeJobName(db.app, operation, UpgradeJob::Check));
     if (job == nullptr) {
@@ -91,6 +101,9 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Observ
     }
     if (endedAs(*job, "Complete") == nullptr) {
         return waitFor(operation, *job, observed);
+    }
+    if (db.spec.sharding && moverMayWork(cluster)) {
+        return operation.at(kChecking, "waiting until no shard moves");
     }
     return numberOf(operation, "to") < numberOf(operation, "from")
                ? stopping(operation)
@@ -128,7 +141,7 @@ Operation resume(const Cluster& db, const Operation& operation, const SetView& v
         return withdrawn(operation);
     }
     if (operation.step == kChecking) {
-        return afterCheck(db, operation, observed);
+        return afterCheck(db, operation, cluster, observed);
     }
     const auto size =
         view.statefulSet == nullptr ? 0 : base::intAt(*view.statefulSet, "/spec/replicas");
@@ -142,7 +155,8 @@ Operation resume(const Cluster& db, const Operation& operation, const SetView& v
                                           : operation;
 }
 
-std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade& upgrade) {
+std::optional<Cause> refusalOf(int64_t to, const Upgrade& upgrade,
+                               const std::optional<Busy>& busy) {
     const auto major = std::to_string(upgrade.major);
     std::string detail;
     if (to < upgrade.major && to != upgrade.keptMajor) {
@@ -153,7 +167,7 @@ std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade
         detail = "the data of PostgreSQL " + std::to_string(upgrade.keptMajor) +
                  " from the last upgrade is still kept: to delete it, first apply an image of " +
                  major + " without `database.upgradeTo`";
-    } else if (usesImportSource(app)) {
+    } else if (busy && busy->work == Work::Import) {
         detail = "`database.import` has not ended: cut over first";
     } else {
         return std::nullopt;
@@ -212,14 +226,17 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
     if (out.major == 0) {
         return;
     }
-    out.refusal = refusalOf(db.app, to, out);
+    const auto busy = busyWith(db, observed, Work::Upgrade);
+    out.refusal = refusalOf(to, out, busy);
     const auto& failure = db.remembered.database.failedUpgrade;
     if (failure && failure->to == to && failure->image == db.spec.image) {
         out.failure = failure;
     }
     const auto recorded = recordedOperation(db.app, db.name());
-    const bool prepared = cluster.primary() != nullptr && outdatedMembers(view).empty() &&
+    out.awaited = busy ? busy->what : "";
+    const bool prepared = !busy && cluster.primary() != nullptr && outdatedMembers(view).empty() &&
                           db.remembered.backup.exists;
+    // The way back discards the present data, so it waits for no work on that.
     if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
         db.app.management == api::Management::Manage && (prepared || to < out.major)) {
         out.progress = advance(recorded, begin(db, to, out, observed.now), observed.now);
@@ -343,9 +360,10 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     } else if (upgrade.refusal) {
         out.cause = upgrade.refusal;
     } else {
-        out.progress +=
-            "; upgrade: " + (upgrade.progress ? upgrade.progress->operation->message
-                                              : "waiting for a backup and for the members");
+        const auto awaited =
+            upgrade.awaited.empty() ? "a backup and for the members" : upgrade.awaited;
+        out.progress += "; upgrade: " + (upgrade.progress ? upgrade.progress->operation->message
+                                                          : "waiting for " + awaited);
     }
 }
 

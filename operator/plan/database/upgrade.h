@@ -20,6 +20,8 @@
 
 namespace plan {
 
+inline constexpr const char* kMajorUpgrade = "MajorUpgrade";
+
 struct Upgrade {
     std::optional<Progress> progress = {};  // empty unless one begins, runs or ends now
     std::string image;                      // that the members get now
@@ -28,6 +30,7 @@ struct Upgrade {
     int64_t keptMajor = 0;  // of the data beside it; 0: there is none
     std::optional<api::FailedUpgrade> failure = {};
     std::optional<Cause> refusal = {};
+    std::string awaited = {};  // other work that has to end first
 };
 
 Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,

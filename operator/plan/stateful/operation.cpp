@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/lower_case.h"
 #include "plan/common/requeue.h"
 
 namespace plan {
@@ -69,6 +70,17 @@ void report(const Progress& progress, base::WallTime now, TierState& out) {
                               .action = operation.kind,
                               .note = operation.set + ": " + operation.message});
     }
+}
+
+void reportObserved(const api::ScalableApp& app, const ObservedWork& work, base::WallTime now,
+                    TierState& out) {
+    const auto key = work.set + "/" + base::lowerCase(work.kind);
+    const auto before = recordedOperation(app, key);
+    out.operations.push_back({{"kind", work.kind},
+                              {"set", key},
+                              {"step", work.step},
+                              {"message", work.message},
+                              {"startedAt", base::formatTime(before ? before->startedAt : now)}});
 }
 
 }  // namespace plan

@@ -56,4 +56,17 @@ Progress advance(const std::optional<Operation>& recorded, std::optional<Operati
 // Adds the status item, an event when the operation ends, and the requeue for its deadline.
 void report(const Progress& progress, base::WallTime now, TierState& out);
 
+// Work that the set's pods carry out and record themselves, such as a move of a shard.
+struct ObservedWork {
+    std::string kind;
+    std::string set;
+    std::string step;
+    std::string message;
+};
+
+// Adds a status item while the work goes on. It has no deadline. Its `set` is "SET/kind", so that it
+// does not replace the set's own operation, and no earlier operator tries to resume it.
+void reportObserved(const api::ScalableApp& app, const ObservedWork& work, base::WallTime now,
+                    TierState& out);
+
 }  // namespace plan

@@ -9,6 +9,7 @@
 #include "plan/common/requeue.h"
 #include "plan/database/observed.h"
 #include "plan/database/regions/settings.h"
+#include "plan/stateful/operation.h"
 
 namespace plan {
 namespace {
@@ -219,6 +220,16 @@ TierState state(const ScalableApp& app, const Observed& observed) {
                 : copying                           ? "Copying"
                 : !inForce || name == "HandingOver" ? "HandingOver"
                                                     : "CatchingUp";
+    if (textAt(out.summary, "/state") == "HandingOver") {
+        reportObserved(
+            app,
+            {.kind = "Handover",
+             .set = databaseName(app),
+             .step = out.summary.contains("drainingSince") && name != "HandingOver" ? "Draining"
+                                                                                    : "HandingOver",
+             .message = out.progress},
+            observed.now, out);
+    }
     announceChange(app, out);
     return out;
 }

@@ -6,6 +6,8 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/release.h"
+#include "plan/database/bundle.h"
+#include "plan/database/busy.h"
 #include "plan/diff.h"
 #include "plan/queue/backlog.h"
 
@@ -110,8 +112,8 @@ std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
 
 std::string undrained(const ScalableApp& app, const Observed& observed) {
     // Without a deadline: a migration that is cut off can leave half a schema.
-    if (const auto* migration = unfinishedMigration(observed)) {
-        return "the migration " + base::textAt(*migration, "/metadata/name");
+    if (const auto busy = busyWith(clusterOf(app), observed, Work::Handover)) {
+        return busy->what;
     }
     if (const auto deadline = drainDeadline(app); deadline && observed.now >= *deadline) {
         return "";

@@ -1,12 +1,13 @@
 #include "plan/database/sharding/map.h"
 
+#include "plan/database/names.h"
+
 #include <algorithm>
 #include <tuple>
 
 namespace plan {
 namespace {
 
-constexpr const char* kPrefix = "shard_";
 constexpr int64_t kUnplaced = -1;
 
 struct Share {
@@ -51,11 +52,11 @@ void deal(std::vector<Share>& shares, const std::vector<int64_t>& now, std::vect
 }  // namespace
 
 std::string shardName(int64_t number) {
-    return kPrefix + std::to_string(number);
+    return std::string(kShardPrefix) + std::to_string(number);
 }
 
 bool isShard(const std::string& name) {
-    return name.starts_with(kPrefix);
+    return name.starts_with(kShardPrefix);
 }
 
 ShardMap shardMapOf(const base::Json& status) {

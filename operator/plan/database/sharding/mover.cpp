@@ -5,6 +5,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
 #include "plan/database/bundle.h"
+#include "plan/database/busy.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/map.h"
@@ -17,13 +18,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-bool isSplitting(const ShardMap& map) {
-    return std::ranges::any_of(map, &Shard::inApp) &&
-           std::ranges::any_of(map, [](const Shard& one) {
-               return isShard(one.name) && one.cluster && !one.inApp;
-           });
-}
-
 bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     const auto release = migrationName(app);
     return std::ranges::any_of(jobsOf(observed, kMigrationTier), [&](const Json* job) {
@@ -32,12 +26,20 @@ bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-// Empty: none.
-std::string migrationToWaitFor(const ScalableApp& app, const Observed& observed) {
-    if (!mayRollOut(app, observed)) {
-        return splitGoesFirst(app, observed) ? "" : migrationName(app);
+// A migration that is due gets the hold before it starts. It waits for an upgrade that is due, and
+// that waits for the moves, so these go first then. Empty: none.
+std::string holdOf(const ScalableApp& app, const Observed& observed) {
+    const auto db = clusterOf(app);
+    const int64_t major = db.remembered.database.majorVersion;
+    const bool upgradeIsDue = major > 0 && db.spec.upgradeTo.value_or(major) != major;
+    if (!mayRollOut(app, observed) && !upgradeIsDue && !splitGoesFirst(app, observed)) {
+        return migrationName(app);
     }
-    return unfinishedMigration(observed) == nullptr ? "" : "an earlier migration";
+    const auto busy = busyWith(db, observed, Work::Move);
+    if (!busy) {
+        return "";
+    }
+    return busy->work == Work::Migration ? "an earlier migration" : busy->what;
 }
 
 // Whether a pod is still bound to one of `database.databases` without the pooler.
@@ -115,7 +117,7 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
     }
     const auto tags = primaryTags(clusterOf(app), observed);
     return (tags && tags->shards && tags->shards->splitFirst) ||
-           (isSplitting(app.remembered.sharding.map) && releaseHasFailedJob(app, observed));
+           (isSplitting(app) && releaseHasFailedJob(app, observed));
 }
 
 int64_t connectionsPerPooler(const api::Database& database) {
@@ -129,7 +131,7 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            .tables = tablesOf(*database.sharding),
                            .extensions = database.objects.extensions,
                            .paused = database.sharding->paused,
-                           .hold = migrationToWaitFor(app, observed),
+                           .hold = holdOf(app, observed),
                            .backups = database.backup.has_value(),
                            .connections = connectionsPerPooler(database)};
     auto clusters = furtherClusters(app, observed);

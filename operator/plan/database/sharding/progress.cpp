@@ -4,9 +4,11 @@
 
 #include "api/condition.h"
 #include "plan/database/bundle.h"
+#include "plan/database/busy.h"
 #include "plan/database/observed.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/stateful/operation.h"
 
 namespace plan {
 namespace {
@@ -115,6 +117,22 @@ void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierSta
     }
 }
 
+void reportMoveAsOperation(const ScalableApp& app, const ShardMap& map, base::WallTime now,
+                           TierState& out) {
+    const auto to = base::intAt(out.summary, "/move/to");
+    if (!to) {
+        return;
+    }
+    const auto name = base::textAt(out.summary, "/move/name");
+    const auto* shard = findShard(map, name);
+    reportObserved(app,
+                   {.kind = shard != nullptr && shard->inApp ? "Split" : "Move",
+                    .set = databaseName(app, shard == nullptr ? 0 : shard->cluster.value_or(0)),
+                    .step = base::textAt(out.summary, "/move/step"),
+                    .message = name + " moves to cluster " + to_string(*to)},
+                   now, out);
+}
+
 ExtraCondition notPlaced(const char* reason, std::string message) {
     return {.type = kPlacedCondition, .reason = reason, .message = std::move(message)};
 }
@@ -125,7 +143,7 @@ ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
         return notPlaced("MovesPaused", "`database.sharding.paused` is true; " + left);
     }
     if (const auto& hold = report.settings.hold; !hold.empty()) {
-        return notPlaced("WaitingForMigration",
+        return notPlaced(report.heldForOperation ? "WaitingForOperation" : "WaitingForMigration",
                          "no shard moves until " + hold + " is done; " + left);
     }
     const auto& next = *pending.front();
@@ -191,7 +209,10 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
 
 MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
     MoverReport out{.settings = moverSettings(app, observed), .map = app.remembered.sharding.map};
-    const auto tags = primaryTags(clusterOf(app), observed);
+    const auto db = clusterOf(app);
+    const auto busy = busyWith(db, observed, Work::Move);
+    out.heldForOperation = busy && busy->what == out.settings.hold;
+    const auto tags = primaryTags(db, observed);
     if (!tags || !tags->shards) {
         return out;
     }
@@ -206,7 +227,8 @@ MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-void reportShards(const ScalableApp& app, const MoverReport& report, TierState& out) {
+void reportShards(const ScalableApp& app, const MoverReport& report, base::WallTime now,
+                  TierState& out) {
     const auto targets = targetsOf(*app.database, report.map);
     std::vector<const Shard*> pending;
     for (const auto& one : report.map) {
@@ -219,6 +241,7 @@ void reportShards(const ScalableApp& app, const MoverReport& report, TierState& 
         }
     }
     reportMoves(app, report.tag, out);
+    reportMoveAsOperation(app, report.map, now, out);
     for (const auto& finding : report.tag.findings) {
         out.warnings.push_back({.reason = lineOf(finding.reason, kLongestName),
                                 .message = lineOf(finding.message, kLongestMessage)});

@@ -201,7 +201,7 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     const auto& sharding = *app.database->sharding;
     TierState out;
     auto unavailable = reportClusters(app, observed, report, out);
-    reportShards(app, report, out);
+    reportShards(app, report, observed.now, out);
     warnOfBackups(app, out);
     holdMigration(app, report, out);
     if (splitGoesFirst(app, observed)) {
