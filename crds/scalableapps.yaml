@@ -5951,6 +5951,8 @@ spec:
                 x-kubernetes-list-type: atomic
                 items:
                   description: "A tier's cause."
+                  required:
+                  - tier
                   type: object
                   properties:
                     tier:

@@ -126,7 +126,7 @@ spec:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
-                  items: {<<: *cause, description: "A tier's cause."}
+                  items: {<<: *cause, description: "A tier's cause.", required: [tier]}
                 warnings:
                   description: "What works, but is unsafe or not in force. None of it affects `Ready`."
                   type: array

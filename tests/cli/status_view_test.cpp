@@ -136,7 +136,7 @@ TEST(StatusView, ShowsAnOperationUntilAnHourAfterItsDeadline) {
     operation.update({{"kind", "Restore"}, {"set", "shop-pg/restore"}});
     operation.erase("deadline");
     EXPECT_THAT(cli::text(cli::viewOf(shop, {}), now + std::chrono::hours(2), false),
-                HasSubstr("Restore of shop-pg, started 2h"));
+                HasSubstr("Restore of shop-pg, started 120m ago"));
 }
 
 TEST(StatusView, AReadyAppHasNoRootCause) {

@@ -54,7 +54,7 @@ def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
 def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     settings = contract.load(contract.PoolerSettings, sys.argv[1])
-    own = certificates.Certificates(settings.tls_names, settings.has_signer)
+    own = certificates.Certificates(list(settings.tls_names), settings.has_signer)
     own.refresh(time.time())
     pgbouncer.configure(settings, [], [])
     # Container runtimes set a soft limit of 1,024 open files, and each client needs one.

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "plan/database/cluster.h"
+#include "plan/database/bundle.h"
 #include "plan/stateful/member_set.h"
 
 namespace plan {

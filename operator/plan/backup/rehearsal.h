@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/json.h"
-#include "plan/database/cluster.h"
+#include "plan/database/bundle.h"
 #include "plan/plan.h"
 
 namespace plan {

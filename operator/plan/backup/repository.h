@@ -12,7 +12,6 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "plan/database/bundle.h"
-#include "plan/database/cluster.h"
 #include "plan/tier.h"
 
 namespace plan {
