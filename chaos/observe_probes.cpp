@@ -1,4 +1,5 @@
 // The Observer's reads of a run's own pods and their logs.
+#include <array>
 #include <tuple>
 
 #include "base/json.h"
@@ -21,7 +22,7 @@ std::string waitingText(const base::Json& pod) {
             if (found != nullptr) {
                 auto reason = base::stringAt(*found, "/reason").value_or("");
                 auto message = base::stringAt(*found, "/message").value_or("");
-                return message.empty() ? reason : reason + ": " + message;
+                return message.empty() ? reason : reason.append(": ").append(message);
             }
         }
     }
@@ -131,10 +132,10 @@ ApiResult<void> Observer::readLog(const run::Run& run, const run::ProbeSeen& pod
 
 ApiResult<void> Observer::readSeries(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop) {
-    const std::tuple<const run::ProbeSeen&, std::string, std::optional<probe::Series>&> all[] = {
-        {seen.probe, probes::podName(run.name), seen.series},
-        {seen.step, probes::stepName(run.name), seen.stepSeries},
-        {seen.ledger, probes::ledgerName(run.name), seen.ledgerSeries}};
+    using Log = std::tuple<const run::ProbeSeen&, std::string, std::optional<probe::Series>&>;
+    const std::array<Log, 3> all{{{seen.probe, probes::podName(run.name), seen.series},
+                                  {seen.step, probes::stepName(run.name), seen.stepSeries},
+                                  {seen.ledger, probes::ledgerName(run.name), seen.ledgerSeries}}};
     for (const auto& [pod, name, series] : all) {
         if (auto read = readLog(run, pod, name, 0, series, stop); !read) {
             return read;

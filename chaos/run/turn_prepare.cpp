@@ -20,12 +20,13 @@ constexpr const char* kAnew = "the steady state starts over: ";
 
 // What kept it from holding for long enough, the last time; empty: nothing did.
 std::string lastSetback(const Status& status) {
-    for (auto entry = status.timeline.rbegin(); entry != status.timeline.rend(); ++entry) {
-        if (entry->what.starts_with(kAnew)) {
-            return "; it started over: " + entry->what.substr(std::string(kAnew).size());
+    std::string out;
+    for (const auto& entry : status.timeline) {
+        if (entry.what.starts_with(kAnew)) {
+            out = "; it started over: " + entry.what.substr(std::string(kAnew).size());
         }
     }
-    return "";
+    return out;
 }
 
 }  // namespace

@@ -12,6 +12,7 @@ void refusePart(Cause problem, TierIntents& out) {
     }
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): it is moved from through the bindings
 void mergeIntents(TierIntents part, TierIntents& out) {
     // This stops compiling when TierIntents gets a field, so none can be forgotten here.
     auto& [objects, secrets, commands, scales, annotations, patches, events, replaced, staying,
