@@ -148,9 +148,18 @@ Remembered parseRemembered(const Json& status) {
     out.release = {.image = textAt(status, "/web/image"),
                    .previousImage = textAt(status, "/web/previousImage"),
                    .targetImage = textAt(status, "/web/targetImage")};
+    for (const auto& release : arrayAt(status, "/web/releases")) {
+        out.release.history.push_back(release);
+    }
     out.migration = {.job = textAt(status, "/migration/job"),
                      .retries = intAt(status, "/migration/retries").value_or(0),
                      .lastLogLines = textsAt(status, "/migration/lastLogLines")};
+    if (const auto* guard = base::at(status, "/migration/guard")) {
+        out.migration.guard = *guard;
+    }
+    if (const auto* canary = base::at(status, "/canary")) {
+        out.canary = *canary;
+    }
     for (const auto& item : arrayAt(status, "/workers/unattended")) {
         if (const auto since = wallTimeAt(item, "/since")) {
             out.unattended[textAt(item, "/name")] = {

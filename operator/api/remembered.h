@@ -103,12 +103,14 @@ struct RememberedRelease {
     std::string image;
     std::string previousImage;
     std::string targetImage;
+    std::vector<base::Json> history = {};  // `status.web.releases`, oldest first
 };
 
 struct RememberedMigration {
     std::string job;
     int64_t retries = 0;
     std::vector<std::string> lastLogLines;
+    base::Json guard = base::Json::object();  // `status.migration.guard`
 };
 
 struct UnattendedQueue {
@@ -126,6 +128,7 @@ struct Remembered {
     std::map<std::string, std::string> primaries;  // by the name of their set
     RememberedRelease release;
     RememberedMigration migration;
+    base::Json canary = base::Json::object();  // `status.canary`
     std::map<std::string, UnattendedQueue> unattended;  // by worker
     bool hadJobs = false;                               // scheduled, or finishing a run
 

@@ -137,6 +137,7 @@ void readWeb(Fields& from, Web& out) {
     from.rule(!(out.replicas && out.autoscaling),
               "`replicas` may not be set together with `autoscaling`: remove one of them",
               {"!(has(self.replicas) && has(self.autoscaling))"});
+    readCanary(from, out.canary);
     readHealth(from, out.health);
     from.integer("drainSeconds", out.drainSeconds, 0, 3600,
                  "How long a terminating pod keeps serving while traffic is drained from it, in "
@@ -232,6 +233,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
+    readMaintenance(spec, out.maintenance);
     readMonitoring(spec, out.monitoring);
     std::vector<std::string> pullSecrets;
     readPullSecrets(spec, pullSecrets,
@@ -239,16 +241,21 @@ void readSpec(Fields& spec, ScalableApp& out) {
                     "those of its servers, and chaos probes. A change replaces the pods.");
     addToEveryTier(pullSecrets, out);
     spec.rule(out.loadBalancer.healthPath.empty() || out.loadBalancer.algorithm || out.cdn ||
-                  spec.find("resilience") != nullptr,
+                  out.web.canary || spec.find("resilience") != nullptr,
               "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: "
               "remove it, and let the cloud load balancer check `web.health.path`",
               {"!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || "
-               "has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience)"});
+               "has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || "
+               "has(self.web.canary)"});
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
-    spec.rule(out.hasLoadBalancerTier() || !saysHowBalancersAre(spec, out.loadBalancer),
+    checkCanary(spec, out);
+    checkGuard(spec, out.migration, out.database.has_value());
+    // Not with `maintenance.enabled`: turning that off must always be accepted.
+    spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary || !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
               {"!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || "
+               "has(self.web.canary) || "
                "(self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && "
                "!has(self.loadBalancer.overrides)) || (has(self.resilience) && "
                "(has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || "

@@ -17,11 +17,13 @@
 #include <vector>
 
 #include "api/cache.h"
+#include "api/canary.h"
 #include "api/cdn.h"
 #include "api/condition.h"
 #include "api/containers.h"
 #include "api/database.h"
 #include "api/geo.h"
+#include "api/maintenance.h"
 #include "api/monitoring.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
@@ -67,6 +69,7 @@ struct Web {
     Resources resources;
     std::optional<int64_t> replicas;  // never together with autoscaling
     std::optional<Autoscaling> autoscaling;
+    std::optional<Canary> canary;
     Health health;
     int64_t drainSeconds = 5;
     bool restartOnConfigChange = true;
@@ -112,11 +115,13 @@ struct ScalableApp {
     std::vector<Worker> workers;
     std::optional<Migration> migration;
     std::vector<Job> jobs;
+    Maintenance maintenance;
     Monitoring monitoring;
 
     // A tier of its own, in front of the web tier.
     bool hasLoadBalancerTier() const {
-        return loadBalancer.algorithm.has_value() || resilience.any();
+        return loadBalancer.algorithm.has_value() || resilience.any() || web.canary.has_value() ||
+               maintenance.enabled;
     }
 
     // As it was last written: transition times continue from here.

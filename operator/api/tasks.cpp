@@ -25,6 +25,21 @@ void readSettings(Fields& from, TaskSettings& out) {
     readOverrides(from, out.overrides, kOverridesBesideWeb);
 }
 
+void readGuard(Fields& migration, std::optional<MigrationGuard>& out) {
+    migration.object(
+        "guard",
+        "Ends a migration that blocks the application, and rolls back one that would break the "
+        "statements of the running release.",
+        [&](Fields& from) {
+            auto& guard = out.emplace();
+            from.integer("maxBlockSeconds", guard.maxBlockSeconds, 1, 3600,
+                         "How long the migration may make another session wait for a lock.");
+            from.text("accept", guard.accept, {1, 512},
+                      "An image whose migration is only reported and never stopped. It applies "
+                      "while it equals `web.image`.");
+        });
+}
+
 // Whether the fields are good ones the API server says.
 bool isSchedule(const std::string& text) {
     std::istringstream words(text);
@@ -58,8 +73,17 @@ void readMigration(Fields& spec, std::optional<Migration>& out) {
                                "With `database.sharding`: `Each` runs the command for every shard "
                                "and then for `app`, with that database as DATABASE_URL. `Once` "
                                "runs it once, with DATABASE_SHARD_<N>_URL for every shard.");
+                    readGuard(from, migration.guard);
                     readSettings(from, migration.settings);
                 });
+}
+
+void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ownDatabase) {
+    spec.rule(!migration || !migration->guard || ownDatabase,
+              "`migration.guard` needs a `database` that the operator runs, because it works "
+              "inside the database's pods: remove `migration.guard`",
+              {"!has(self.migration) || !has(self.migration.guard) || (has(self.database) && "
+               "!has(self.database.external))"});
 }
 
 void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {

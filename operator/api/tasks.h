@@ -25,11 +25,18 @@ struct TaskSettings {
     bool operator==(const TaskSettings&) const = default;
 };
 
+struct MigrationGuard {
+    int64_t maxBlockSeconds = 2;
+    std::string accept;  // an image for which the guards only report
+    bool operator==(const MigrationGuard&) const = default;
+};
+
 struct Migration {
     std::vector<std::string> command;
     int64_t timeoutSeconds = 600;
     TaskSettings settings = {};
     bool forEachShard = true;  // `shards: Each`
+    std::optional<MigrationGuard> guard = {};
     bool operator==(const Migration&) const = default;
 };
 
@@ -48,6 +55,9 @@ struct Job {
 void checkSchedule(Fields& from, const std::string& schedule);
 
 void readMigration(Fields& spec, std::optional<Migration>& out);
+
+// `ownDatabase`: the spec has a database that the operator runs.
+void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ownDatabase);
 
 // A CronJob's name may have 52 characters, and these two are part of it.
 inline constexpr size_t kLongestJobNames = 47;
