@@ -151,6 +151,11 @@ Remembered parseRemembered(const Json& status) {
     for (const auto& release : arrayAt(status, "/web/releases")) {
         out.release.history.push_back(release);
     }
+    if (const auto since = wallTimeAt(status, "/loadBalancer/errors/since")) {
+        out.errors = {.since = *since,
+                      .seenAt = wallTimeAt(status, "/loadBalancer/errors/seenAt").value_or(*since),
+                      .percent = intAt(status, "/loadBalancer/errors/percent").value_or(0)};
+    }
     out.migration = {.job = textAt(status, "/migration/job"),
                      .retries = intAt(status, "/migration/retries").value_or(0),
                      .lastLogLines = textsAt(status, "/migration/lastLogLines")};

@@ -113,6 +113,13 @@ struct RememberedMigration {
     base::Json guard = base::Json::object();  // `status.migration.guard`
 };
 
+// A high share of 5xx responses at the load balancers.
+struct RememberedErrors {
+    base::WallTime since;
+    base::WallTime seenAt;
+    int64_t percent = 0;
+};
+
 struct UnattendedQueue {
     base::WallTime since;
     int64_t messages = 0;
@@ -127,6 +134,7 @@ struct Remembered {
     std::vector<RememberedOperation> operations;
     std::map<std::string, std::string> primaries;  // by the name of their set
     RememberedRelease release;
+    std::optional<RememberedErrors> errors;
     RememberedMigration migration;
     base::Json canary = base::Json::object();  // `status.canary`
     std::map<std::string, UnattendedQueue> unattended;  // by worker

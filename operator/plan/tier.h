@@ -207,6 +207,9 @@ struct Tier {
                                      const Observed& observed) = nullptr;
     // What its pods count, by pod, out of their answers; null: nothing.
     std::map<std::string, Counts> (*counts)(const Observed& observed) = nullptr;
+    // Of what all its pods have counted lately. A change of the answer causes a reconcile, so that
+    // counts which grow with ordinary traffic need none; null: never.
+    bool (*countsAreAlarming)(const Counts& lately) = nullptr;
     std::vector<CountMetric> countMetrics = {};
     std::vector<ConditionMetric> conditionMetrics = {};
     std::vector<StatusMetric> statusMetrics = {};
