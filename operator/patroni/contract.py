@@ -147,6 +147,19 @@ class Regions:
     migrated: bool = False
 
 
+@dataclass(frozen=True)
+class GuardedRun:
+    id: str  # of one attempt to migrate
+    max_block_seconds: int
+    accept: bool  # the guards only report
+
+
+@dataclass(frozen=True)
+class Guard:
+    release: str  # changes when another release has rolled out
+    run: GuardedRun | None = None
+
+
 # One document for each reader.
 
 @dataclass(frozen=True)
@@ -169,6 +182,7 @@ class MemberSettings(Settings):
     sharding: Sharding | None = None  # only on cluster 0
     regions: Regions | None = None
     confirmed_major: int | None = None
+    guard: Guard | None = None
 
 
 @dataclass(frozen=True)
@@ -361,6 +375,26 @@ class DivergedWalTag:
 
 
 @dataclass(frozen=True)
+class GuardFinding:
+    database: str
+    reason: str
+    message: str
+    accepted: bool  # it was only reported
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuardTag:
+    id: str | None = None  # of the run that it is about
+    step: str
+    waits_for: str | None = None
+    statements: int | None = None
+    unchecked: int | None = None
+    seconds: int | None = None  # in which the statements were seen
+    unenforced: str | None = None
+    findings: tuple[GuardFinding, ...] | None = None
+
+
+@dataclass(frozen=True)
 class Tags:
     """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
     protocol: int | None = None
@@ -387,6 +421,7 @@ class Tags:
     region: RegionTag | None = None
     diverged_wal: DivergedWalTag | None = None
     disk_full: bool | None = None
+    guard: GuardTag | None = None
 
 
 # From JSON and to it.

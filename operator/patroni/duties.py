@@ -1,6 +1,6 @@
 """What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
-shards. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also while the operator is down.
-Results are tags."""
+shards, the guard of a migration. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also
+while the operator is down. Results are tags."""
 import logging
 import math
 import os
@@ -8,6 +8,7 @@ import re
 import shutil
 import threading
 import time
+import urllib.parse
 from collections.abc import Callable
 from typing import Any
 
@@ -16,6 +17,7 @@ from psycopg2 import errors
 
 from . import certificates, collation, contract, declared_objects, login_check, logins
 from .backup import archiver, restore
+from .guard.member import Guard
 from .mover import importer
 from .patching import add_route, after_start
 from .pooler import member as poolers
@@ -72,6 +74,7 @@ class Duties:
         self._importer = importer.Importer()
         self._shard_member = shard_member.Member(data)
         self._shard_load = load.Load()
+        self._guard = Guard(os.path.dirname(data))
         self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
@@ -92,7 +95,7 @@ class Duties:
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._coordinator.tag if self._coordinator else None,
-                            shard_load=self._shard_load.tag)
+                            shard_load=self._shard_load.tag, guard=self._guard.tag())
         return [own, kept.tags(self._data), self._collation.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -161,22 +164,48 @@ class Duties:
         if is_primary(ha):
             kept.analyze_if_due(self._data)
 
+    def guard_migration(self, ha: Any, settings: contract.MemberSettings) -> None:
+        def standbys() -> list[str]:
+            others = [member.api_url for member in ha.cluster.members if member.name != ha.state_handler.name and member.api_url]
+            return [urllib.parse.urlsplit(url).hostname for url in others]
+
+        if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
+            self._guard.follow(settings.guard, is_primary(ha), standbys)
+
+    def watch_locks(self, _ha: Any, _: contract.MemberSettings) -> None:
+        self._guard.watch_locks()
+
+    def list_statements(self, request: Any) -> None:
+        """POST /statements. Their texts may have constants, so it needs the password."""
+        if not request.server.check_access(request):
+            return
+        request._read_json_content(body_is_optional=True)
+        try:
+            seen = self._guard.recorder.seen()
+        except psycopg2.Error:
+            seen = None
+        request._write_json_response(200 if seen else 503, contract.encode(seen))
+
+    def _set_password(self, settings: contract.MemberSettings, role: Any, password: str) -> bool:
+        if role == logins.MIGRATION:
+            return self._guard.set_password(password)
+        if not settings.objects or role not in declared_objects.logins_of(settings.objects):
+            return False
+        declared_objects.set_password(settings.objects, role, password)
+        self._next_objects = 0.0
+        return True
+
     def set_password(self, request: Any) -> None:
         """POST /password. request: Patroni's handler."""
         body = request._read_json_content() if request.server.check_access(request) else None
         if not body:
             return
-        wanted = settings_of(request.server.patroni.ha).objects
-        if not wanted or body.get("role") not in declared_objects.logins_of(wanted):
-            request.write_response(404, "the spec has no such role")
-            return
         try:
-            declared_objects.set_password(wanted, body["role"], str(body.get("password")))
+            is_set = self._set_password(settings_of(request.server.patroni.ha), body.get("role"), str(body.get("password")))
         except psycopg2.Error:
             request.write_response(503, "the server did not take the password")
             return
-        self._next_objects = 0.0
-        request.write_response(200, "set")
+        request.write_response(*((200, "set") if is_set else (404, "the spec has no such role")))
 
     def repeat(self, ha: Any, *duties: Callable[[Any, contract.MemberSettings], None]) -> None:
         while True:
@@ -195,8 +224,9 @@ class Duties:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
-                           (self.keep_collation,)):
+                           (self.keep_collation,), (self.guard_migration,), (self.watch_locks,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)
         add_route(api_class, "do_POST_password", self.set_password)
+        add_route(api_class, "do_POST_statements", self.list_statements)

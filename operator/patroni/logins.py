@@ -10,6 +10,7 @@ import hmac
 import logging
 import os
 import re
+from collections.abc import Iterable
 from typing import Any
 
 import psycopg2
@@ -21,6 +22,7 @@ from .patching import Method, patch
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
 MOVER = "scalableapp-mover"
+MIGRATION = "app-migration"  # of a guarded migration. No role of the spec can have a hyphen
 EVERY_SECONDS = 3
 MOST_ITERATIONS = 65536  # PostgreSQL uses 4,096, but a user may store any verifier as their own
 
@@ -71,14 +73,14 @@ def matches(verifier: str | None, password: str) -> bool:
     return hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest() == stored
 
 
-def copy_settings(cursor: Any, user: str, owner: str = OWNER) -> None:
+def copy_settings(cursor: Any, user: str, owner: str = OWNER, further: Iterable[str] = ()) -> None:
     """Those of a role are not inherited. In the catalog, because ALTER ROLE would quote a list again."""
     def settings_of(role: str) -> dict[int, list[str]]:
         return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole",
                              role))
 
     wanted = settings_of(owner)
-    wanted[0] = [*wanted.get(0, ()), "role=" + owner]  # 0: in every database
+    wanted[0] = [*wanted.get(0, ()), "role=" + owner, *further]  # 0: in every database
     if settings_of(user) != wanted:
         cursor.execute("BEGIN; DELETE FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole", (user,))
         for database, settings in wanted.items():

@@ -2,14 +2,15 @@
 #include "plan/database/feature.h"
 #include "plan/database/regions/settings.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/migration/guard_settings.h"
 #include "plan/pooler/pooler.h"
 
 namespace plan {
 
 // Their mounts are in this order in the pod template, so a new feature goes last.
 const std::vector<DatabaseFeature>& databaseFeatures() {
-    static const std::vector<DatabaseFeature> kFeatures{backupFeature(), poolerFeature(),
-                                                        shardingFeature(), regionsFeature()};
+    static const std::vector<DatabaseFeature> kFeatures{
+        backupFeature(), poolerFeature(), shardingFeature(), regionsFeature(), guardFeature()};
     return kFeatures;
 }
 

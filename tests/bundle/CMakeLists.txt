@@ -31,6 +31,14 @@ bundle_test(Lock lock ENVIRONMENT API_SERVER=$<TARGET_FILE:test-apiserver>)
 bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
 
+bundle_test(Guard guard CLASSES Locks Statements Texts ENVIRONMENT POSTGRESQL=17)
+bundle_test(Guard.Members guard CLASSES Members MoreLocks ENVIRONMENT POSTGRESQL=17)
+bundle_test(Guard.On15 guard CLASSES Locks Statements)
+bundle_test(Guard.On18 guard CLASSES Locks Statements ENVIRONMENT POSTGRESQL=18)
+foreach(class Django DjangoAccepted Rails Flyway Node)
+  bundle_test(Guard.${class} guard_tools CLASSES ${class} ENVIRONMENT POSTGRESQL=17)
+endforeach()
+
 # Debian 12 has PostgreSQL 15.
 bundle_test(Twin twin ENVIRONMENT SEEDS=1-2)
 bundle_test(Twin.Seeds twin ENVIRONMENT SEEDS=3-22)

@@ -47,6 +47,11 @@ TAGS = {
             id="c41e8a07", routed=4, held="shop-migrate-1a2b3c", problem="no pooler answers yet",
             move=contract.RunningMove(name="shard_2", to=1, step="Copying"),
             last=contract.FinishedMove(name="shard_1", cluster=1, seconds=14, pause_milliseconds=180))),
+    "guard": dataclasses.replace(MEMBER, guard=contract.GuardTag(
+        id="7d1f0b52c3", step="Waiting", waits_for="a transaction of app in app, open since 09:30:00Z", statements=212, unchecked=4,
+        seconds=10800, unenforced="the statements that were sent to a standby are not checked, because it did not list them",
+        findings=(contract.GuardFinding(database="app", reason="MigrationBreaksRelease", accepted=True,
+                                        message='column "last_name" does not exist (3 calls)'),))),
     "region": dataclasses.replace(MEMBER, region=contract.RegionTag(
         state="Primary", writable=True, peer_writes=True, reason="RegionBehind", message="west has not caught up", in_sync=True,
         behind_bytes=4096, last_caught_up=1801387800, primary="east", term=3, forced=2, peer_purge="0f1e2d3c4b5a6978",

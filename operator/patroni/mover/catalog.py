@@ -8,9 +8,9 @@ from .. import sql
 from . import Unfit, some, source
 
 IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
-# Without what belongs to PostgreSQL, to an extension or to a session.
-RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema' "
-             "AND NOT " + IN_EXTENSION.format("pg_class", "c.oid"))
+# Without what belongs to PostgreSQL, to an extension, to a session or to the guard of a migration.
+RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND "
+             "nspname NOT IN ('information_schema', 'scalableapp_guard') AND NOT " + IN_EXTENSION.format("pg_class", "c.oid"))
 HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND indisvalid AND "
                 "CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END))")
 NO_IDENTITY = {

@@ -198,6 +198,22 @@ SecretIntent loginSecret(const ScalableApp& app, const DatabaseLogin& login) {
                                       "&password=" + password}});
 }
 
+std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& observed,
+                                          const std::string& role, const std::string& purpose) {
+    const auto cluster = databaseCluster(db, observed);
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return std::nullopt;
+    }
+    const Json body{{"role", role}, {"password", "${password:" + purpose + "}"}};
+    auto out = databaseCommand(db, observed, primary->name, "POST", "/password", body);
+    if (out) {
+        out->id += "/" + role;
+        out->passwordAt = "/password";
+    }
+    return out;
+}
+
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed) {
     const auto cluster = databaseCluster(db, observed);
     const auto* primary = cluster.primary();

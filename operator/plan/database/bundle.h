@@ -96,6 +96,10 @@ struct DatabaseLogin {
 };
 SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login);
 
+// Gives the primary the password of a role that it has asked for. Empty: there is no primary.
+std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& observed,
+                                          const std::string& role, const std::string& purpose);
+
 // Empty: no primary answers.
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 

@@ -248,6 +248,28 @@ struct Regions {
     }
 };
 
+struct GuardedRun {
+    std::string id = {};  // of one attempt to migrate
+    int64_t maxBlockSeconds = 0;
+    bool accept = false;  // the guards only report
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("maxBlockSeconds", self.maxBlockSeconds);
+        key("accept", self.accept);
+    }
+};
+
+struct Guard {
+    std::string release = {};  // changes when another release has rolled out
+    std::optional<GuardedRun> run = {};
+
+    static void keys(auto& self, auto& key) {
+        key("release", self.release);
+        key("run", self.run);
+    }
+};
+
 // The key `scalableapp` of Patroni's dynamic configuration, which changes without a restart.
 struct Member {
     std::optional<Repository> archive = {};
@@ -262,6 +284,7 @@ struct Member {
     std::optional<bool> reportDiskUsage = {};
     std::optional<int64_t> cluster = {};
     std::optional<int64_t> protocol = {};
+    std::optional<Guard> guard = {};
 
     static void keys(auto& self, auto& key) {
         key("archive", self.archive);
@@ -276,6 +299,7 @@ struct Member {
         key("reportDiskUsage", self.reportDiskUsage);
         key("cluster", self.cluster);
         key("protocol", self.protocol);
+        key("guard", self.guard);
     }
 };
 
@@ -597,6 +621,42 @@ struct RegionTag {
     }
 };
 
+struct GuardFinding {
+    std::string database = {};
+    std::string reason = {};
+    std::string message = {};
+    bool accepted = false;  // it was only reported
+
+    static void keys(auto& self, auto& key) {
+        key("database", self.database);
+        key("reason", self.reason);
+        key("message", self.message);
+        key("accepted", self.accepted);
+    }
+};
+
+struct GuardTag {
+    std::string id = {};    // of the run that it is about
+    std::string step = {};  // "Starting", "Waiting", "NeedsPassword", "Ready" or "Disarmed"
+    std::string waitsFor = {};
+    int64_t statements = 0;
+    int64_t unchecked = 0;
+    int64_t seconds = 0;  // in which the statements were seen
+    std::string unenforced = {};
+    std::vector<GuardFinding> findings = {};
+
+    static void keys(auto& self, auto& key) {
+        key("id", self.id);
+        key("step", self.step);
+        key("waitsFor", self.waitsFor);
+        key("statements", self.statements);
+        key("unchecked", self.unchecked);
+        key("seconds", self.seconds);
+        key("unenforced", self.unenforced);
+        key("findings", self.findings);
+    }
+};
+
 // Of one member in Patroni's answer to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
@@ -621,6 +681,7 @@ struct Tags {
     std::optional<ShardsTag> shards = {};
     ShardLoadTag shardLoad = {};
     std::optional<RegionTag> region = {};
+    std::optional<GuardTag> guard = {};  // empty: its bundle cannot guard a migration
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -645,6 +706,7 @@ struct Tags {
         key("shards", self.shards);
         key("shardLoad", self.shardLoad);
         key("region", self.region);
+        key("guard", self.guard);
     }
 };
 

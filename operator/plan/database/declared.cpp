@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "plan/database/bundle.h"
 #include "plan/database/feature.h"
-#include "plan/database/observed.h"
 #include "plan/diff.h"
 #include "plan/stateful/secrets.h"
 
@@ -14,7 +13,6 @@ namespace plan {
 namespace {
 
 using api::ScalableApp;
-using base::Json;
 
 constexpr size_t kLongestObjectMessage = 200;
 
@@ -162,12 +160,7 @@ std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& obse
         if (std::ranges::find(lacking, login.role) == lacking.end()) {
             continue;
         }
-        const Json body{{"role", login.role},
-                        {"password", "${password:" + purposeOf(login.role) + "}"}};
-        if (auto command =
-                databaseCommand(db, observed, cluster.primary()->name, "POST", "/password", body)) {
-            command->id += "/" + login.role;
-            command->passwordAt = "/password";
+        if (auto command = passwordCommand(db, observed, login.role, purposeOf(login.role))) {
             out.push_back(std::move(*command));
         }
     }

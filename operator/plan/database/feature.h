@@ -1,5 +1,5 @@
-// What backups, the pooler, sharding and regions add to the members of a cluster. Each of them uses
-// the database's code, and the database knows them only through this list.
+// What backups, the pooler, sharding, regions and the guard of migrations add to the members of a
+// cluster. Each of them uses the database's code, and the database knows them only through this list.
 //
 //   for (const auto& feature : plan::databaseFeatures()) { feature.settings(given, out); }
 //

@@ -11,6 +11,8 @@
 #include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
+#include "plan/migration/guard.h"
+#include "plan/migration/guard_login.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
 #include "plan/migration/state.h"
@@ -29,8 +31,9 @@ constexpr int64_t kShardsAtOnce = 4;
 
 // Without `retries` it is the Job as operators made it that neither retried nor kept the log's end:
 // an upgrade of the operator must not make a failed Job look outdated, and so run it again.
+// `run`: that of the guard; empty: none.
 base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries,
-                         std::optional<int64_t> shard = {}) {
+                         const std::string& run, std::optional<int64_t> shard = {}) {
     auto settings = app.migration->settings;
     settings.env = migrationEnvironment(app, shard);
     auto pod = taskPod(app, {.tier = kMigrationTier,
@@ -57,6 +60,9 @@ base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries,
     out["spec"] = {{"backoffLimit", 0},
                    {"podFailurePolicy", {{"rules", Json::array({std::move(moved)})}}},
                    {"template", std::move(*pod)}};
+    if (app.migration->guard && !run.empty()) {
+        putUnderGuard(app, run, out);
+    }
     return out;
 }
 
@@ -84,7 +90,7 @@ bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& obs
     if (endedAs(job, "Complete") != nullptr || isUnderWay(job, observed)) {
         return false;
     }
-    auto wanted = jobOf(app, retriesBefore(job), shard);
+    auto wanted = jobOf(app, retriesBefore(job), guardRunOf(job), shard);
     if (wanted && annotationOf(job, kHashAnnotation) != intentHash(*wanted)) {
         return true;
     }
@@ -114,16 +120,18 @@ void migrateShards(const ScalableApp& app, const std::vector<ShardRun>& runs,
         unfinishedMigration(observed, started) != nullptr || !boundServersServe(app, observed)) {
         return;
     }
+    const auto guard = runForNewJob(app, observed);
     for (const auto& run : runs) {
-        if (run.job == nullptr && room-- > 0) {
-            out.objects.push_back(jobOf(app, retriesSoFar(app), run.shard).value());
+        if (guard && run.job == nullptr && room-- > 0) {
+            out.objects.push_back(jobOf(app, retriesSoFar(app), *guard, run.shard).value());
         }
     }
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents jobIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    auto job = jobOf(app, retriesSoFar(app));
+    const auto guard = runForNewJob(app, observed);
+    auto job = jobOf(app, retriesSoFar(app), guard.value_or(""));
     if (!job) {
         out.problem = invalidPatch(job.error().message);
         return out;
@@ -145,13 +153,20 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     const auto* present = findChild(observed, "Job", migrationName(app));
     if (present == nullptr) {
         if (observed.assumeServing ||
-            (std::ranges::all_of(runs, &ShardRun::isDone) &&
+            (guard && std::ranges::all_of(runs, &ShardRun::isDone) &&
              unfinishedMigration(observed) == nullptr && boundServersServe(app, observed))) {
             out.objects.push_back(std::move(*job));
         }
     } else if (!isToBeReplaced(app, *present, observed, out)) {
         out.staying.push_back(present);
     }
+    return out;
+}
+
+TierIntents intents(const ScalableApp& app, const Observed& observed) {
+    auto out = jobIntents(app, observed);
+    addGuardLogin(app, observed, out);
+    recordVerdict(app, observed, out);
     return out;
 }
 
@@ -168,10 +183,21 @@ Tier migrationTier() {
             .wanted = wanted,
             .intents = intents,
             .state = migrationState,
+            .recover = recoverGuard,
             .lingering = underWay,
-            .remedies = {{"MigrationFailed",
-                          "fix the error in its log; to run it again unchanged: kubectl -n $NS "
-                          "delete jobs -l $PODS"}}};
+            .remedies = {
+                {"MigrationFailed",
+                 "fix the error in its log; to run it again unchanged: kubectl -n $NS "
+                 "delete jobs -l $PODS"},
+                {kMigrationBlocked,
+                 "end the transaction that the message names, and run the migration again: kubectl "
+                 "-n $NS delete jobs -l $PODS"},
+                {kMigrationBlocks,
+                 "change the migration so that it holds its locks for less time, raise "
+                 "`migration.guard.maxBlockSeconds`, or set `migration.guard.accept` to the image"},
+                {kMigrationBreaksRelease,
+                 "first release code that works with the change, or set `migration.guard.accept` "
+                 "to the image"}}};
 }
 
 }  // namespace plan

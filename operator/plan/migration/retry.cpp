@@ -8,6 +8,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
 #include "plan/failures.h"
+#include "plan/migration/guard_record.h"
 
 namespace plan {
 namespace {
@@ -93,7 +94,8 @@ int64_t retriesSoFar(const ScalableApp& app) {
     // After a final failure only a person starts the migration again, and the count restarts.
     const auto* migrated = api::findCondition(app.conditions, "Migrated");
     if (app.remembered.migration.job != migrationName(app) ||
-        (migrated != nullptr && migrated->reason == "MigrationFailed")) {
+        (migrated != nullptr &&
+         (migrated->reason == "MigrationFailed" || isReasonOfGuard(migrated->reason)))) {
         return 0;
     }
     return app.remembered.migration.retries;
@@ -107,8 +109,14 @@ std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
     if (!before || *before >= kMaxMigrationRetries || !failedAt) {
         return std::nullopt;
     }
+    // The log of a session that the guard has ended also says that the connection was lost.
+    const auto guard = guardRecordOf(app);
+    const auto* stop = guard.stopOf(job);
+    if (guard.awaitsVerdict(job) || (stop != nullptr && stop->reason != kMigrationBlocked)) {
+        return std::nullopt;
+    }
     // The evidence goes with the pod or with the server's return; the decision stays.
-    bool decided = retriesSoFar(app) > *before;
+    bool decided = stop != nullptr || retriesSoFar(app) > *before;
     if (!decided && !serverWasAway(app, job, *failedAt) &&
         !logBlamesServer(lastLogLines(app, pods))) {
         return std::nullopt;

@@ -1,4 +1,5 @@
-// Whether a failed migration runs again by itself: when a server was unavailable while it ran.
+// Whether a failed migration runs again by itself: when a server was unavailable while it ran, or
+// when the guard ended it in the queue for a lock.
 //
 //   if (auto time = plan::retryTime(app, job, observed)) { ... replace the Job from then on ... }
 //

@@ -9,6 +9,7 @@
 #include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/database/sharding/bindings.h"
+#include "plan/migration/guard_state.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
 
@@ -49,13 +50,20 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
         end = textAt(*failed, "/message");
     }
     end += lines.empty() ? "" : ": " + mostTellingLine(lines);
+    const auto guard = guardRecordOf(app);
+    if (guard.awaitsVerdict(job)) {
+        out.progress = "has failed, and waits for the guard to say whether it was stopped: " + end;
+        return;
+    }
+    const auto* stop = guard.stopOf(job);
     if (retryTime(app, job, observed)) {
         auto retry = retriesBefore(job).value_or(0) + 1;
         out.summary["retries"] = retry;
-        out.doing = "WaitingForServers";
-        out.progress = "failed while a server was unavailable and will run again (retry " +
-                       std::to_string(retry) + " of " + std::to_string(kMaxMigrationRetries) +
-                       "): " + end;
+        const auto again = " and will run again (retry " + std::to_string(retry) + " of " +
+                           std::to_string(kMaxMigrationRetries) + "): ";
+        out.doing = stop == nullptr ? "WaitingForServers" : "RetryingMigration";
+        out.progress = stop == nullptr ? "failed while a server was unavailable" + again + end
+                                       : "was stopped by the guard" + again + stop->message;
         return;
     }
     auto name = textAt(job, "/metadata/name");
@@ -69,6 +77,7 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
                       .since = failed != nullptr ? textAt(*failed, "/lastTransitionTime")
                                                  : textAt(*program, "/state/terminated/finishedAt"),
                       .needsHelp = true};
+    explainByGuard(app, guard, job, *out.cause);
 }
 
 void tellProgress(const ScalableApp& app, const Json& job, const Observed& observed,
@@ -159,6 +168,7 @@ TierState migrationState(const ScalableApp& app, const Observed& observed) {
     if (!tellOfShards(app, observed, out)) {
         tellOfRelease(app, observed, out);
     }
+    tellOfGuard(app, observed, out);
     const auto* before = api::findCondition(app.conditions, "Migrated");
     if (out.serving && before != nullptr && before->status != api::kTrue) {
         out.events.push_back(

@@ -225,6 +225,11 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     objects_.erase(jobNamed("shop-migration"));
     written_["member-regions"] = member();
 
+    tags_ = {{"guard", {{"step", "Disarmed"}}}};
+    start(R"("tls": {"required": false})",
+          R"({"migration": {"command": ["migrate"], "guard": {}}})");
+    written_["member-guard"] = member();
+
     tags_ = {{"major", 17}, {"keptMajor", 15}};
     start(R"("import": {"secretName": "source"})");
     written_["member-import"] = member();

@@ -1,0 +1,150 @@
+-- The commit check of one database. commit_check.py fills the tables and adds the event triggers.
+--
+-- PREPARE runs the application's code: input functions and the checks of domains. So the functions that prepare have their caller's
+-- privileges, and do nothing for a superuser.
+DROP SCHEMA IF EXISTS scalableapp_guard CASCADE;
+CREATE SCHEMA scalableapp_guard;
+
+CREATE TABLE scalableapp_guard.run (
+    id text PRIMARY KEY, search_path text, refusal_file text, accept boolean, statements int, unchecked int, seconds int);
+-- `relations` is null where they are not known.
+CREATE TABLE scalableapp_guard.statements (query text, calls bigint, relations oid[]);
+-- `columns` need no default: the statement names them, or works without them already.
+CREATE TABLE scalableapp_guard.inserts (name text, columns name[], calls bigint);
+-- The schema changes of the open transaction. No row is ever committed.
+CREATE UNLOGGED TABLE scalableapp_guard.pending (locks_its_tables boolean);
+CREATE TABLE scalableapp_guard.accepted (problem text);
+
+CREATE FUNCTION scalableapp_guard.is_migration() RETURNS boolean LANGUAGE sql SET search_path = pg_catalog, pg_temp
+RETURN session_user = 'app-migration' AND current_user IN ('app', 'app-migration');
+
+CREATE FUNCTION scalableapp_guard.probe(query text, path text, lists_relations boolean, OUT problem text, OUT relations oid[])
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF (SELECT rolsuper FROM pg_roles WHERE rolname = current_user) THEN
+        RAISE insufficient_privilege USING MESSAGE = 'a superuser must not prepare the statements of the application';
+    END IF;
+    BEGIN
+        PERFORM set_config('search_path', path, true);
+        EXECUTE pg_catalog.concat('PREPARE scalableapp_probe AS ', query);
+        DEALLOCATE scalableapp_probe;
+        SET LOCAL search_path = pg_catalog, pg_temp;
+        IF lists_relations THEN  -- also those below views
+            relations := ARRAY(SELECT DISTINCT relation FROM pg_locks WHERE pid = pg_backend_pid() AND relation >= 16384);
+        END IF;
+        RAISE SQLSTATE 'SA000';  -- releases the locks
+    EXCEPTION
+        -- The type of a replaced constant may be unknown, which PostgreSQL notices after it has resolved the names.
+        WHEN SQLSTATE 'SA000' OR indeterminate_datatype THEN NULL;
+        WHEN lock_not_available OR transaction_rollback OR insufficient_resources THEN RAISE;
+        WHEN syntax_error_or_access_rule_violation OR invalid_schema_name OR feature_not_supported THEN problem := SQLERRM;
+        -- Other messages quote constants.
+        WHEN OTHERS THEN problem := concat('a statement fails with SQLSTATE ', SQLSTATE);
+    END;
+END $$;
+
+-- It runs with the application's search path, so it names everything in full.
+CREATE FUNCTION scalableapp_guard.table_named(name text, path text) RETURNS oid LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM set_config('search_path', path, true);
+    RETURN pg_catalog.to_regclass(name);
+EXCEPTION WHEN syntax_error_or_access_rule_violation THEN
+    RETURN NULL;
+END $$;
+
+-- The columns that an INSERT has to name. A trigger that mentions a column is taken to fill it.
+CREATE FUNCTION scalableapp_guard.required(relation oid) RETURNS SETOF name LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+    WHERE attrelid = relation AND attnum > 0 AND NOT attisdropped AND (attnotnull OR typnotnull) AND NOT atthasdef AND attidentity = ''
+      AND typdefault IS NULL
+      AND NOT EXISTS (SELECT FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid  -- 7: before each row that is inserted
+                      WHERE tgrelid = relation AND tgtype & 7 = 7 AND tgenabled <> 'D'
+                        AND strpos(lower(prosrc || encode(tgargs, 'escape')), lower(attname)) > 0)
+$$;
+
+-- A refused transaction leaves no row, so the agent learns the reason from a file. This calls only built-in functions, on text.
+CREATE FUNCTION scalableapp_guard.record_refusal(problem text) RETURNS void LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF session_user = 'app-migration' THEN
+        EXECUTE format('COPY (SELECT %L) TO %L', encode(convert_to(left(problem, 300), 'UTF8'), 'hex'),
+                       (SELECT refusal_file FROM scalableapp_guard.run));
+    END IF;
+END $$;
+
+CREATE FUNCTION scalableapp_guard.first_problem(everything boolean) RETURNS text LANGUAGE plpgsql
+SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    path text := (SELECT search_path FROM scalableapp_guard.run);
+    changed oid[] := ARRAY(SELECT relation FROM pg_locks WHERE pid = pg_backend_pid() AND mode = 'AccessExclusiveLock');
+    one record;
+    problem text;
+BEGIN
+    FOR one IN SELECT query, calls FROM scalableapp_guard.statements
+               WHERE everything OR relations IS NULL OR relations && changed ORDER BY calls DESC, query LOOP
+        problem := (scalableapp_guard.probe(one.query, path, false)).problem;
+        EXIT WHEN problem IS NOT NULL;
+    END LOOP;
+    IF problem IS NULL THEN
+        SELECT name, missing, calls INTO one
+        FROM scalableapp_guard.inserts, scalableapp_guard.required(scalableapp_guard.table_named(name, path)) AS missing
+        WHERE missing <> ALL(columns) ORDER BY calls DESC, name, missing LIMIT 1;
+        IF NOT FOUND THEN
+            RETURN NULL;
+        END IF;
+        problem := format('column "%s" is required and has no default, but an INSERT into %s does not name it', one.missing, one.name);
+    END IF;
+    RETURN format('%s (%s call%s)', left(problem, 260), one.calls, CASE WHEN one.calls <> 1 THEN 's' END);
+END $$;
+
+-- Deferred, so that it does not judge the states in between.
+CREATE FUNCTION scalableapp_guard.at_commit() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    everything boolean;
+    problem text;
+BEGIN
+    IF NOT scalableapp_guard.is_migration() THEN
+        RETURN NULL;
+    END IF;
+    WITH done AS (DELETE FROM scalableapp_guard.pending RETURNING *) SELECT NOT bool_and(locks_its_tables) INTO everything FROM done;
+    IF everything IS NULL THEN  -- an earlier row's trigger has checked
+        RETURN NULL;
+    END IF;
+    problem := scalableapp_guard.first_problem(everything);
+    IF problem IS NULL THEN
+        RETURN NULL;
+    END IF;
+    IF (SELECT accept FROM scalableapp_guard.run) THEN
+        INSERT INTO scalableapp_guard.accepted VALUES (problem);
+        RETURN NULL;
+    END IF;
+    PERFORM scalableapp_guard.record_refusal(problem);
+    RAISE object_in_use USING MESSAGE = 'the migration would break the running release: ' || problem,
+                              HINT = 'First release code that works with the change, or set migration.guard.accept.';
+END $$;
+
+CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON scalableapp_guard.pending DEFERRABLE INITIALLY DEFERRED
+FOR EACH ROW EXECUTE FUNCTION scalableapp_guard.at_commit();
+
+CREATE FUNCTION scalableapp_guard.note_change() RETURNS event_trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    -- Other roles may not use this schema, and get no further than this line.
+    IF session_user <> 'app-migration' OR current_user NOT IN ('app', 'app-migration') THEN
+        RETURN;
+    END IF;
+    -- REFRESH MATERIALIZED VIEW CONCURRENTLY changes temporary tables where no deferred trigger is allowed.
+    IF tg_event = 'sql_drop' THEN
+        PERFORM FROM pg_event_trigger_dropped_objects() WHERE original AND NOT is_temporary;
+    ELSE
+        PERFORM FROM pg_event_trigger_ddl_commands() WHERE schema_name IS DISTINCT FROM 'pg_temp';
+    END IF;
+    IF FOUND AND tg_tag NOT IN ('CREATE INDEX', 'DROP INDEX', 'REINDEX', 'COMMENT', 'REFRESH MATERIALIZED VIEW') THEN
+        SET CONSTRAINTS scalableapp_guard.at_commit DEFERRED;  -- also after SET CONSTRAINTS ALL IMMEDIATE
+        INSERT INTO scalableapp_guard.pending VALUES (tg_tag IN ('CREATE TABLE', 'ALTER TABLE', 'DROP TABLE', 'CREATE SEQUENCE'));
+    END IF;
+END $$;
+
+GRANT USAGE ON SCHEMA scalableapp_guard TO app;
+GRANT SELECT ON ALL TABLES IN SCHEMA scalableapp_guard TO app;
+GRANT INSERT, DELETE ON scalableapp_guard.pending TO app;
+GRANT INSERT ON scalableapp_guard.accepted TO app;

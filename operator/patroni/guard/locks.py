@@ -1,0 +1,86 @@
+"""Ends the sessions of a migration that make another session wait too long.
+
+A lock_timeout would miss a migration that holds its lock, and would fail a concurrent index that blocks nobody. Cancelling would miss
+a session that is idle in its transaction."""
+import contextlib
+import logging
+import time
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+from .. import contract, logins, sql
+from . import BLOCKED, BLOCKS, LONGEST_MESSAGE
+
+EVERY_SECONDS = 0.25
+# Each session of the migration that others wait for: the longest wait, and what it waits for itself.
+OBSTACLES = """
+    WITH locks AS MATERIALIZED (SELECT * FROM pg_locks WHERE locktype <> 'advisory'),
+    waiters AS MATERIALIZED (
+        SELECT l.pid, waitstart, pg_blocking_pids(l.pid) AS blockers,
+               coalesce(relation, (SELECT min(relation) FROM locks WHERE pid = l.pid AND locktype = 'tuple')) AS relation
+        FROM locks l JOIN pg_stat_activity a ON a.pid = l.pid
+        WHERE NOT granted AND waitstart IS NOT NULL AND backend_type = 'client backend' AND usename <> %(user)s
+          AND application_name NOT IN ('scalableapp-agent', 'scalableapp-mover'))
+    SELECT DISTINCT ON (m.pid) m.pid, m.datname, extract(epoch FROM clock_timestamp() - w.waitstart)::float8,
+           count(*) OVER (PARTITION BY m.pid), w.relation,
+           (SELECT mode FROM locks WHERE pid = m.pid AND relation = w.relation AND mode !~ '^(AccessShare|Row)'
+            ORDER BY mode = 'AccessExclusiveLock' DESC LIMIT 1),
+           (SELECT format('a transaction of %%s that began %%s s earlier', coalesce(usename, backend_type),
+                          extract(epoch FROM clock_timestamp() - xact_start)::int)
+            FROM pg_stat_activity WHERE pid = ANY(pg_blocking_pids(m.pid)) ORDER BY xact_start LIMIT 1)
+    FROM waiters w JOIN pg_stat_activity m ON m.pid = ANY(w.blockers) AND m.usename = %(user)s
+    ORDER BY m.pid, w.waitstart"""
+
+logger = logging.getLogger(__name__)
+
+
+def long_transaction(databases: list[str], seconds: int) -> str | None:
+    """The oldest one that a migration could queue behind. With its start, because an age would change the tag every second."""
+    with sql.superuser() as cursor:
+        found = sql.rows(cursor, """
+            SELECT format('a transaction of %%s in %%s, open since %%s', usename, datname,
+                          to_char(xact_start AT TIME ZONE 'UTC', 'HH24:MI:SS"Z"'))
+            FROM pg_stat_activity WHERE backend_type = 'client backend' AND datname = ANY(%s::name[])
+             AND xact_start < now() - %s * interval '1s' AND pid IN (SELECT pid FROM pg_locks WHERE granted AND relation >= 16384)
+            ORDER BY xact_start LIMIT 1""", databases, seconds)
+    return str(found[0][0]) if found else None
+
+
+def table_name(database: str, relation: int | None) -> str:
+    with contextlib.suppress(psycopg2.Error), sql.superuser(database) as cursor:
+        for name, in sql.rows(cursor, "SELECT relname FROM pg_class WHERE oid = %s", relation):
+            return f'"{name}"'
+    return "a table"
+
+
+class Watch:
+    def __init__(self, report: Callable[[contract.GuardFinding], None]) -> None:
+        self._report = report
+        self._waited: dict[int, tuple[float, str]] = {}  # by process: when it was last seen waiting, and for what
+        self._reported: set[int] = set()
+
+    def look(self, cursor: Any, run: contract.GuardedRun) -> None:
+        cursor.execute(OBSTACLES, {"user": logins.MIGRATION})
+        now, limit, findings = time.monotonic(), run.max_block_seconds, []
+        for pid, database, seconds, sessions, relation, mode, blocker in cursor.fetchall():
+            if blocker:
+                self._waited[pid] = (now, blocker)
+            if seconds <= limit or (run.accept and pid in self._reported):
+                continue
+            self._reported.add(pid)
+            if not run.accept:
+                sql.rows(cursor, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = %s AND usename = %s",
+                         pid, logins.MIGRATION)
+            findings.append((pid, database, sessions, relation, mode))
+        for pid, database, sessions, relation, mode in findings:
+            table = table_name(database, relation)
+            others = f"{sessions} session{'' if sessions == 1 else 's'} waited for up to {limit} s"
+            # One that has only just got its lock has spent most of the limit in the queue.
+            if pid in self._waited and now - self._waited[pid][0] < limit / 2:
+                reason, message = BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}"
+            else:
+                reason, message = BLOCKS, f"it held {mode or 'row locks'} on {table}, and {others}"
+            logger.warning("%s the migration in %s: %s", "accepted" if run.accept else "ended", database, message)
+            self._report(contract.GuardFinding(database, reason, message[:LONGEST_MESSAGE], accepted=run.accept))

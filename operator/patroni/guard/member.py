@@ -1,0 +1,182 @@
+"""A member's part in a guarded migration. The settings say which run is guarded, and the database what is installed for it, so a new
+primary goes on where the former one stopped. The comment of the migration's role names the run from before the first object is created
+until after the last one is dropped."""
+import dataclasses
+import logging
+import os
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+from .. import contract, http_api, logins, sql
+from ..mover import Problem
+from . import BREAKS, LONGEST_MESSAGE, commit_check, group_of, locks, statements
+from .commit_check import Basis
+
+STARTING, WAITING, PASSWORD, READY, DISARMED = "Starting", "Waiting", "NeedsPassword", "Ready", "Disarmed"
+LONGEST_WAIT_SECONDS = 60  # for long transactions, and for a commit check that cannot be installed
+MOST_FINDINGS = 8
+BASELINE = "statement-counts.json"  # beside the data directory
+
+logger = logging.getLogger(__name__)
+
+
+def guarded_databases(cursor: Any) -> list[str]:
+    return [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND "
+                                               "has_database_privilege(%s, oid, 'CONNECT') ORDER BY 1", logins.OWNER) if group_of(name)]
+
+
+def armed_run(cursor: Any) -> str | None:
+    found = sql.rows(cursor, "SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = %s", logins.MIGRATION)
+    return found[0][0] if found else None
+
+
+def prepare_login(cursor: Any, run: str) -> None:
+    """Without a password, because it may be that of another region's operator. Its statements must not count as the release's."""
+    if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", logins.MIGRATION):
+        sql.run(cursor, "CREATE ROLE {} IN ROLE {}", logins.MIGRATION, logins.OWNER)
+    is_counted = sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track'")
+    logins.copy_settings(cursor, logins.MIGRATION, further=["pg_stat_statements.track=none"] if is_counted else [])
+    cursor.execute(f'ALTER ROLE "{logins.MIGRATION}" NOLOGIN PASSWORD NULL; COMMENT ON ROLE "{logins.MIGRATION}" IS %s', (run,))
+
+
+def can_log_in(cursor: Any) -> bool:
+    return bool(sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s AND rolcanlogin", logins.MIGRATION))
+
+
+class Guard:
+    def __init__(self, volume: str) -> None:
+        self.recorder = statements.Recorder(os.path.join(volume, BASELINE))
+        self._lock = threading.Lock()
+        self._findings: dict[tuple[str, str, bool], contract.GuardFinding] = {}
+        self._tag = contract.GuardTag(step=STARTING)
+        self._watched: contract.GuardedRun | None = None  # stays until all is removed
+        self._accept: bool | None = None  # as the databases have it
+        self._deadline = 0.0
+
+    def tag(self) -> contract.GuardTag:
+        """Every member has one, which tells the operator that this bundle can guard."""
+        with self._lock:
+            # The canary and the rollback depend on a breaking change that was accepted, so that is never the one that is left out.
+            first = sorted(self._findings.values(), key=lambda one: (not (one.accepted and one.reason == BREAKS), one.accepted))
+            return dataclasses.replace(self._tag, findings=tuple(first[:MOST_FINDINGS]) or None)
+
+    def _note(self, finding: contract.GuardFinding | None) -> None:
+        if finding:
+            with self._lock:
+                self._findings.setdefault((finding.database, finding.reason, finding.accepted), finding)
+
+    def _begin(self, run: str | None) -> None:
+        with self._lock:
+            self._tag, self._findings = contract.GuardTag(id=run, step=STARTING), {}
+        self._accept, self._deadline = None, time.monotonic() + LONGEST_WAIT_SECONDS
+
+    def follow(self, wanted: contract.Guard | None, is_primary: bool, standbys: Callable[[], list[str]]) -> None:
+        """standbys: gives the addresses of the other members."""
+        run = wanted.run if wanted else None
+        if not is_primary:
+            self._watched = None
+            self._begin(None)
+        elif run:
+            self._arm(run, standbys)
+        elif self._tag.step != DISARMED:
+            self._disarm()
+        self.recorder.follow(wanted.release if wanted else None)
+
+    def _arm(self, run: contract.GuardedRun, standbys: Callable[[], list[str]]) -> None:
+        if self._tag.id != run.id or self._tag.step == DISARMED:
+            self._begin(run.id)
+        self._watched = run
+        with sql.superuser() as cursor:
+            if armed_run(cursor) != run.id:
+                prepare_login(cursor, run.id)
+            databases, has_login = guarded_databases(cursor), can_log_in(cursor)
+        if self._tag.step == STARTING:
+            self._tag = self._install(run, databases, standbys)
+            if self._tag.step == STARTING:
+                return
+            self._deadline = time.monotonic() + LONGEST_WAIT_SECONDS
+        if self._accept != run.accept:
+            for database in databases:
+                commit_check.set_accept(database, run.accept)
+            self._accept = run.accept
+        for database in databases:
+            self._note(commit_check.refusal(database))
+        may_wait = self._tag.step == WAITING and not has_login and time.monotonic() < self._deadline
+        obstacle = locks.long_transaction(databases, run.max_block_seconds) if may_wait else None
+        self._tag = dataclasses.replace(self._tag, step=WAITING if obstacle else READY if has_login else PASSWORD, waits_for=obstacle)
+
+    def _seen(self, standbys: list[str], gaps: list[str]) -> statements.Seen | None:
+        if not (own := self.recorder.seen()):
+            gaps.append("statements are not checked, because PostgreSQL does not collect them: add pg_stat_statements to "
+                        "`database.extensions`")
+            return None
+        parts = [own]
+        for host in standbys:
+            try:
+                parts.append(contract.parse(statements.Seen, http_api.call(host, "/statements", {}, timeout=10)))
+            except (OSError, contract.MissingKey) as error:
+                logger.warning("cannot get the statements of the standby %s: %s", host, error)
+        if len(parts) <= len(standbys):
+            gaps.append("the statements that were sent to a standby are not checked, because it did not list them")
+        return statements.merged(parts)
+
+    def _install(self, run: contract.GuardedRun, databases: list[str], standbys: Callable[[], list[str]]) -> contract.GuardTag:
+        bases = {database: basis for database in databases if (basis := commit_check.installed(database, run.id))}
+        missing = [database for database in databases if database not in bases]
+        gaps: list[str] = []
+        left_out = 0
+        if missing and (seen := self._seen(standbys(), gaps)):
+            left_out = seen.left_out
+            for database in missing:
+                try:
+                    bases[database] = commit_check.install(database, run, seen.calls.get(group_of(database) or "", {}), seen.seconds)
+                except (Problem, psycopg2.Error) as error:
+                    # PostgreSQL's message could quote a statement.
+                    cause = f"SQLSTATE {error.pgcode}" if isinstance(error, psycopg2.Error) else str(error)
+                    logger.warning("cannot install the commit check in %s: %s", database, cause)
+                    if time.monotonic() < self._deadline:
+                        return self._tag
+                    gaps.append(f"statements are not checked in {database}: {cause}")
+        of_groups: list[Basis] = list({group_of(database): basis for database, basis in bases.items()}.values())
+        return contract.GuardTag(id=run.id, step=WAITING, statements=sum(one.statements for one in of_groups) + left_out,
+                                 unchecked=sum(one.unchecked for one in of_groups) + left_out,
+                                 seconds=min((one.seconds for one in of_groups), default=0),
+                                 unenforced="; ".join(gaps)[:LONGEST_MESSAGE] or None)
+
+    def _disarm(self) -> None:
+        """Also what a former primary, a restored backup or an earlier operator has left."""
+        with sql.superuser() as cursor:
+            if run := armed_run(cursor):
+                if self._tag.id != run:
+                    self._begin(run)
+                sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", logins.MIGRATION)
+                for database in guarded_databases(cursor):
+                    self._note(commit_check.refusal(database))
+                    self._note(commit_check.accepted(database))
+                    commit_check.remove(database)
+                logins.hand_over_objects(cursor, logins.MIGRATION)
+                sql.run(cursor, "COMMENT ON ROLE {} IS NULL", logins.MIGRATION)
+        self._watched = None
+        self._tag = dataclasses.replace(self._tag, step=DISARMED, waits_for=None)
+
+    def watch_locks(self) -> None:
+        """Returns when no run is guarded."""
+        if not (run := self._watched):
+            return
+        watch, first = locks.Watch(self._note), run.id
+        with sql.superuser() as cursor:
+            while (run := self._watched) and run.id == first:
+                watch.look(cursor, run)
+                time.sleep(locks.EVERY_SECONDS)
+
+    def set_password(self, password: str) -> bool:
+        """False: no run waits for it. The migration can log in from then on."""
+        if self._tag.step not in (PASSWORD, READY):
+            return False
+        with sql.superuser() as cursor:
+            sql.set_password(cursor, logins.MIGRATION, password)
+        return True

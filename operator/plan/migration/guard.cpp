@@ -1,0 +1,320 @@
+#include "plan/migration/guard.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/region.h"
+#include "plan/common/release.h"
+#include "plan/diff.h"
+#include "plan/migration/guard_login.h"
+#include "plan/migration/retry.h"
+#include "plan/migration/shards.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using Primaries = std::map<int64_t, std::optional<contract::Tags>>;
+
+constexpr const char* kVerdictAnnotation = "scalableapp.dev/guard-verdict";
+// The release does not wait longer for a primary, which also disarms without being watched.
+constexpr std::chrono::seconds kLongestDisarming{60};
+constexpr size_t kMostGuardFindings = 8;
+constexpr size_t kLongestFinding = 300;
+constexpr size_t kLongestUnenforced = 512;
+constexpr size_t kLongestDatabase = 63;
+constexpr size_t kRunDigits = 10;
+
+// It must come back from the status as it is, so no character is cut in two.
+std::string lineWithin(const std::string& text, size_t longest) {
+    constexpr unsigned kKindOfByte = 0xc0;
+    constexpr unsigned kContinuation = 0x80;
+    const auto line = base::oneLine(text);
+    while (longest > 0 && longest < line.size() &&
+           (static_cast<unsigned char>(line[longest]) & kKindOfByte) == kContinuation) {
+        --longest;
+    }
+    return line.substr(0, longest);
+}
+
+// Null: that primary does not answer, or knows nothing of this run.
+const contract::GuardTag* tagOfRun(const std::optional<contract::Tags>& tags,
+                                   const std::string& run) {
+    return tags && tags->guard && tags->guard->id == run ? &*tags->guard : nullptr;
+}
+
+size_t countAtStep(const Primaries& primaries, const std::string& run, const char* step) {
+    return static_cast<size_t>(std::ranges::count_if(primaries, [&](const auto& primary) {
+        const auto* tag = tagOfRun(primary.second, run);
+        return tag != nullptr && tag->step == step;
+    }));
+}
+
+// Empty: the guard can work.
+std::string whyUnguarded(const ScalableApp& app, const Primaries& primaries) {
+    if (!isBoundToOwnDatabase(app)) {
+        return "nothing is guarded while the application uses the source of `database.import`";
+    }
+    if (std::ranges::any_of(primaries,
+                            [](const auto& one) { return one.second && !one.second->guard; })) {
+        return "nothing is guarded until the database's pods have restarted with this operator's "
+               "bundle: kubectl scalableapp restart " +
+               app.name + " -n " + app.namespace_ + " --tier database";
+    }
+    return "";
+}
+
+// Nothing keeps the next Job from being created, other than the guard and Jobs that have not ended.
+bool jobIsDue(const ScalableApp& app, const Observed& observed) {
+    return app.migration->guard && writesHere(app) && !isDraining(app) &&
+           !migrationHasArrived(app) && !awaitsShardMap(app) &&
+           findChild(observed, "Job", migrationName(app)) == nullptr &&
+           std::ranges::none_of(shardRuns(app, observed),
+                                [&](const ShardRun& run) { return run.hasFailed(observed); }) &&
+           boundServersServe(app, observed);
+}
+
+void enterStep(GuardRecord& record, GuardStep step, base::WallTime now) {
+    if (record.step != step) {
+        record.step = step;
+        record.since = now;
+    }
+}
+
+void addUnenforced(GuardRecord& record, const std::string& text) {
+    const auto line = base::oneLine(text);
+    if (record.unenforced.find(line) == std::string::npos) {
+        record.unenforced = lineWithin(
+            record.unenforced + (record.unenforced.empty() ? "" : "; ") + line, kLongestUnenforced);
+    }
+}
+
+void collectFindings(const Primaries& primaries, GuardRecord& record) {
+    for (const auto& [cluster, tags] : primaries) {
+        const auto* tag = tagOfRun(tags, record.run);
+        if (tag == nullptr) {
+            continue;
+        }
+        for (const auto& one : tag->findings) {
+            const GuardFinding finding{.run = record.run,
+                                       .database = lineWithin(one.database, kLongestDatabase),
+                                       .reason = one.reason,
+                                       .message = lineWithin(one.message, kLongestFinding),
+                                       .accepted = one.accepted};
+            record.breaksPrevious =
+                record.breaksPrevious || (one.accepted && one.reason == kMigrationBreaksRelease);
+            const auto ofRun = std::ranges::count(record.findings, record.run, &GuardFinding::run);
+            if (isReasonOfGuard(one.reason) && static_cast<size_t>(ofRun) < kMostGuardFindings &&
+                std::ranges::find(record.findings, finding) == record.findings.end()) {
+                record.findings.insert(record.findings.begin(), finding);
+            }
+        }
+    }
+    record.findings.resize(std::min(record.findings.size(), kMostGuardFindings));
+}
+
+void noteBasis(const ScalableApp& app, const Primaries& primaries, GuardRecord& record) {
+    std::optional<int64_t> shortest;
+    for (const auto& [cluster, tags] : primaries) {
+        if (const auto* tag = tagOfRun(tags, record.run)) {
+            record.statements += std::clamp<int64_t>(tag->statements, 0, INT32_MAX);
+            record.unchecked += std::clamp<int64_t>(tag->unchecked, 0, INT32_MAX);
+            shortest = std::min(shortest.value_or(tag->seconds), tag->seconds);
+            addUnenforced(record, tag->unenforced);
+        }
+    }
+    record.periodSeconds = std::max<int64_t>(shortest.value_or(0), 0);
+    if (hasOwnDatabaseUrl(app)) {
+        addUnenforced(record,
+                      "connections with the DATABASE_URL of the spec are not guarded: take it from "
+                      "the Secret " +
+                          databaseBindingName(app));
+    }
+}
+
+GuardRecord begun(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
+                  const GuardRecord& before) {
+    GuardRecord out{.job = migrationName(app),
+                    .step = GuardStep::Done,
+                    .since = observed.now,
+                    .unenforced = whyUnguarded(app, primaries),
+                    .breaksPrevious = before.breaksPrevious,
+                    .findings = before.findings};
+    if (!out.unenforced.empty()) {
+        return before.run.empty() && before.unenforced == out.unenforced ? before : out;
+    }
+    out.step = GuardStep::Arming;
+    out.run =
+        intentHash({{"attempt", {app.uid, out.job, before.run, base::formatTime(observed.now)}}})
+            .substr(0, kRunDigits);
+    return out;
+}
+
+void followArmed(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
+                 GuardRecord& record) {
+    const auto unguarded = whyUnguarded(app, primaries);
+    if (record.step == GuardStep::Running) {
+        addUnenforced(record, unguarded);
+    }
+    if (record.step == GuardStep::Running && unfinishedMigration(observed) != nullptr) {
+        return;
+    }
+    if (!unguarded.empty() || record.job != migrationName(app) || !jobIsDue(app, observed)) {
+        enterStep(record, GuardStep::Disarming, observed.now);
+    } else if (record.step == GuardStep::Running) {
+        return;
+    } else if (countAtStep(primaries, record.run, "Ready") == primaries.size()) {
+        noteBasis(app, primaries, record);
+        enterStep(record, GuardStep::Running, observed.now);
+    } else if (countAtStep(primaries, record.run, "Waiting") > 0) {
+        enterStep(record, GuardStep::Waiting, observed.now);
+    }
+}
+
+void followDisarming(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
+                     GuardRecord& record) {
+    const bool allDisarmed = std::ranges::all_of(primaries, [](const auto& one) {
+        return one.second && (!one.second->guard || one.second->guard->step == "Disarmed");
+    });
+    if (!allDisarmed && observed.now < record.since + kLongestDisarming) {
+        return;
+    }
+    const auto jobs = jobsOf(observed, kMigrationTier);
+    const bool hasRun =
+        std::ranges::any_of(jobs, [&](const Json* job) { return guardRunOf(*job) == record.run; });
+    if (hasRun && countAtStep(primaries, record.run, "Disarmed") < primaries.size()) {
+        addUnenforced(record, "a primary did not report what it had found");
+        // Without `accept`, nothing that breaks a checked statement was committed.
+        record.breaksPrevious =
+            record.breaksPrevious || (record.job == migrationName(app) && isAccepted(app));
+    }
+    enterStep(record, GuardStep::Done, observed.now);
+}
+
+// Of the release that a Job belongs to, also that of a shard.
+std::string releaseOfJob(const ScalableApp& app, const Json& job) {
+    const auto own = migrationName(app);
+    const auto name = base::textAt(job, "/metadata/name");
+    return own.substr(0, own.rfind('-')) + name.substr(std::min(name.rfind('-'), name.size()));
+}
+
+GuardRecord recordInJobs(const ScalableApp& app, const Observed& observed) {
+    auto jobs = jobsOf(observed, kMigrationTier);
+    std::erase_if(jobs, [&](const Json* job) {
+        return guardRunOf(*job).empty() ||
+               (isFinished(*job) && releaseOfJob(app, *job) != migrationName(app));
+    });
+    if (jobs.empty()) {
+        return {};
+    }
+    const auto unfinished =
+        std::ranges::find_if(jobs, [](const Json* job) { return !isFinished(*job); });
+    const bool runs = unfinished != jobs.end();
+    const auto& newest = runs ? **unfinished : *jobs.front();
+    for (const auto* job : jobs) {
+        const auto verdict = base::parseJson(annotationOf(*job, kVerdictAnnotation));
+        if (!runs && verdict && guardRunOf(*job) == guardRunOf(newest)) {
+            return guardRecordIn(*verdict);
+        }
+    }
+    return {.job = releaseOfJob(app, newest),
+            .run = guardRunOf(newest),
+            .step = runs ? GuardStep::Running : GuardStep::Disarming,
+            .since = observed.now};
+}
+
+}  // namespace
+
+bool isAccepted(const ScalableApp& app) {
+    return app.migration && app.migration->guard && app.migration->guard->accept == app.web.image;
+}
+
+Primaries tagsOfPrimaries(const ScalableApp& app, const Observed& observed) {
+    Primaries out{{0, std::nullopt}};
+    for (const auto& shard : app.remembered.sharding.map) {
+        out.try_emplace(app.database->sharding ? shard.cluster.value_or(0) : 0);
+    }
+    for (auto& [cluster, tags] : out) {
+        tags = primaryTags(clusterOf(app, cluster), observed);
+    }
+    return out;
+}
+
+GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
+    auto out = guardRecordOf(app);
+    if (!app.database || (!out.isUnderWay() && !app.migration->guard)) {
+        return out.breaksPrevious && out.step == GuardStep::Done ? out : GuardRecord{};
+    }
+    if (!out.isUnderWay()) {
+        const bool begins = app.management == api::Management::Manage &&
+                            unfinishedMigration(observed) == nullptr && jobIsDue(app, observed);
+        return begins ? begun(app, observed, tagsOfPrimaries(app, observed), out) : out;
+    }
+    const auto primaries = tagsOfPrimaries(app, observed);
+    collectFindings(primaries, out);
+    // A record that was recovered from a Job has no basis.
+    if (out.step != GuardStep::Arming && out.step != GuardStep::Waiting && out.statements == 0 &&
+        out.periodSeconds == 0) {
+        noteBasis(app, primaries, out);
+    }
+    if (out.isArmed()) {
+        followArmed(app, observed, primaries, out);
+    } else {
+        followDisarming(app, observed, primaries, out);
+    }
+    return out;
+}
+
+std::optional<std::string> runForNewJob(const ScalableApp& app, const Observed& observed) {
+    const auto record = guardRecordOf(app);
+    if (observed.assumeServing) {
+        return app.migration->guard ? "planned" : "";
+    }
+    if (!app.database || (!app.migration->guard && !record.isUnderWay())) {
+        return "";
+    }
+    if (!app.migration->guard || record.job != migrationName(app)) {
+        return std::nullopt;
+    }
+    const auto primaries = tagsOfPrimaries(app, observed);
+    const bool mayStart = record.run.empty()
+                              ? !whyUnguarded(app, primaries).empty()
+                              : record.step == GuardStep::Running &&
+                                    countAtStep(primaries, record.run, "Ready") == primaries.size();
+    return mayStart ? std::optional(record.run) : std::nullopt;
+}
+
+void recordVerdict(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    const auto record = guardRecordOf(app);
+    if (record.step != GuardStep::Done || record.run.empty()) {
+        return;
+    }
+    for (const auto* job : jobsOf(observed, kMigrationTier)) {
+        const bool isDoneShard = base::viewAt(*job, "/metadata/name") != record.job &&
+                                 endedAs(*job, "Complete") != nullptr;
+        if (guardRunOf(*job) == record.run && !isDoneShard &&
+            annotationOf(*job, kVerdictAnnotation).empty()) {
+            out.annotations.push_back(
+                annotationPatch(*job, kVerdictAnnotation, base::dumpJson(statusOfGuard(record))));
+        }
+    }
+}
+
+void recoverGuard(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    const auto before = guardRecordOf(app);
+    if (!app.migration || !app.database || before.isUnderWay() ||
+        before.job == migrationName(app)) {
+        return;
+    }
+    const auto found = recordInJobs(app, observed);
+    const bool counts =
+        found.step == GuardStep::Running ||
+        (found.step != GuardStep::None && (app.migration->guard || found.breaksPrevious));
+    out.migration.guard = counts ? statusOfGuard(found) : Json::object();
+}
+
+}  // namespace plan

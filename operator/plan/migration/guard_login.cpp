@@ -1,0 +1,97 @@
+#include "plan/migration/guard_login.h"
+
+#include <algorithm>
+
+#include "plan/common/job_runs.h"
+#include "plan/common/release.h"
+#include "plan/migration/guard.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// Also in operator/patroni/logins.py. No role of the spec can have a hyphen.
+constexpr const char* kGuardedUser = "app-migration";
+constexpr const char* kGuardedPurpose = "migration";
+
+std::string guardedSecretName(const ScalableApp& app) {
+    return databaseSecretName(app) + "-migration";
+}
+
+void replaceSecret(const ScalableApp& app, Json& pod) {
+    const Json leaves = pod.flatten();
+    for (const auto& leaf : leaves.items()) {
+        const auto& path = leaf.key();
+        if (leaf.value() == databaseBindingName(app) &&
+            (path.ends_with("/secretKeyRef/name") || path.ends_with("/secretRef/name") ||
+             path.ends_with("/secret/name") || path.ends_with("/secret/secretName"))) {
+            pod[Json::json_pointer(path)] = guardedSecretName(app);
+        }
+    }
+}
+
+}  // namespace
+
+bool isBoundToOwnDatabase(const ScalableApp& app) {
+    return std::ranges::any_of(tiers(), [&](const Tier& tier) {
+        return tier.bindings != nullptr && tier.wanted(app) &&
+               std::ranges::any_of(tier.bindings(app), [&](const Binding& binding) {
+                   return binding.secret == databaseBindingName(app) ||
+                          binding.directSecret == databaseBindingName(app);
+               });
+    });
+}
+
+bool hasOwnDatabaseUrl(const ScalableApp& app) {
+    for (const auto* variables : {&app.migration->settings.env, &app.web.env, &app.env}) {
+        const auto found = std::ranges::find(*variables, "DATABASE_URL", &api::EnvVar::name);
+        if (found != variables->end()) {
+            return found->secretKeyRef ? found->secretKeyRef->name != databaseBindingName(app)
+                                       : found->value.value_or("").find("$(") == std::string::npos;
+        }
+    }
+    return false;
+}
+
+void putUnderGuard(const ScalableApp& app, const std::string& run, Json& job) {
+    replaceSecret(app, job["spec"]["template"]);
+    auto& annotations = job["metadata"]["annotations"];
+    annotations[kGuardRunAnnotation] = run;
+    // A Job that the guard has stopped is replaced when this changes.
+    annotations["scalableapp.dev/guard"] =
+        isAccepted(app)
+            ? "accept"
+            : "maxBlockSeconds=" + std::to_string(app.migration->guard->maxBlockSeconds);
+}
+
+void addGuardLogin(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    const auto record = guardRecordOf(app);
+    if (!app.database || !record.isArmed()) {
+        return;
+    }
+    const auto jobs = jobsOf(observed, kMigrationTier);
+    if (!out.objects.empty() || std::ranges::any_of(jobs, [&](const Json* job) {
+            return !isFinished(*job) && !isUnderWay(*job, observed);
+        })) {
+        out.secrets.push_back(loginSecret(app, {.secret = guardedSecretName(app),
+                                                .tier = kDatabaseTier,
+                                                .host = hostOf(app, databaseWriteName(app)),
+                                                .readHost = hostOf(app, databaseReadName(app)),
+                                                .user = kGuardedUser,
+                                                .purpose = kGuardedPurpose}));
+    }
+    for (const auto& [cluster, tags] : tagsOfPrimaries(app, observed)) {
+        if (!tags || !tags->guard || tags->guard->id != record.run ||
+            tags->guard->step != "NeedsPassword") {
+            continue;
+        }
+        if (auto command =
+                passwordCommand(clusterOf(app, cluster), observed, kGuardedUser, kGuardedPurpose)) {
+            out.commands.push_back(std::move(*command));
+        }
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,69 @@
+#include "plan/migration/guard_settings.h"
+
+#include <set>
+
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/diff.h"
+#include "plan/migration/guard.h"
+#include "plan/pod/web_pods.h"
+
+namespace plan {
+namespace {
+
+// A release runs until the last pod with its image has ended, so that the statements of its workers
+// and jobs are not counted for the next one.
+std::string runningRelease(const Observed& observed, const std::string& before) {
+    std::set<std::string> ofWeb;
+    for (const auto& child : observed.children) {
+        const auto tier = tierIn(tierOf(child));
+        if (base::viewAt(child, "/kind") != "Pod" || !isActivePod(child) ||
+            tier == kMigrationTier) {
+            continue;
+        }
+        auto release = intentHash({{"image", base::textAt(child, "/spec/containers/0/image")}});
+        if (release == before) {
+            return before;
+        }
+        if (tier == kWebTier) {
+            ofWeb.insert(std::move(release));
+        }
+    }
+    return ofWeb.size() == 1 ? *ofWeb.begin() : before;
+}
+
+void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
+    // The first settings are part of the pod template, which the field must not change.
+    if (given.observed == nullptr) {
+        return;
+    }
+    const auto& app = given.db.app;
+    const auto before = given.before.guard.value_or(contract::Guard{});
+    const auto record = guardRecordOf(app);
+    const auto guard = app.migration ? app.migration->guard : std::nullopt;
+    contract::Guard wanted{.release = runningRelease(*given.observed, before.release)};
+    if (guard && record.isArmed()) {
+        // `accept` may have moved on to a release that waits for this one's Job.
+        const bool accept =
+            record.job == migrationName(app) ? isAccepted(app) : before.run && before.run->accept;
+        wanted.run = {
+            .id = record.run, .maxBlockSeconds = guard->maxBlockSeconds, .accept = accept};
+    } else if (!guard && before.run && unfinishedMigration(*given.observed) != nullptr) {
+        // The Job needs its login to the end.
+        wanted.run = {
+            .id = before.run->id, .maxBlockSeconds = before.run->maxBlockSeconds, .accept = true};
+    }
+    if (guard || wanted.run) {
+        out.member.guard = std::move(wanted);
+    }
+}
+
+}  // namespace
+
+DatabaseFeature guardFeature() {
+    return {.settings = addGuardSettings};
+}
+
+}  // namespace plan

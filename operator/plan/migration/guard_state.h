@@ -1,0 +1,18 @@
+// What people are told about the guard of a migration.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include "plan/migration/guard_record.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+// Adds to the cause of a failed Job what the guard did to it, or to an earlier attempt.
+void explainByGuard(const api::ScalableApp& app, const GuardRecord& record, const base::Json& job,
+                    Cause& cause);
+
+// Adds the next record, its step, warnings and events to the state of the tier.
+void tellOfGuard(const api::ScalableApp& app, const Observed& observed, TierState& out);
+
+}  // namespace plan

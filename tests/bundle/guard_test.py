@@ -1,0 +1,271 @@
+"""The two guards of a migration, with plain SQL."""
+import subprocess
+import time
+import unittest
+import urllib.error
+import urllib.request
+
+from guard_lab import APPLICATION, MIGRATION, GuardLab, Member
+from lab import eventually
+from scalableapp import contract, http_api
+from scalableapp.guard import texts
+
+USERS = "CREATE TABLE users (id serial PRIMARY KEY, name text NOT NULL, email text, unused int); INSERT INTO users (name) VALUES ('a')"
+OBSTACLE_SECONDS = 60  # no test waits for its end
+
+
+class WithUsers(GuardLab):
+    def setUp(self) -> None:
+        super().setUp()
+        self.succeed(APPLICATION, USERS)
+
+    def client(self, url: str, *commands: str) -> "subprocess.Popen[bytes]":
+        return self.start("psql", url, "-vON_ERROR_STOP=1", "-Atq", *("-c" + one for one in commands), stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL, **self.primary.options())
+
+    def await_session(self, condition: str) -> None:
+        eventually(condition, lambda: self.primary.sql("SELECT count(*) FROM pg_stat_activity WHERE " + condition) != "0")
+
+    def await_migration(self, condition: str) -> None:
+        self.await_session("usename = 'app-migration' AND " + condition)
+
+    def read_behind_it(self, query: str = "SELECT * FROM users") -> None:
+        """Fails if it has to wait for the obstacle's end, or if the migration was ended before the limit."""
+        timed = self.psql(APPLICATION, f"SET lock_timeout = '{OBSTACLE_SECONDS // 3}s'", "\\timing", query)
+        self.assertEqual(timed.returncode, 0, timed.stderr)
+        milliseconds = float(timed.stdout.split("Time: ")[1].split()[0])
+        print(f"{self._testMethodName}: waited {milliseconds:.0f} ms")
+        self.assertGreater(milliseconds, 2000)
+
+    def refused(self, *commands: str, url: str = MIGRATION) -> str:
+        done = self.psql(url, *commands)
+        self.assertIn("the migration would break the running release: ", done.stderr)
+        return done.stderr.split("release: ")[1].split("\n")[0]
+
+
+class Locks(WithUsers):
+    def test_it_queues_behind_a_long_report(self) -> None:
+        with self.guarded() as findings:
+            report = self.primary.session(APPLICATION, "BEGIN; SELECT count(*) FROM users;")
+            migration = self.client(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+            self.await_migration("wait_event_type = 'Lock'")
+            self.read_behind_it()
+            self.assertNotEqual(migration.wait(), 0)
+        self.assertEqual([(one.database, one.reason, one.accepted) for one in findings], [("app", "MigrationBlocked", False)])
+        self.assertRegex(findings[0].message, r'waited for a transaction of app that began \d+ s earlier, and 1 session .* for "users"')
+        self.await_session("usename = 'app' AND state = 'idle in transaction'")
+
+        self.begin()  # the retry waits for the report
+        self.assertRegex(self.await_waiting().waits_for or "", r"^a transaction of app in app, open since \d\d:\d\d:\d\dZ$")
+        with self.assertRaisesRegex(OSError, "status 404"):
+            http_api.call("pg", "/password", {"role": "app-migration", "password": "too-early"})
+        self.end(report)
+        self.assertIsNone(self.await_step("NeedsPassword").findings)
+        self.send_password()
+        self.succeed(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+
+    def await_waiting(self) -> contract.GuardTag:
+        return eventually("it names a transaction", lambda: (tag := self.await_step("Waiting")).waits_for and tag)
+
+    def test_it_holds_its_lock(self) -> None:
+        held = 'it held AccessExclusiveLock on "users", and 1 session waited for up to 2 s'
+        with self.subTest("and works"):
+            with self.guarded() as findings:
+                self.client(MIGRATION, f"ALTER TABLE users ADD COLUMN note text; SELECT pg_sleep({OBSTACLE_SECONDS})")
+                self.await_migration("wait_event = 'PgSleep'")
+                self.read_behind_it()
+            self.assertEqual(findings, [contract.GuardFinding("app", "MigrationBlocks", held, False)])
+        with self.subTest("idle in a transaction"):
+            with self.guarded() as findings:
+                self.primary.session(MIGRATION, "BEGIN; ALTER TABLE users ADD COLUMN note text;")
+                self.read_behind_it()
+            self.assertEqual(findings, [contract.GuardFinding("app", "MigrationBlocks", held, False)])
+
+    def test_a_concurrent_index_that_blocks_nobody_completes(self) -> None:
+        with self.guarded(seconds=1) as findings:
+            writer = self.primary.session(APPLICATION, "BEGIN; UPDATE users SET name = 'b';")
+            index = self.client(MIGRATION, "CREATE INDEX CONCURRENTLY by_name ON users (name)")
+            self.await_migration("wait_event_type = 'Lock'")
+            # Neither an advisory lock nor another session of the migration counts.
+            holder = self.primary.session(MIGRATION, "CREATE TABLE other (); BEGIN; LOCK other; SELECT pg_advisory_lock(1);")
+            self.client(APPLICATION, "SELECT pg_advisory_lock(1)")
+            second = self.client(MIGRATION, "BEGIN", "LOCK other")
+            self.await_migration("wait_event = 'relation'")
+            self.succeed(APPLICATION, "INSERT INTO users (name) VALUES ('c')")
+            time.sleep(2.5)  # the guard's own timer
+            self.end(holder)
+            self.end(writer)
+            self.assertEqual((index.wait(), second.wait()), (0, 0))
+            self.assertEqual(self.primary.sql("SELECT indisvalid FROM pg_index WHERE indexrelid = 'by_name'::regclass"), "t")
+            self.succeed(MIGRATION, "DROP INDEX CONCURRENTLY by_name")
+        self.assertEqual(findings, [])
+
+
+class MoreLocks(WithUsers):
+    def test_rows(self) -> None:
+        with self.guarded() as findings:
+            self.primary.session(MIGRATION, "BEGIN; UPDATE users SET email = '';")
+            self.read_behind_it("UPDATE users SET name = 'b'")
+        self.assertEqual([one.message for one in findings], ['it held row locks on "users", and 1 session waited for up to 2 s'])
+
+    def test_accept_only_reports(self) -> None:
+        with self.guarded(accept=True, seconds=1) as findings:
+            migration = self.primary.session(MIGRATION, "BEGIN; ALTER TABLE users ADD COLUMN note text;")
+            reader = self.client(APPLICATION, "SELECT * FROM users")
+            eventually("it is reported", lambda: self.primary.tag().findings)
+            migration.communicate(b"COMMIT;\n")
+            self.assertEqual(reader.wait(), 0)
+        self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBlocks", True)])
+        self.succeed(APPLICATION, "SELECT note FROM users")
+
+
+class Statements(WithUsers):
+    def test_the_state_at_commit_counts(self) -> None:
+        self.succeed(APPLICATION, "CREATE SCHEMA shop; CREATE TABLE shop.orders (total int, at timestamptz); "
+                     "CREATE VIEW totals AS SELECT total FROM shop.orders",
+                     "CREATE MATERIALIZED VIEW ids AS SELECT id FROM users; CREATE UNIQUE INDEX ON ids (id)",
+                     "CREATE FUNCTION twice(int) RETURNS int LANGUAGE sql RETURN 2 * $1", "ALTER ROLE app SET search_path = public, shop",
+                     "SELECT unused FROM users")  # of the release before
+        self.roll_out()
+        self.succeed(APPLICATION, *["SELECT email FROM users WHERE name = 'secret'"] * 3, "INSERT INTO users (name) VALUES ('b')",
+                     "/* a tag */ SELECT concat(at, 'x') FROM orders WHERE at > now() - interval '1 day'", "SELECT * FROM totals",
+                     "SELECT twice(id) FROM ids", "COPY users TO STDOUT", "SELECT 1", "SELECT count(*) FROM pg_class", "BEGIN", "COMMIT")
+        before = self.dump()
+        with self.guarded() as findings:
+            self.assertEqual((self.basis.statements, self.basis.unchecked, self.basis.unenforced), (6, 1, None))
+            self.assertEqual(self.refused("ALTER TABLE users DROP COLUMN email"), 'column "email" does not exist (3 calls)')
+            self.refused("BEGIN", "SET CONSTRAINTS ALL IMMEDIATE", "SET search_path = pg_catalog", "ALTER TABLE shop.orders DROP at",
+                         "COMMIT")
+            self.refused("DROP TABLE orders CASCADE")
+            self.refused("DROP FUNCTION twice")
+            self.refused("ALTER SCHEMA shop RENAME TO store")
+            self.assertIn('column "age" is required', self.refused("ALTER TABLE users ADD age int NOT NULL DEFAULT 0; "
+                                                                   "ALTER TABLE users ALTER age DROP DEFAULT"))
+        self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBreaksRelease", False)])
+        self.assertRegex(findings[0].message, r"^column .* \(\d calls?\)$")
+        self.assertEqual(self.dump(), before)
+        self.assertIn("app-migration", self.psql(MIGRATION, "SELECT").stderr)  # the login is closed
+
+        with self.guarded():  # what an earlier attempt has sent does not count
+            self.succeed(MIGRATION, "SELECT unused FROM users")
+        with self.guarded() as findings:
+            self.succeed(MIGRATION, "ALTER TABLE users DROP COLUMN unused", "REFRESH MATERIALIZED VIEW CONCURRENTLY ids",
+                         "CREATE EXTENSION citext", "BEGIN", "SET CONSTRAINTS ALL IMMEDIATE", "ALTER TABLE users RENAME email TO old",
+                         "ALTER TABLE users ADD email citext", "COMMIT",
+                         "CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.age := 0; RETURN NEW; END'",
+                         "CREATE TRIGGER fill BEFORE INSERT ON users FOR EACH ROW EXECUTE FUNCTION fill()",
+                         "ALTER TABLE users ADD age int NOT NULL DEFAULT 0; ALTER TABLE users ALTER age DROP DEFAULT",
+                         "SET ROLE NONE", "CREATE TABLE stray ()")
+            self.succeed(APPLICATION, "DROP FUNCTION twice")  # only the migration is checked
+        self.assertEqual(findings, [])
+        self.assertEqual([line for line in self.dump() if "scalableapp" in line or "app-m" in line], [])
+
+        with self.guarded(accept=True) as findings:
+            self.succeed(MIGRATION, "ALTER TABLE users DROP COLUMN email")
+        self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBreaksRelease", True)])
+
+    def test_no_code_of_the_application_runs_as_a_superuser(self) -> None:
+        """The constant of an array of a domain is checked when its statement is prepared."""
+        self.succeed(APPLICATION, """
+            CREATE SEQUENCE runs; CREATE SEQUENCE as_superuser;
+            CREATE FUNCTION noted() RETURNS boolean IMMUTABLE LANGUAGE sql AS $$ SELECT nextval('public.runs') > 0 AND (
+                SELECT count(nextval('public.as_superuser')) >= 0 FROM pg_roles
+                WHERE rolsuper AND rolname IN (current_user, session_user)) $$;
+            CREATE DOMAIN checked AS int CHECK (noted());
+            CREATE SCHEMA scalableapp_guard; CREATE VIEW scalableapp_guard.run AS SELECT noted()::text AS id, 0 AS statements,
+                0 AS unchecked, 0 AS seconds""")
+        self.arm()
+        # pg_stat_statements keeps the constants of a statement whose entry was evicted between parsing and execution.
+        self.primary.evaluate("from scalableapp.guard import commit_check\ncommit_check.install('app', *values)", self.current,
+                              {"SELECT '{1}'::checked[] FROM users": 1, "SELECT 1 FROM users; DROP TABLE users": 1}, 0)
+
+        def runs() -> int:
+            return int(self.primary.sql("SELECT last_value FROM runs"))
+
+        self.assertEqual(self.primary.sql("SELECT is_called FROM runs"), "t")
+        at_arming = runs()
+        self.succeed(MIGRATION, "CREATE EXTENSION citext", "ALTER TABLE users ADD note text")
+        self.assertGreater(runs(), at_arming)
+        self.primary.sql("ALTER TABLE users ADD other text")
+        with self.assertRaisesRegex(AssertionError, "a superuser must not"):
+            self.primary.sql("SELECT scalableapp_guard.first_problem(true)")
+        self.disarm()
+        self.assertEqual(self.primary.sql("SELECT is_called FROM as_superuser"), "f")
+
+
+class Members(WithUsers):
+    def test_a_standbys_reads_count_and_it_goes_on_after_a_failover(self) -> None:
+        standby = self.add_standby()
+        of_standby = APPLICATION.replace("@pg", "@pg-s1")
+        self.succeed(of_standby, "SELECT email FROM users")
+        with self.assertRaisesRegex(urllib.error.HTTPError, "401"):
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open("http://pg-s1:8008/statements", b"{}")
+        self.assertEqual(self.arm().statements, 1)
+        self.refused("ALTER TABLE users DROP COLUMN email")
+
+        self.end(self.primary.agent)
+        self.primary.stop_postgres()
+        standby.sql("SELECT pg_promote()")
+        self.primary, self.members = standby, [standby]
+        standby.tell(role="primary")
+        self.assertEqual(self.await_step("Ready").statements, 1)
+        of_migration = MIGRATION.replace("@pg", "@pg-s1")
+        self.refused("ALTER TABLE users DROP COLUMN email", url=of_migration)
+        standby.session(of_migration, "BEGIN; LOCK users;")
+        self.succeed(of_standby, f"SET lock_timeout = '{OBSTACLE_SECONDS}s'", "SELECT email FROM users")
+
+        self.end(standby.agent)  # the field is removed while no agent runs
+        standby.state["settings"] = {}
+        standby.start_agent()
+        self.await_step("Disarmed")
+        self.assertEqual([line for line in self.dump() if "scalableapp" in line], [])
+        eventually("the counts are removed", lambda: standby.run("test", "-e", "statement-counts.json").returncode)
+
+    def test_a_standby_that_does_not_answer_is_reported(self) -> None:
+        self.primary.tell(others=["pg-s2"])
+        self.assertIn("sent to a standby are not checked", self.arm().unenforced or "")
+
+    def test_a_restart_does_not_bring_back_the_release_before(self) -> None:
+        self.succeed(APPLICATION, "SELECT unused FROM users")
+        self.roll_out()
+        self.succeed(APPLICATION, "SELECT email FROM users")
+        self.restart(self.primary)
+        self.assertEqual(self.arm().statements, 1)
+
+    def restart(self, member: Member, *settings: str) -> None:
+        self.end(member.agent)
+        member.stop_postgres()
+        member.start_postgres(*settings or self.settings)
+        member.start_agent()
+
+    def test_a_statement_of_one_shard_guards_the_others(self) -> None:
+        self.primary.sql(*(f"CREATE DATABASE shard_{number} OWNER app TEMPLATE app" for number in (0, 1)), database="postgres")
+        self.succeed(APPLICATION.removesuffix("app") + "shard_0", "SELECT email FROM users")
+        with self.guarded() as findings:
+            self.refused("ALTER TABLE users DROP COLUMN email", url=MIGRATION.removesuffix("app") + "shard_1")
+            self.succeed(MIGRATION, "ALTER TABLE users DROP COLUMN email")
+        self.assertEqual([one.database for one in findings], ["shard_1"])
+        self.assertEqual(self.primary.sql("SELECT count(*) FROM pg_event_trigger", database="shard_0"), "0")
+
+    def test_without_statistics_the_locks_are_still_guarded(self) -> None:
+        self.restart(self.primary, "shared_preload_libraries=")
+        with self.guarded(seconds=1) as findings:
+            self.assertIn("add pg_stat_statements", self.basis.unenforced or "")
+            self.primary.session(MIGRATION, "BEGIN; LOCK users;")
+            self.succeed(APPLICATION, f"SET lock_timeout = '{OBSTACLE_SECONDS}s'", "SELECT email FROM users")
+        self.assertEqual([one.reason for one in findings], ["MigrationBlocks"])
+
+
+class Texts(unittest.TestCase):
+    def test_the_columns_of_an_insert(self) -> None:
+        found = texts.inserts('WITH a AS (INSERT INTO "S"."t" AS x ("A""b", Id) VALUES ($1, $2)), b AS (insert into u default values) '
+                              "INSERT INTO v (SELECT a FROM w)")
+        self.assertEqual(found, [texts.Insert('"S"."t"', ['A"b', "id"]), texts.Insert("u", []), texts.Insert("v", None)])
+
+    def test_only_one_statement_is_prepared(self) -> None:
+        self.assertEqual(texts.for_prepare("-- a\n/* b */ (SELECT interval $1);"), "-- a\n/* b */ (SELECT $1::interval)")
+        self.assertEqual([texts.for_prepare(text) for text in ("SELECT 1; DROP TABLE t", "/* select */ DROP TABLE t", "/*")], [None] * 3)
+
+
+if __name__ == "__main__":
+    unittest.main()
