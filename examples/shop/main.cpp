@@ -25,9 +25,11 @@ std::string hostname() {
 }
 
 int serve(const shop::Options& options) {
-    const auto trouble = options.allowTrouble ? std::make_shared<shop::Trouble>() : nullptr;
+    const auto trouble = options.allowTrouble || options.errorPercent > 0
+                             ? std::make_shared<shop::Trouble>(options.errorPercent)
+                             : nullptr;
     shop::Shop shop(options, hostname());
-    auto routes = shop::routes(options, hostname(), trouble);
+    auto routes = shop::routes(options, hostname(), options.allowTrouble ? trouble : nullptr);
     for (shop::Route& route : shop.routes()) {
         routes.push_back(std::move(route));
     }

@@ -122,6 +122,11 @@ CommandLine parse(int argc, const char* const* argv) {
            "requests 60 fail, each takes 200 ms longer; without both it ends). GET /counts says "
            "what it met")
         ->envname("ALLOW_TROUBLE");
+    app.add_option("--error-percent", line.options.errorPercent,
+                   "Of 100 requests this many fail while /healthz passes: a broken release")
+        ->envname("ERROR_PERCENT")
+        ->check(CLI::Range(0, 100))
+        ->capture_default_str();
     app.add_option("--cache-ttl-seconds", cacheTtl, "Products are read anew after this long")
         ->envname("CACHE_TTL_SECONDS")
         ->check(CLI::Range(1, 31536000))

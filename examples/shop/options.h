@@ -35,6 +35,7 @@ struct Options {
     std::string zone;
     std::string version;
     bool allowTrouble = false;
+    int errorPercent = 0;
     Stores stores = {};
     std::chrono::seconds cacheTtl{300};
     std::chrono::milliseconds handling{0};  // what handling an order takes beside the database

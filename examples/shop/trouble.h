@@ -23,6 +23,8 @@ namespace shop {
 
 class Trouble {
   public:
+    explicit Trouble(int errorPercent = 0) : errorPercent_(errorPercent) {}
+
     // Both from now on; what is not named ends. Or 400, and nothing has changed.
     Response set(std::string_view query);
     // All that came so far, and how many were here at once since this was last asked.

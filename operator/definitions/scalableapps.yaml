@@ -93,8 +93,9 @@ spec:
                     brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of
                     workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has
                     CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has
-                    completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the
-                    application. `RestartPending`: servers still have the pod template of an earlier operator version.
+                    completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the
+                    application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in
+                    force. `RestartPending`: servers still have the pod template of an earlier operator version.
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: map
@@ -162,6 +163,22 @@ spec:
                     image: {description: "The last image that was rolled out completely.", type: string, maxLength: 512}
                     previousImage: {description: "The one before it.", type: string, maxLength: 512}
                     targetImage: {description: "The image that is being rolled out.", type: string, maxLength: 512}
+                    releases:
+                      description: "The last releases, oldest first."
+                      type: array
+                      maxItems: 10
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        properties:
+                          number: {<<: *count, description: "For `release rollback --to`."}
+                          image: {description: "Its `web.image`.", type: string, maxLength: 512}
+                          changes: {description: "Names of the settings that it changed.", type: array, maxItems: 16, x-kubernetes-list-type: atomic, items: {description: "A setting.", type: string, maxLength: 512}}
+                          returnsTo: {<<: *count, description: "An earlier release with the same settings."}
+                          migration: {description: "State of its migration.", type: string, enum: [Pending, Failed, Completed, BreaksPrevious]}
+                          outcome: {description: "What became of it.", type: string, enum: [Migrating, RollingOut, Released, MigrationFailed, Withdrawn, RolledBack, Superseded]}
+                          startedAt: {<<: *time, description: "When the operator saw it."}
+                          finishedAt: {<<: *time, description: "When it was rolled out or replaced."}
                     zones:
                       description: "Web pods by zone, if `zones` is set."
                       type: array
@@ -185,6 +202,18 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     entry: {description: "Tier that the public Service routes to.", type: string, enum: [Web, LoadBalancer]}
+                    errors:
+                      description: "Present while 5 % or more of the responses have a 5xx status."
+                      type: object
+                      properties:
+                        percent: {<<: *count, description: "Their share in the last 10 to 20 seconds."}
+                        since: {<<: *time, description: "When they began."}
+                        seenAt: {<<: *time, description: "When the share was measured."}
+                maintenance:
+                  description: "Present while `maintenance.enabled` is set."
+                  type: object
+                  properties:
+                    inForce: {description: "Visitors get the page, and workers and jobs have stopped.", type: boolean}
                 exposure:
                   description: "The external entry point."
                   type: object
@@ -543,6 +572,32 @@ spec:
                       maxItems: 20
                       x-kubernetes-list-type: atomic
                       items: {type: string, maxLength: 300}
+                canary:
+                  description: "The test of the desired release (`web.canary`)."
+                  type: object
+                  properties:
+                    phase: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string}
+                    release: {description: "Digest of its image, command, arguments and environment.", type: string}
+                    image: {description: "Its image.", type: string}
+                    reason: {description: "Reason of the decision, in one word.", type: string}
+                    message: {description: "The decision in words.", type: string}
+                    since: {<<: *time, description: "When the phase began."}
+                    replicas: {<<: *pods, description: "Desired canary pods."}
+                    interruptions: {<<: *pods, description: "How often they all became unready."}
+                    percent: {<<: *pods, description: "Share of visitors in the test."}
+                    startedAt: {<<: *time, description: "When the test began."}
+                    endsAt: {<<: *time, description: "When it ends."}
+                    shareUntil: {<<: *time, description: "When the share expires unless the operator renews it."}
+                    new: &visitors
+                      description: "Visitors of the new release."
+                      type: object
+                      properties:
+                        visitors: {<<: *count, description: "All."}
+                        failed: {<<: *count, description: "Those with an error."}
+                        slow: {<<: *count, description: "Those with a slow response."}
+                    old: {<<: *visitors, description: "Visitors of the old release."}
+                    stableRelease: {description: "The last release that was rolled out completely.", type: string}
+                    previousRelease: {description: "The one before it.", type: string}
                 jobs:
                   description: "The scheduled jobs."
                   type: object

@@ -393,7 +393,7 @@ bool contains(const std::string& text, const std::string& part) {
 
 std::string fixFor(const std::string& fix, const std::string& tier) {
     bool task = tier == "migration" || tier == "jobs";
-    bool application = task || tier == "web" || tier == "workers";
+    bool application = task || tier == "web" || tier == "canary" || tier == "workers";
     bool list = tier == "workers" || tier == "jobs";
     std::string of = tier.empty() ? "" : fieldOfTier(tier) + (list ? "[]." : ".");
     // Further clusters have the settings of the first.

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
 #include "plan/common/names.h"
@@ -17,6 +18,7 @@
 #include "plan/status.h"
 #include "plan/tier.h"
 #include "plan/unreachable.h"
+#include "plan/workers/workers.h"
 
 namespace plan {
 namespace {
@@ -102,7 +104,8 @@ std::string notApplied(const TierIntents& wanted, const Observed& observed,
 void notAppliedYet(TierState& state, bool podsAreOld) {
     state.settled = false;
     state.doing = "Applying";
-    if (podsAreOld) {
+    // A withdrawal is a decision, not something that the present pods show.
+    if (podsAreOld && !(state.cause && state.cause->reason == kReleaseWithdrawn)) {
         state.cause.reset();
     }
 }
@@ -152,6 +155,7 @@ class Planner {
                 stay(tier.lingering(app_, observed_));
             }
         }
+        keepForPreviousRelease();
         findRemovals();
         const auto readiness = readinessPatches(app_, observed_);
         plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
@@ -273,6 +277,19 @@ class Planner {
                 !named(child)) {
                 std::ranges::move(retentionPatches(app_, child, observed_),
                                   std::back_inserter(plan_.patches));
+            }
+        }
+    }
+
+    // A release that a canary holds may have dropped a worker, a job or a server from the spec.
+    void keepForPreviousRelease() {
+        if (!heldByCanary(app_, observed_)) {
+            return;
+        }
+        keep_.insert(keep_.end(), {kWorkersTier, kJobsTier});
+        for (const auto& tier : tiers()) {
+            if (tier.bindings != nullptr && !tier.wanted(app_)) {
+                keep_.emplace_back(tier.name);
             }
         }
     }

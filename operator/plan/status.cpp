@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/common/canary.h"
 #include "plan/common/requeue.h"
 #include "plan/stage.h"
 
@@ -80,8 +81,12 @@ std::optional<Trouble> worst(const std::vector<TierReport>& reports) {
         });
     }
     auto weight = [](const Trouble& trouble) {
-        return (trouble.serving ? 0 : 4) + (trouble.needsHelp ? 2 : 0) +
-               (trouble.known || atRest(trouble) ? 1 : 0);
+        // It may last for days while the previous release serves, and must not hide an outage.
+        if (trouble.reason == kReleaseWithdrawn) {
+            return 9;
+        }
+        return (trouble.serving ? 0 : 8) + (trouble.needsHelp ? 4 : 0) +
+               (trouble.known || atRest(trouble) ? 2 : 0);
     };
     return *std::max_element(all.begin(), all.end(), [&](const Trouble& a, const Trouble& b) {
         return weight(a) < weight(b);
@@ -97,6 +102,11 @@ bool stands(const api::Condition* condition, const ScalableApp& app) {
            condition->observedGeneration == app.generation;
 }
 
+// The test of a release takes as long as the spec or a person decides.
+bool hasNoDeadline(const std::string& reason) {
+    return reason == kTestingRelease || reason == kAwaitingPromotion;
+}
+
 // When the present step began: its cause's own time, else that of the condition that tells of it.
 base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::WallTime now) {
     base::WallTime begin = now;
@@ -104,7 +114,8 @@ base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::Wal
         return begin;
     }
     const auto* reconciling = api::findCondition(app.conditions, "Reconciling");
-    if (stands(reconciling, app) && base::parseTime(reconciling->lastTransitionTime, begin)) {
+    if (stands(reconciling, app) && !hasNoDeadline(reconciling->reason) &&
+        base::parseTime(reconciling->lastTransitionTime, begin)) {
         return begin;
     }
     // It began a deadline before it stalled, where that is why it stalled: a cause that stalled at
@@ -127,6 +138,7 @@ class Judge {
         bool ready = undone_.empty() && (!trouble || trouble->serving || atRest(*trouble));
         if (undone_.empty()) {
             if (!ready) {
+                restartDeadlineAfterTest(*trouble);
                 decideStalled(*trouble);
                 rootCause_ = statusOfCause(trouble->told);
             }
@@ -180,7 +192,17 @@ class Judge {
         }
     }
 
+    void restartDeadlineAfterTest(const Trouble& trouble) {
+        const auto* before = api::findCondition(conditions_, "Reconciling");
+        if (before != nullptr && hasNoDeadline(before->reason) && !hasNoDeadline(trouble.reason)) {
+            api::removeCondition(conditions_, "Reconciling");
+        }
+    }
+
     void decideStalled(const Trouble& trouble) {
+        if (hasNoDeadline(trouble.reason)) {
+            return;
+        }
         if (trouble.needsHelp) {
             stalled_ = true;
             return;

@@ -8,9 +8,11 @@
 #include "plan/exposure/exposure.h"
 #include "plan/jobs/jobs.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/maintenance/maintenance.h"
 #include "plan/migration/migration.h"
 #include "plan/pooler/pooler.h"
 #include "plan/queue/queue.h"
+#include "plan/release/canary.h"
 #include "plan/tier.h"
 #include "plan/web/web.h"
 #include "plan/workers/workers.h"
@@ -21,14 +23,15 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(), externalDatabaseTier(),
-        regionsTier(),  poolerTier(),
-        shardingTier(), cacheTier(),
-        queueTier(),    migrationTier(),
-        webTier(),      workersTier(),
-        jobsTier(),     loadBalancerTier(),
-        cdnTier(),      exposureTier(),
-        backupTier(),
+        databaseTier(),     externalDatabaseTier(),
+        regionsTier(),      poolerTier(),
+        shardingTier(),     cacheTier(),
+        queueTier(),        migrationTier(),
+        canaryTier(),       webTier(),
+        workersTier(),      jobsTier(),
+        loadBalancerTier(), cdnTier(),
+        exposureTier(),     backupTier(),
+        maintenanceTier(),
     };
     return kTiers;
 }

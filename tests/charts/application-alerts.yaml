@@ -26,6 +26,17 @@ tests:
           - {labels: '{alertname="ScalableAppStalled", severity="critical", name="stuck"}', value: 1}
           - {labels: '{alertname="ScalableAppCircuitOpen", severity="critical", name="open"}', value: 1}
           - {labels: '{alertname="ScalableAppAutoscalerOff", severity="warning", name="fixed"}', value: 1}
+  - name: a withdrawn release fires, and a long test of one does not
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x30'}
+      - {series: 'scalableapp_ready{namespace="ns", name="tested"}', values: '0x30'}
+      - {series: 'scalableapp_canary_phase{namespace="ns", name="tested", phase="Testing"}', values: '1x30'}
+      - {series: 'scalableapp_canary_phase{namespace="ns", name="bad", phase="Withdrawn"}', values: '1x30'}
+    promql_expr_test:
+      - expr: 'count by (alertname, name) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="ScalableAppReleaseWithdrawn", name="bad"}', value: 1}]
   - name: an operator that waits for the lease is not at work
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ sa_test(cli_test
                 switchover_command_test.cpp terminal_test.cpp tree_view_test.cpp yaml_test.cpp zone_command_test.cpp
                 ../e2e/support/process.cpp
                 advice_test.cpp causes_test.cpp load_test.cpp page_test.cpp platform_checks_test.cpp stale_secrets_test.cpp tier_lists_test.cpp
+                canary_command_test.cpp release_verbs_test.cpp
         LINK sa_cli http_stub CLI11::CLI11)
 target_compile_definitions(cli_test PRIVATE
                            KUBECTL_SCALABLEAPP="$<TARGET_FILE:kubectl-scalableapp>"

@@ -280,7 +280,7 @@ TEST_F(RemoteVerbs, LogsAreMergedByTimeAndCannotSteerTheTerminal) {
     auto result = run({"logs", "shop"});
     EXPECT_EQ(result.exitCode, 0) << result.err;
     EXPECT_EQ(result.out, "[a] one\n[b] two\n[a] \\u001b[2Jthree\n");
-    EXPECT_THAT(targets(), AllOf(HasSubstr("in (web,workers,migration,jobs)"),
+    EXPECT_THAT(targets(), AllOf(HasSubstr("in (web,canary,workers,migration,jobs)"),
                                  HasSubstr("tailLines=100"), Not(HasSubstr("unstarted"))));
 
     auto lines = run({"logs", "--tier", "database", "--tier", "queue", "shop", "-o", "json"}).out;

@@ -45,16 +45,18 @@ std::vector<std::string> pageRows(const std::string& status,
 
 TEST(TierLists, KeepTheOrderOfHelp) {
     EXPECT_THAT(cli::tiersWithLogs(),
-                ElementsAre("web", "workers", "migration", "jobs", "database", "cache", "queue",
-                            "loadBalancer", "cdn", "pooler", "backup", "sharding"));
-    EXPECT_THAT(cli::restartableTiers(),
-                ElementsAre("web", "workers", "database", "sharding", "pooler", "cache", "queue"));
+                ElementsAre("web", "canary", "workers", "migration", "jobs", "database", "cache",
+                            "queue", "loadBalancer", "cdn", "pooler", "backup", "sharding"));
+    EXPECT_THAT(cli::restartableTiers(), ElementsAre("web", "canary", "workers", "database",
+                                                     "sharding", "pooler", "cache", "queue"));
 }
 
 TEST(TierLists, GiveTheDefaultsOfLogsAndRestart) {
-    EXPECT_THAT(cli::applicationTiers(), ElementsAre("web", "workers", "migration", "jobs"));
+    EXPECT_THAT(cli::applicationTiers(),
+                ElementsAre("web", "canary", "workers", "migration", "jobs"));
     EXPECT_THAT(cli::proxyTiers(), ElementsAre("cdn", "loadBalancer"));
-    EXPECT_EQ(cli::selectorOfTiers(cli::programTiers()), "scalableapp.dev/tier in (web,workers)");
+    EXPECT_EQ(cli::selectorOfTiers(cli::programTiers()),
+              "scalableapp.dev/tier in (web,canary,workers)");
 }
 
 TEST(TierLists, SayHowServersAreRestarted) {

@@ -82,6 +82,15 @@ TEST(ShopProcess, BurnUsesCpuTime) {
     EXPECT_GE(shop.cpuTime() - before, milliseconds(280));
 }
 
+TEST(ShopProcess, CanBeABrokenReleaseThatPassesItsHealthCheck) {
+    ShopProcess shop({}, {"ERROR_PERCENT=100"});
+    for (const auto& [path, status] : {std::pair{"/", 500}, {"/healthz", 200}, {"/counts", 404}}) {
+        HttpConnection connection(shop.port());
+        connection.get(path);
+        EXPECT_EQ(connection.answer().status, status) << path;
+    }
+}
+
 TEST(ShopProcess, IsHealthyWhileEveryWorkerIsBusy) {
     ShopProcess shop({"--workers", "1"});
     HttpConnection slow(shop.port());

@@ -12,8 +12,10 @@
 #include <thread>
 #include <utility>
 
+#include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/maintenance.h"
 
 namespace plan_test {
 namespace {
@@ -49,6 +51,9 @@ std::string writeFolder(const std::string& config) {
     put("haproxy.cfg", config);
     put("web-pods.lua", plan::podsScript());
     put("web-pods", "");
+    put(plan::kMaintenancePageFile, plan::maintenancePage({}));
+    put("canary.lua", plan::canaryScript());
+    put("canary", "");
     put("retry.lua", plan::retryScript());
     return folder;
 }
@@ -63,6 +68,7 @@ std::string onFreePorts(std::string config, int port, int adminPort) {
         config = replaced(config, std::string(word) + "8080", address + std::to_string(port));
         config = replaced(config, std::string(word) + "8404", address + std::to_string(adminPort));
     }
+    config = replaced(config, "abns@scalableapp-files", "abns@files-" + std::to_string(port));
     return replaced(config, "abns@scalableapp-attempt", "abns@balancer-" + std::to_string(port));
 }
 
@@ -217,6 +223,11 @@ std::string Balancer::log() const {
 void Balancer::tell(const std::string& pods) const {
     std::ofstream(folder_ + "/new") << pods;
     std::filesystem::rename(folder_ + "/new", folder_ + "/web-pods");
+}
+
+void Balancer::share(const std::string& text) const {
+    std::ofstream(folder_ + "/new") << text;
+    std::filesystem::rename(folder_ + "/new", folder_ + "/canary");
 }
 
 Answer Balancer::get(const std::string& path, const std::string& method,

@@ -98,6 +98,8 @@ class Balancer {
     std::string log() const;
     // What the operator would have it know of the pods.
     void tell(const std::string& pods) const;
+    // The canary's share, as the operator would announce it.
+    void share(const std::string& text) const;
     // Polls until it is so; false after ten seconds.
     bool circuitBecomes(int state) const;
 

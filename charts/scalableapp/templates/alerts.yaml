@@ -14,7 +14,7 @@ spec:
     - name: scalableapp-applications
       rules:
         - alert: ScalableAppNotReady
-          expr: max by (namespace, name) (scalableapp_ready) == 0
+          expr: max by (namespace, name) (scalableapp_ready) == 0 unless on (namespace, name) scalableapp_canary_phase{phase="Testing"}
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -29,8 +29,16 @@ spec:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled'
             description: "Retries will not fix it. Correct the spec, or the dependency that the Stalled condition names."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppStalled") | nindent 12 }}
+        - alert: ScalableAppReleaseWithdrawn
+          expr: max by (namespace, name) (scalableapp_canary_phase{phase="Withdrawn"}) == 1
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: A release of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} was withdrawn
+            description: "The previous release serves. Apply a corrected release, or the previous one."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppReleaseWithdrawn") | nindent 12 }}
         - alert: ScalableAppCircuitOpen
-          expr: max by (namespace, name) (scalableapp_circuit_open) == 1
+          expr: max by (namespace, name) (scalableapp_circuit_open) == 1 unless on (namespace, name) scalableapp_maintenance
           for: 2m
           labels: {severity: critical}
           annotations:
@@ -38,7 +46,7 @@ spec:
             description: "The web pods return errors, so the load balancer rejects requests."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppCircuitOpen") | nindent 12 }}
         - alert: ScalableAppAutoscalerOff
-          expr: max by (namespace, name) (scalableapp_autoscaling_active) == 0
+          expr: max by (namespace, name) (scalableapp_autoscaling_active) == 0 unless on (namespace, name) scalableapp_maintenance
           for: 10m
           labels: {severity: warning}
           annotations:

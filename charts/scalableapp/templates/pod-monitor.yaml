@@ -2,7 +2,7 @@
 {{- /* Port names are unique only within a tier, so each endpoint names its tiers. */}}
 {{- $endpoints := list
       (dict "tiers" "loadBalancer" "port" "admin")
-      (dict "tiers" "web|workers" "port" "metrics")
+      (dict "tiers" "web|canary|workers" "port" "metrics")
       (dict "tiers" "database|sharding" "port" "patroni")
       (dict "tiers" "database|sharding|pooler|cache" "port" "exporter")
       (dict "tiers" "queue" "port" "metrics")

@@ -77,7 +77,7 @@ Values parseHaproxy(std::string_view text) {
         };
         const double errors = has("code=\"5xx\"") ? value : 0;
         // These backends lead to another part of HAProxy or to the other region, not to web pods.
-        if (has("proxy=\"retry\"") || has("proxy=\"region.")) {
+        if (has("proxy=\"retry\"") || has("proxy=\"release.") || has("proxy=\"region.")) {
             continue;
         }
         if (has("proxy=\"public\"")) {

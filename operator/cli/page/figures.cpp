@@ -10,6 +10,7 @@
 #include "plan/pod/web_pods.h"
 #include "plan/pooler/binding.h"
 #include "plan/queue/backlog.h"
+#include "plan/release/record.h"
 
 namespace cli::page {
 namespace {
@@ -44,6 +45,16 @@ struct Figures {
         }
     }
 };
+
+void addCanaryFigures(const base::Json& app, Figures& out) {
+    for (const std::string side : {"new", "old"}) {
+        if (base::at(app, "/status/canary/" + side) != nullptr) {
+            const auto counts = plan::visitorCountsAt(app, "/status/canary/" + side);
+            out.add(std::to_string(counts.failed) + " of " + std::to_string(counts.visitors),
+                    "visitors failed, " + side + " release", side == "new" && counts.failed > 0);
+        }
+    }
+}
 
 void addWebFigures(const Pods& balancers, Figures& out) {
     out.requests(balancers, load::kWebRequests, load::kWebErrors);
@@ -121,6 +132,8 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
         out.requests(pods, load::kRequests, load::kErrors);
     } else if (tier == plan::kWebTier) {
         addWebFigures(load.select(plan::kBalancerTier), out);
+    } else if (tier == plan::kCanaryTier) {
+        addCanaryFigures(app, out);
     } else if (tier == plan::kCacheTier) {
         addRedisFigures(pods, out);
     } else if (tier == plan::kPoolerTier) {

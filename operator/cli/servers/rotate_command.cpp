@@ -14,6 +14,7 @@
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
+#include "plan/common/canary.h"
 #include "plan/common/job_runs.h"
 #include "reconcile/passwords.h"
 
@@ -207,6 +208,16 @@ void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& 
 
 int rotateCommand(const Globals& globals, const RotateFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
+        if (const auto phase = base::textAt(target.app.remembered.canary, "/phase");
+            !phase.empty() && phase != plan::canary_phase::kIdle &&
+            !plan::canary_phase::isAccepted(phase)) {
+            return complain(flags.name + " has a release in the canary phase " + phase +
+                                ", and the pods of the previous one would miss the new passwords: "
+                                "wait for the promotion, or go back with `kubectl scalableapp "
+                                "release rollback " +
+                                flags.name + "`",
+                            kFailed);
+        }
         auto secrets = followedSecrets(target.app, flags.tier);
         if (flags.tier.empty() || flags.tier == "database") {
             addSecretOfFormerPooler(target, secrets);

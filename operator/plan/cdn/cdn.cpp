@@ -51,6 +51,7 @@ std::string configOf(const ScalableApp& app) {
                                             exposure == api::Exposure::Gateway,
                         .requestLogs = app.monitoring.requestLogs,
                         .ownHealthPath = app.loadBalancer.healthPath,
+                        .marksSharedRequests = app.web.canary.has_value(),
                         .cdn = *app.cdn});
 }
 

@@ -6,6 +6,7 @@
 
 #include "plan/cdn/groups.h"
 #include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/web_groups.h"
@@ -163,8 +164,10 @@ std::string contentBefore(const Observed& observed) {
 
 Epoch epochOf(const ScalableApp& app, const Observed& observed) {
     Content content(app, observed);
-    Epoch out{.value = "", .settled = observed.assumeServing || content.settled()};
-    std::string before = out.settled ? "" : contentBefore(observed);
+    // Edges cache only the previous release meanwhile, so no purge is pending.
+    const bool held = heldByCanary(app, observed);
+    Epoch out{.value = "", .settled = observed.assumeServing || held || content.settled()};
+    std::string before = out.settled && !held ? "" : contentBefore(observed);
     out.value = (before.empty() ? content.digest() : before) + "-" +
                 digestOf({{"purge", (app.cdn ? app.cdn->purgeToken : "") + purgeOfRegions(app)}});
     return out;

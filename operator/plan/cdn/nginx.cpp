@@ -252,6 +252,7 @@ Asked askedOf(const NginxModel& model, const api::CdnOrigin& origin) {
         return out;
     }
     out.path = model.healthPath;
+    out.headers += nginx::sharedRequestMark(model);
     for (const auto& header : model.healthHeaders) {
         std::string rule = "            proxy_set_header " + header.name + " ";
         if (nginx::lower(header.name) == "host") {

@@ -52,7 +52,8 @@ struct NginxModel {
     // An Ingress or Gateway controller is the client, and its headers describe the visitor.
     bool behindController = false;
     bool requestLogs = false;
-    std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
+    std::string ownHealthPath = {};    // that it answers itself on the serving port; empty: none
+    bool marksSharedRequests = false;  // for a load balancer with a canary
     api::Cdn cdn = {};
 };
 

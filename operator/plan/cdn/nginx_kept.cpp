@@ -83,7 +83,8 @@ std::string noted(const std::string& index) {
 }
 
 std::string pathRules(const NginxModel& model, const std::string& index) {
-    return "            proxy_set_header Host $edge_host;\n"
+    return sharedRequestMark(model) +
+           "            proxy_set_header Host $edge_host;\n"
            "            proxy_set_header Connection close;\n"
            "            proxy_set_header X-Edge-Cache \"\";\n"
            "            proxy_read_timeout " +

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "plan/common/canary.h"
+
 namespace plan::nginx {
 
 std::string number(int64_t value) {
@@ -67,6 +69,12 @@ std::string requestLog(const NginxModel& model) {
 std::string requestIdHeader(const NginxModel& model) {
     return model.requestLogs ? "            add_header X-Request-Id $edge_request_id always;\n"
                              : "";
+}
+
+std::string sharedRequestMark(const NginxModel& model) {
+    return model.marksSharedRequests
+               ? std::string("            proxy_set_header ") + kSharedRequestHeader + " yes;\n"
+               : "";
 }
 
 std::string forwarded(const NginxModel& model) {

@@ -50,4 +50,7 @@ std::string pathServer(const NginxModel& model, const std::string& index);
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);
 std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
+// For requests on behalf of no single visitor, which the load balancer keeps from a canary.
+std::string sharedRequestMark(const NginxModel& model);
+
 }  // namespace plan::nginx

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
 #include "plan/common/apportion.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
@@ -51,8 +52,7 @@ ZoneSeen seenOf(const WebGroup& group, const std::vector<const Json*>& children)
         out.available = countAt(out.deployment, "/status/availableReplicas");
         out.upToDate = countAt(out.deployment, "/status/observedGeneration") >=
                        countAt(out.deployment, "/metadata/generation");
-        const auto* notes = base::at(*out.deployment, "/metadata/annotations");
-        out.remembered = notes != nullptr && notes->contains(kLostAnnotation);
+        out.remembered = !annotationOf(*out.deployment, kLostAnnotation).empty();
     }
     return out;
 }

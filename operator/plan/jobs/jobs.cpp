@@ -3,12 +3,15 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
+#include "plan/common/patches.h"
 #include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/pod_template.h"
@@ -92,6 +95,22 @@ Json suspended(const ScalableApp& app, const Json& cronJob) {
     return out;
 }
 
+// A patch, because the CronJob of a held release is not applied. The annotation tells this from a
+// suspension by a person, which outlasts the maintenance.
+void suspendForMaintenance(const ScalableApp& app, const Json& cronJob, TierIntents& out) {
+    const bool ours = !annotationOf(cronJob, "scalableapp.dev/maintenance").empty();
+    const bool isSuspended = base::boolAt(cronJob, "/spec/suspend") == true;
+    if (app.maintenance.enabled ? isSuspended : !ours) {
+        return;
+    }
+    constexpr const char* kMark = "/metadata/annotations/scalableapp.dev~1maintenance";
+    out.patches.push_back(patchOf(
+        cronJob,
+        {Json{{"op", "add"}, {"path", "/spec/suspend"}, {"value", app.maintenance.enabled}},
+         app.maintenance.enabled ? Json{{"op", "add"}, {"path", kMark}, {"value", "suspended"}}
+                                 : Json{{"op", "remove"}, {"path", kMark}}}));
+}
+
 // Runs that an older operator's CronJob made have no deadline, and one that cannot start would block
 // the schedule for ever.
 void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& out) {
@@ -114,12 +133,15 @@ void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     // A new program may need what the migration has not done yet.
-    bool held = !mayRollOut(app, observed);
+    bool held = !mayReplacePods(app, observed);
     for (const auto* cronJob : finishing(app, observed)) {
         out.objects.push_back(suspended(app, *cronJob));
     }
     for (const auto& job : app.jobs) {
         endOverdueRuns(job, observed, out);
+        if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
+            suspendForMaintenance(app, *present, out);
+        }
         if (held) {
             if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
                 out.staying.push_back(present);
@@ -198,7 +220,8 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     }
     out.serving = failing == 0;
     auto all = std::to_string(app.jobs.size());
-    out.progress = all + (app.jobs.size() == 1 ? " job" : " jobs") + " on schedule";
+    out.progress = all + (app.jobs.size() == 1 ? " job" : " jobs") +
+                   (app.maintenance.enabled ? " suspended for maintenance" : " on schedule");
     out.summary = {{"scheduled", app.jobs.size()}, {"failing", failing}};
     if (auto removed = finishing(app, observed).size(); removed > 0) {
         out.summary["finishing"] = removed;

@@ -11,8 +11,10 @@
 #include "plan/common/timeouts.h"
 #include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/maintenance.h"
 
 namespace plan {
 namespace {
@@ -56,7 +58,10 @@ std::string globalSection(const HaproxyModel& model) {
                       "    hard-stop-after " +
                       number(shutdownSeconds(answerSeconds(model.resilience))) +
                       "s\n"
-                      "    set-var proc.seen int(0)\n"
+                      // The maintenance page needs no web pod.
+                      "    set-var proc.seen int(" +
+                      (model.maintenanceRetryAfter ? "1" : "0") +
+                      ")\n"
                       ".if feature(LUA)\n"
                       // 3.1 and later ask which it shall be, before the first script.
                       ".if version_atleast(3.1)\n"
@@ -67,7 +72,13 @@ std::string globalSection(const HaproxyModel& model) {
     if (waitsToRetry(model.resilience)) {
         out += std::string("    lua-load ") + kRetryScriptFile + "\n";
     }
+    if (model.canary) {
+        out += std::string("    lua-load ") + kCanaryScriptFile + "\n";
+    }
     out += ".endif\n";
+    if (model.canary) {
+        out += canaryVariables(model.resilience);
+    }
     if (model.resilience.circuitBreaker) {
         out += breakerVariables();
     }
@@ -126,7 +137,7 @@ std::string defaultsSection(const HaproxyModel& model) {
         // Seen by nobody. Without a format HAProxy words a line for each request, a sixth of all it
         // computes, before it finds that its level is too low.
         "    log-format -\n" +
-        std::string(hop ? "" : "    option forwardfor\n") +
+        std::string(hop || model.canary ? "" : "    option forwardfor\n") +
         "    option redispatch 1\n"
         // Web servers accept raw UTF-8 in a URL and send odd header names; HAProxy would answer 400 and 502.
         ".if version_atleast(3.1)\n"
@@ -236,10 +247,12 @@ std::string zoneRules(const HaproxyModel& model) {
 }
 
 std::string backendRules(const HaproxyModel& model) {
+    const std::string canary = model.canary ? canaryRoute() : "";
     if (!zonesHaveWeights(model)) {
-        return "    default_backend web\n";
+        return canary + "    default_backend web\n";
     }
-    return "    use_backend %[var(txn.zone)] if { var(txn.zone) -m found }\n"
+    return canary +
+           "    use_backend %[var(txn.zone)] if { var(txn.zone) -m found }\n"
            "    default_backend " +
            model.pools.front().name + "\n";
 }
@@ -297,15 +310,21 @@ std::string frontendSection(const HaproxyModel& model) {
     std::string out = "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
                       (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
                       kStrictHeaderNames + addressRules(model.addressFrom) +
+                      (model.maintenanceRetryAfter
+                           ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
+                           : "") +
                       (model.forwarding ? forwardingRules(*model.forwarding) : "");
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));
     }
+    if (model.canary) {
+        out += canaryVisitorRules(resilience);
+    }
     out +=
         "    http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }\n";
     if (resilience.retry) {
-        out += budgetRules(*resilience.retry);
+        out += budgetRules(*resilience.retry) + (model.canary ? canaryBudgetRules() : "");
     }
     if (resilience.staticResponse) {
         std::string marked = std::string("{ res.hdr(") + kDegradedHeader + ") -m found }\n";
@@ -314,17 +333,19 @@ std::string frontendSection(const HaproxyModel& model) {
                "    http-after-response del-header " + kDegradedHeader + "\n";
     }
     std::string backends = backendRules(model);
-    const std::string toPeer = model.forwarding ? kForwardingRoute : "";
+    const std::string first = std::string(model.forwarding ? kForwardingRoute : "") +
+                              (model.canary ? canaryFileRoute(resilience) : "");
     if (!waitsToRetry(resilience)) {
-        return out + zoneRules(model) + toPeer + backends + "\n";
+        return out + zoneRules(model) + first + backends + "\n";
     }
     std::string zones = zoneRules(model);
     if (!zones.empty()) {
         // Who takes the hop has his turn behind it.
         out += "    http-request allow unless { stopping }\n" + zones;
     }
-    return out + toPeer + hopRules() + backends + "\n" +
-           retryHop(*resilience.retry, requestSeconds(model), zones + backends);
+    return out + first + hopRules() + backends + "\n" +
+           retryHop(*resilience.retry, requestSeconds(model),
+                    (model.canary ? canaryAttemptRules() : "") + zones + backends);
 }
 
 // --- the way out
@@ -414,6 +435,14 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
     return out + "\n";
 }
 
+std::string canarySections(const HaproxyModel& model, const HaproxyCanary& canary) {
+    auto ofCanary = model;
+    ofCanary.healthPath = canary.healthPath;
+    ofCanary.healthHeaders = canary.healthHeaders;
+    return backendSection(ofCanary, kCanaryBackend, {canary.pool}) + canaryResponseRules() + "\n" +
+           canaryFileHop(requestSeconds(model), zoneRules(model) + backendRules(model));
+}
+
 std::string adminSection(const HaproxyModel& model) {
     std::string out = "frontend admin\n" + bindOf(kBalancerAdminPort) +
                       "    option dontlog-normal\n"
@@ -422,6 +451,9 @@ std::string adminSection(const HaproxyModel& model) {
                       "    http-request use-service prometheus-exporter if { path /metrics }\n";
     if (model.resilience.circuitBreaker) {
         out += breakerMetric();
+    }
+    if (model.canary) {
+        out += canaryReportRules();
     }
     return out + "    http-request return status 404\n";
 }
@@ -437,6 +469,9 @@ std::string haproxyConfig(const HaproxyModel& model) {
         }
     } else {
         out += backendSection(model, "web", model.pools);
+    }
+    if (model.canary) {
+        out += canarySections(model, *model.canary);
     }
     if (model.forwarding) {
         out += forwardingBackends(*model.forwarding);

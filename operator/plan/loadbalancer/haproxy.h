@@ -48,6 +48,13 @@ struct HaproxyPool {
 // Who tells where a visitor is.
 enum class AddressFrom { Connection, AnyHeader, HeaderOfEdges };
 
+// The pods of a release under test, which may be checked in another way than the others.
+struct HaproxyCanary {
+    HaproxyPool pool;
+    std::string healthPath = "/healthz";
+    std::vector<api::NameValue> healthHeaders = {};
+};
+
 struct HaproxyModel {
     std::string app;
     std::vector<HaproxyPool> pools;
@@ -63,6 +70,8 @@ struct HaproxyModel {
     std::optional<Forwarding> forwarding = {};
     bool requestLogs = false;
     std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
+    std::optional<int64_t> maintenanceRetryAfter = {};  // set: visitors get the maintenance page
+    std::optional<HaproxyCanary> canary = {};
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <vector>
 
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/filled.h"
 #include "plan/common/web_groups.h"
 #include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/pod/web_pods.h"
 
 namespace plan {
@@ -58,16 +60,20 @@ int64_t readySince(const Json& pod) {
 
 std::vector<WebPod> podsToTell(const Observed& observed) {
     std::vector<WebPod> out;
-    for (const auto* child : childrenOf(observed, kWebTier)) {
+    auto children = childrenOf(observed, kWebTier);
+    const auto canaries = childrenOf(observed, kCanaryTier);
+    children.insert(children.end(), canaries.begin(), canaries.end());
+    for (const auto* child : children) {
         auto address = base::stringAt(*child, "/status/podIP").value_or("");
         if (base::stringAt(*child, "/kind") != "Pod" || address.empty()) {
             continue;
         }
         int64_t goneAt = secondsOf(base::textAt(*child, "/metadata/deletionTimestamp"));
-        WebPod pod{.pool = poolName(zoneOf(*child)),
-                   .address = address,
-                   .port = webPortOf(*child),
-                   .since = goneAt > 0 ? -goneAt : readySince(*child)};
+        WebPod pod{
+            .pool = tierOf(*child) == kCanaryTier ? kCanaryBackend : poolName(zoneOf(*child)),
+            .address = address,
+            .port = webPortOf(*child),
+            .since = goneAt > 0 ? -goneAt : readySince(*child)};
         if (pod.port > 0 && pod.since != 0) {
             out.push_back(std::move(pod));
         }

@@ -1,20 +1,27 @@
 #include "plan/loadbalancer/load_balancer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/limits.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/common/timeouts.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
+#include "plan/loadbalancer/canary_share.h"
 #include "plan/loadbalancer/circuits.h"
+#include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/maintenance.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_health.h"
@@ -32,6 +39,7 @@ constexpr const char* kContainer = "haproxy";
 constexpr const char* kConfigAnnotation = "scalableapp.dev/haproxy.cfg";
 constexpr const char* kScriptAnnotation = "scalableapp.dev/web-pods.lua";
 constexpr const char* kRetryAnnotation = "scalableapp.dev/retry.lua";
+constexpr const char* kCanaryScriptAnnotation = "scalableapp.dev/canary.lua";
 constexpr const char* kConfigFolder = "/etc/scalableapp";
 constexpr const char* kConfigFile = "haproxy.cfg";
 constexpr int64_t kUser = 99;  // "haproxy" of the image
@@ -124,8 +132,17 @@ AddressFrom addressFrom(const ScalableApp& app, const Observed& observed) {
     return edgesHaveKey(observed) ? AddressFrom::HeaderOfEdges : AddressFrom::AnyHeader;
 }
 
-std::string configOf(const ScalableApp& app, const ZonesServed& served, AddressFrom address) {
+HaproxyCanary canaryPoolOf(const ScalableApp& app) {
     auto check = healthCheckOf(app);
+    return {.pool = {.name = kCanaryBackend,
+                     .service = canaryName(app) + "." + app.namespace_,
+                     .slots = slotsFor(app.web.mostReplicas() / 2 + 1)},
+            .healthPath = std::move(check.path),
+            .healthHeaders = std::move(check.headers)};
+}
+
+std::string configOf(const ScalableApp& app, const ZonesServed& served, const Observed& observed) {
+    auto check = servingHealthCheck(app, observed);
     HaproxyModel model{.app = app.name,
                        .pools = {},
                        .healthPath = check.path,
@@ -135,10 +152,16 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, AddressF
                        .balancers = app.loadBalancer.replicas,
                        .resilience = app.resilience,
                        .idleSeconds = idleSeconds(app),
-                       .addressFrom = address,
+                       .addressFrom = addressFrom(app, observed),
                        .forwarding = forwardingOf(app),
                        .requestLogs = app.monitoring.requestLogs,
                        .ownHealthPath = app.loadBalancer.healthPath};
+    if (app.maintenance.enabled) {
+        model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
+    }
+    if (app.web.canary) {
+        model.canary = canaryPoolOf(app);
+    }
     for (const auto& [zone, most] : served) {
         model.pools.push_back(poolOf(app, zone, most));
     }
@@ -175,6 +198,13 @@ Json configVolume(const ScalableApp& app) {
     if (waitsToRetry(app.resilience)) {
         files.emplace_back("retry.lua", kRetryAnnotation);
     }
+    if (app.maintenance.enabled) {
+        files.emplace_back(kMaintenancePageFile, kMaintenancePageAnnotation);
+    }
+    if (app.web.canary) {
+        files.emplace_back("canary.lua", kCanaryScriptAnnotation);
+        files.emplace_back("canary", kShareAnnotation);
+    }
     auto items = Json::array();
     for (const auto& [path, annotation] : files) {
         items.push_back(annotationFile(path, annotation));
@@ -183,7 +213,7 @@ Json configVolume(const ScalableApp& app) {
 }
 
 base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served,
-                               AddressFrom address) {
+                               const Observed& observed) {
     Json labels = labelsFor(app, kBalancerTier);
     Json out = proxyPod({.labels = labels,
                          .selector = selectorFor(app, kBalancerTier),
@@ -203,8 +233,15 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
     }
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app, served, address);
+        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app, served, observed);
         (*done)["metadata"]["annotations"][kScriptAnnotation] = podsScript();
+        if (app.web.canary) {
+            (*done)["metadata"]["annotations"][kCanaryScriptAnnotation] = canaryScript();
+        }
+        if (app.maintenance.enabled) {
+            (*done)["metadata"]["annotations"][kMaintenancePageAnnotation] =
+                maintenancePage(app.maintenance);
+        }
         if (waitsToRetry(app.resilience)) {
             (*done)["metadata"]["annotations"][kRetryAnnotation] = retryScript();
         }
@@ -215,7 +252,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed,
                                 const Handover& handover) {
-    auto pod = podTemplate(app, zonesServed(app, handover), addressFrom(app, observed));
+    auto pod = podTemplate(app, zonesServed(app, handover), observed);
     if (!pod) {
         return base::fail(pod.error().message);
     }
@@ -239,10 +276,10 @@ Json budgetOf(const ScalableApp& app) {
 }
 
 // By which HAProxy finds the pods of one Deployment, each at its own port.
-Json podsService(const ScalableApp& app, const std::string& zone) {
-    Json out = childOf(app, "v1", "Service", webName(app, zone), kBalancerTier);
+Json podsService(const ScalableApp& app, const std::string& name, const Json& selector) {
+    Json out = childOf(app, "v1", "Service", name, kBalancerTier);
     out["spec"] = {{"clusterIP", "None"},
-                   {"selector", webSelector(app, zone)},
+                   {"selector", selector},
                    {"ports", Json::array({{{"name", kWebPort},
                                            {"port", kBalancerPort},
                                            {"targetPort", kWebPort},
@@ -259,7 +296,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         return out;
     }
     for (const auto& zone : zonesNamed(handover)) {
-        out.objects.push_back(podsService(app, zone));
+        out.objects.push_back(podsService(app, webName(app, zone), webSelector(app, zone)));
+    }
+    if (app.web.canary) {
+        out.objects.push_back(podsService(app, canaryName(app), selectorFor(app, kCanaryTier)));
     }
     out.objects.push_back(budgetOf(app));
     closeBalancers(app, observed, out);
@@ -276,6 +316,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 bool balancersServe(const ScalableApp& app, const Observed& observed) {
     const auto* deployment = findChild(observed, "Deployment", balancerName(app));
     return deployment != nullptr && base::intAt(*deployment, "/status/availableReplicas") > 0;
+}
+
+std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& observed) {
+    auto out = circuitPolls(app, observed);
+    std::ranges::move(errorPolls(observed), std::back_inserter(out));
+    return out;
 }
 
 bool wanted(const ScalableApp& app) {
@@ -338,7 +384,7 @@ Tier loadBalancerTier() {
         .condition = "LoadBalancerReady",
         .pods = TierPods{.logsRank = 8},
         .diagram = TierDiagram{.rank = 2, .after = {"cdn"}, .rows = loadBalancerRows},
-        .alsoSets = {kCircuitCondition},
+        .alsoSets = {kCircuitCondition, kErrorRateCondition},
         .wanted = wanted,
         .intents = intents,
         .state = balancerState,
@@ -347,12 +393,18 @@ Tier loadBalancerTier() {
         .proxy =
             ProxyRole{.behind = kWebTier, .rolledOut = balancerCurrent, .serves = balancersServe},
         .probePort = "admin",
-        .polls = circuitPolls,
+        .polls = balancerPolls,
+        .counts = responseCounts,
+        .countsAreAlarming = hasHighErrorRate,
         .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
                               "1 while a circuit breaker of the ScalableApp is open or "
                               "half-open, else 0; absent where there is none or its state is "
                               "not known"}},
         .remedies = {
+            {"ErrorsAfterRelease", "go back: kubectl scalableapp release rollback $APP -n $NS"},
+            {"ServerErrors",
+             "see why: kubectl scalableapp logs $APP -n $NS; if a release is the cause: kubectl "
+             "scalableapp release rollback $APP -n $NS"},
             {"Open", "see why the web pods answer with errors: kubectl -n $NS logs -l $WEB"},
             {"HalfOpen",
              "see why the web pods answered with errors: kubectl -n $NS logs -l $WEB"}}};

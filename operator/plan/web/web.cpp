@@ -3,16 +3,18 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_zones.h"
 #include "plan/common/names.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/config.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
 #include "plan/routing.h"
+#include "plan/web/history.h"
 #include "plan/web/resize.h"
 #include "plan/web/state.h"
 
@@ -37,6 +39,9 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const WebGroup& group) {
     Json out = childInZone(app, "apps/v1", "Deployment", group);
     if (group.lost) {
         out["metadata"]["annotations"][kLostAnnotation] = "true";
+    }
+    if (app.web.canary) {
+        out["metadata"]["annotations"][kReleaseIdAnnotation] = canaryReleaseId(app);
     }
     out["spec"] = {{"selector", {{"matchLabels", webSelector(app, group.zone)}}},
                    {"progressDeadlineSeconds", app.progressDeadlineSeconds},
@@ -119,7 +124,11 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
                 .name = group.name,
                 .replicas = group.count};
     if (app.web.autoscaling) {
-        out.objects.push_back(autoscalerOf(app, group, handover.total));
+        auto bounds = group;
+        if (canaryTakesVisitors(app)) {
+            bounds.least = std::max(group.least, std::min(group.present, group.most));
+        }
+        out.objects.push_back(autoscalerOf(app, bounds, handover.total));
         // Zero switches an autoscaler off, whatever its least is: it is woken, and then let be.
         if (!group.atZero) {
             return;
@@ -138,11 +147,50 @@ void putDeployment(const ScalableApp& app, Json wanted, const std::vector<const 
     sooner(out.requeueAfter, resize.requeueAfter);
 }
 
+// A zone that is added while a canary holds the release gets the pods of the other zones.
+std::optional<Json> copyOfRunningRelease(const ScalableApp& app, const WebGroup& group,
+                                         const Observed& observed) {
+    auto out = deploymentOf(app, group);
+    if (!out || !heldByCanary(app, observed)) {
+        return std::nullopt;
+    }
+    const auto& running = *liveWebDeployments(observed).front();
+    auto& pod = (*out)["spec"]["template"];
+    auto spec = running.at("spec").at("template").at("spec");
+    for (const char* placement : {"affinity", "topologySpreadConstraints"}) {
+        spec.erase(placement);
+        if (pod["spec"].contains(placement)) {
+            spec[placement] = pod["spec"][placement];
+        }
+    }
+    pod["spec"] = std::move(spec);
+    (*out)["metadata"]["annotations"][kReleaseIdAnnotation] =
+        annotationOf(running, kReleaseIdAnnotation);
+    return std::move(*out);
+}
+
+// A held Deployment is not applied, so the mark of a lost zone is set and cleared by a patch.
+void markLostZone(const WebGroup& group, bool held, const Observed& observed, TierIntents& out) {
+    constexpr const char* kPatched = "held";
+    const auto* present = findChild(observed, "Deployment", group.name);
+    if (present == nullptr) {
+        return;
+    }
+    const auto mark = annotationOf(*present, kLostAnnotation);
+    if (group.lost ? held && mark.empty() : mark == kPatched || (held && !mark.empty())) {
+        out.annotations.push_back(
+            annotationPatch(*present, kLostAnnotation, group.lost ? kPatched : ""));
+    }
+}
+
 // Its pods stay those of the release before; how many there are is no matter of a release.
 void keepGroup(const ScalableApp& app, const WebGroup& group, const Handover& handover,
                const Observed& observed, TierIntents& out) {
     if (const auto* present = findChild(observed, "Deployment", group.name)) {
         out.staying.push_back(present);
+        putCount(app, group, handover, out);
+    } else if (auto copy = copyOfRunningRelease(app, group, observed)) {
+        out.objects.push_back(std::move(*copy));
         putCount(app, group, handover, out);
     }
 }
@@ -180,9 +228,11 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(portsService(app));
     }
     putBudgets(app, handover, out);
-    bool held = !mayRollOut(app, observed);
+    recordReleases(app, observed, out);
+    bool held = !mayReplacePods(app, observed);
     auto config = configOf(app.web.env, app.web.parts);
     for (const auto& group : handover.groups) {
+        markLostZone(group, held, observed, out);
         if (held) {
             keepGroup(app, group, handover, observed, out);
             continue;

@@ -4,12 +4,12 @@
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/config.h"
 #include "plan/pod/environment.h"
@@ -207,7 +207,7 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
             priceBusy(worker, *unacknowledged, observed, out);
         }
     }
-    auto fixed = worker.fixedReplicas();
+    auto fixed = app.maintenance.enabled ? 0 : worker.fixedReplicas();
     out.scales.push_back(
         {.apiVersion = "apps/v1",
          .kind = "Deployment",
@@ -218,7 +218,7 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
 
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    bool held = !mayRollOut(app, observed);
+    bool held = !mayReplacePods(app, observed);
     for (const auto& worker : app.workers) {
         const auto* present = findChild(observed, "Deployment", workerName(app, worker));
         if (held && present == nullptr) {

@@ -1,0 +1,152 @@
+#include "cli/release/canary_command.h"
+
+#include <iostream>
+#include <string>
+#include <vector>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "cli/common/declare.h"
+#include "cli/common/lookup.h"
+#include "cli/common/options.h"
+#include "cli/common/table.h"
+#include "plan/release/record.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using plan::CanaryRecord;
+
+struct CanaryFlags {
+    std::string name;
+};
+
+int withCanary(const Globals& globals, const std::string& name,
+               const std::function<int(const NamedApp&, const CanaryRecord&)>& use) {
+    return withApp(globals, name, [&](const NamedApp& app) {
+        if (base::at(app.json, "/spec/web/canary") == nullptr) {
+            return complain(name + " does not test its releases: set `web.canary`", kFailed);
+        }
+        const auto* summary = base::at(app.json, "/status/canary");
+        return use(app, summary == nullptr ? CanaryRecord{} : plan::canaryRecordIn(*summary));
+    });
+}
+
+std::string canaryVerbLine(const NamedApp& app, const std::string& verb) {
+    return "kubectl scalableapp release " + verb + " " + app.key.name + " -n " + app.key.namespace_;
+}
+
+std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
+    if (record.release.empty()) {
+        return app.key.name + ": no release to test\n";
+    }
+    std::string out = app.key.name + ": " + base::oneLine(record.image) + ": " + record.phase;
+    out += record.reason.empty() ? "\n" : " (" + record.reason + ")\n";
+    if (!record.message.empty()) {
+        out += base::oneLine(record.message) + "\n";
+    }
+    if (record.phase == plan::canary_phase::kTesting) {
+        out += std::to_string(record.percent) + " % of the visitors get it; the test ends at " +
+               base::formatTime(record.endsAt) + "\n";
+    }
+    if (record.percent > 0) {
+        const auto row = [](const char* side, const plan::VisitorCounts& counts) {
+            return std::vector<std::string>{side, std::to_string(counts.visitors),
+                                            std::to_string(counts.failed),
+                                            std::to_string(counts.slow)};
+        };
+        out += "\n" + alignedTable({{"RELEASE", "VISITORS", "FAILED", "SLOW"},
+                                    row("new", record.ofNew),
+                                    row("old", record.ofOld)});
+    }
+    std::string next;
+    for (const std::string verb : {"promote", "abort", "retry"}) {
+        if (plan::canaryRequestApplies(verb, record.phase)) {
+            next += "to " + verb + " it: " + canaryVerbLine(app, verb) + "\n";
+        }
+    }
+    return next.empty() ? out : out + "\n" + next;
+}
+
+int canaryStatusCommand(const Globals& globals, const CanaryFlags& flags) {
+    return withCanary(globals, flags.name, [&](const NamedApp& app, const CanaryRecord& record) {
+        std::cout << (globals.output == "text" ? canaryStatusText(app, record)
+                                               : render(plan::toJson(record), globals.output));
+        return kOk;
+    });
+}
+
+// Empty: the operator will follow the request.
+std::string whyNotRequest(const NamedApp& app, const CanaryRecord& record,
+                          const std::string& verb) {
+    if (base::viewAt(app.json, "/spec/management") == "Observe") {
+        return "the operator only observes: run `kubectl scalableapp resume " + app.key.name +
+               "` first";
+    }
+    if (base::intAt(app.json, "/status/observedGeneration") <
+        base::intAt(app.json, "/metadata/generation")) {
+        return "the operator has not seen the last change of the spec yet: try again in a moment";
+    }
+    if (plan::canaryRequestApplies(verb, record.phase)) {
+        return "";
+    }
+    const bool tooLate = verb == "abort" && plan::canary_phase::isAccepted(record.phase);
+    return "there is no release to " + verb + " in the phase " + record.phase +
+           (tooLate ? "; to go back: " + canaryVerbLine(app, "rollback")
+                    : "; see: " + canaryVerbLine(app, "status"));
+}
+
+int requestOfCanary(const Globals& globals, const CanaryFlags& flags, const std::string& verb) {
+    return withCanary(globals, flags.name, [&](const NamedApp& app, const CanaryRecord& record) {
+        if (const auto why = whyNotRequest(app, record, verb); !why.empty()) {
+            return complain(flags.name + ": " + why, kFailed);
+        }
+        api::ScalableApp named;
+        named.name = app.key.name;
+        const kube::ObjectKey key{app.key.namespace_, plan::canaryName(named)};
+        Json patch;
+        patch["metadata"]["annotations"][plan::kCanaryRequestAnnotation] =
+            verb + " " + record.release;
+        const auto done = app.client.patch({"apps", "v1", "deployments", "Deployment", true}, key,
+                                           kube::PatchType::MergePatch, patch, {});
+        if (!done) {
+            return complain("Deployment \"" + key.name + "\": " + done.error().str(), kFailed);
+        }
+        std::cout << (globals.output == "text"
+                          ? "asked the operator to " + verb + " " + base::oneLine(record.image) +
+                                "; to follow it: " + canaryVerbLine(app, "status") + "\n"
+                          : render({{"name", flags.name},
+                                    {"request", verb},
+                                    {"release", record.release},
+                                    {"image", record.image}},
+                                   globals.output));
+        return kOk;
+    });
+}
+
+}  // namespace
+
+void declareCanaryVerbs(CLI::App& release, CommandLine& line) {
+    const auto declare = [&](const char* name, const char* about,
+                             int (*run)(const Globals&, const CanaryFlags&)) {
+        auto [command, flags] = declareVerb<CanaryFlags>(release, line, name, about, run);
+        addName(*command, flags->name);
+        addOutput(*command, line.globals);
+    };
+    declare("status", "how the visitors of the canary fare", canaryStatusCommand);
+    declare("promote", "everyone gets the tested or withdrawn release now",
+            [](const Globals& globals, const CanaryFlags& flags) {
+                return requestOfCanary(globals, flags, "promote");
+            });
+    declare("abort", "withdraws the release that is being tested",
+            [](const Globals& globals, const CanaryFlags& flags) {
+                return requestOfCanary(globals, flags, "abort");
+            });
+    declare("retry", "tests a withdrawn release again",
+            [](const Globals& globals, const CanaryFlags& flags) {
+                return requestOfCanary(globals, flags, "retry");
+            });
+}
+
+}  // namespace cli

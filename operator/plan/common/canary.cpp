@@ -1,0 +1,117 @@
+#include "plan/common/canary.h"
+
+#include <algorithm>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/release.h"
+#include "plan/common/web_groups.h"
+#include "plan/diff.h"
+#include "plan/pod/environment.h"
+#include "plan/pod/web_pods.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+bool startsSameProgram(const Json& wanted, const Json& running) {
+    const auto same = [&](const char* name) {
+        const auto field = std::string("/spec/containers/0/") + name;
+        const auto* asked = base::at(wanted, field);
+        const auto* found = base::at(running, field);
+        if (asked == nullptr || found == nullptr) {
+            return asked == found;
+        }
+        return asked->size() == found->size() && !differs({{name, *asked}}, {{name, *found}});
+    };
+    return same("image") && same("command") && same("args") && same("env") && same("envFrom");
+}
+
+}  // namespace
+
+bool canary_phase::isAccepted(std::string_view phase) {
+    return phase == kPromoting || phase == kPromoted || phase == kSkipped;
+}
+
+std::string canaryName(const api::ScalableApp& app) {
+    return app.name + "-canary";
+}
+
+std::string canaryReleaseId(const api::ScalableApp& app) {
+    constexpr size_t kIdDigits = 10;
+    return intentHash({{"image", app.web.image},
+                       {"command", app.web.command},
+                       {"args", app.web.args},
+                       {"env", environmentOf(app.web.env)},
+                       {"envFrom", environmentSourcesOf(app.web.parts.envFrom)},
+                       {"sharedEnv", environmentOf(app.env)},
+                       {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}})
+        .substr(0, kIdDigits);
+}
+
+std::vector<const Json*> liveWebDeployments(const Observed& observed) {
+    auto out = childrenOf(observed, kWebTier);
+    std::erase_if(out, [](const Json* child) {
+        return base::viewAt(*child, "/kind") != "Deployment" ||
+               base::at(*child, "/metadata/deletionTimestamp") != nullptr;
+    });
+    return out;
+}
+
+// The annotation ignores variables that the operator adds for bindings. The template covers a
+// Deployment from before `web.canary` was set.
+bool runsRequestedRelease(const api::ScalableApp& app, const Json& webDeployment) {
+    if (annotationOf(webDeployment, kReleaseIdAnnotation) == canaryReleaseId(app)) {
+        return true;
+    }
+    const auto wanted = webTemplate(app, zoneOf(webDeployment));
+    const auto* running = base::at(webDeployment, "/spec/template");
+    return wanted && running != nullptr && startsSameProgram(*wanted, *running);
+}
+
+bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {
+    const auto deployments = liveWebDeployments(observed);
+    return !deployments.empty() && std::ranges::none_of(deployments, [&](const Json* deployment) {
+        return runsRequestedRelease(app, *deployment);
+    });
+}
+
+bool heldByCanary(const api::ScalableApp& app, const Observed& observed) {
+    if (!app.web.canary || observed.assumeServing || !isNewRelease(app, observed)) {
+        return false;
+    }
+    const auto& recorded = app.remembered.canary;
+    return base::viewAt(recorded, "/release") != canaryReleaseId(app) ||
+           !canary_phase::isAccepted(base::viewAt(recorded, "/phase"));
+}
+
+bool mayReplacePods(const api::ScalableApp& app, const Observed& observed) {
+    return mayRollOut(app, observed) && !heldByCanary(app, observed);
+}
+
+bool canaryTakesVisitors(const api::ScalableApp& app) {
+    const auto phase = base::viewAt(app.remembered.canary, "/phase");
+    return app.web.canary && (phase == canary_phase::kStarting || phase == canary_phase::kTesting ||
+                              phase == canary_phase::kWithdrawing);
+}
+
+HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed) {
+    auto out = healthCheckOf(app);
+    if (out.path.empty() || !heldByCanary(app, observed)) {
+        return out;
+    }
+    const auto* probe = base::at(*liveWebDeployments(observed).front(),
+                                 "/spec/template/spec/containers/0/readinessProbe/httpGet");
+    if (probe == nullptr || !base::viewAt(*probe, "/path").starts_with('/')) {
+        return out;
+    }
+    out.path = base::textAt(*probe, "/path");
+    out.headers.clear();
+    for (const auto& header : base::arrayAt(*probe, "/httpHeaders")) {
+        out.headers.push_back({base::textAt(header, "/name"), base::textAt(header, "/value")});
+    }
+    return out;
+}
+
+}  // namespace plan

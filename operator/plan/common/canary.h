@@ -1,0 +1,74 @@
+// What other tiers need to know about the test of a release. The test itself is in plan/release.
+//
+//   if (!plan::mayReplacePods(app, observed)) { ... the Deployments stay as they are ... }
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/plan.h"
+#include "plan/pod/web_health.h"
+
+namespace plan {
+
+inline constexpr const char* kCanaryTier = "canary";
+
+// On the web Deployments of an application with `web.canary`, and on the canary's pods.
+inline constexpr const char* kReleaseIdAnnotation = "scalableapp.dev/release-id";
+
+// Edges mark with it what they ask on behalf of no single visitor: cache fills and health checks.
+inline constexpr const char* kSharedRequestHeader = "X-Edge-Shared";
+
+inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
+// Reasons of `Ready` for which `progressDeadlineSeconds` does not run.
+inline constexpr const char* kTestingRelease = "TestingRelease";
+inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
+
+// The values of `status.canary.phase`.
+namespace canary_phase {
+inline constexpr const char* kIdle = "Idle";
+inline constexpr const char* kWaiting = "Waiting";  // for the migration
+inline constexpr const char* kStarting = "Starting";
+inline constexpr const char* kTesting = "Testing";
+inline constexpr const char* kPromoting = "Promoting";
+inline constexpr const char* kPromoted = "Promoted";
+inline constexpr const char* kSkipped = "Skipped";
+inline constexpr const char* kWithdrawing = "Withdrawing";
+inline constexpr const char* kWithdrawn = "Withdrawn";
+
+// Whether the release may replace the running one.
+bool isAccepted(std::string_view phase);
+}  // namespace canary_phase
+
+// Of the canary's Deployment and of its headless Service.
+std::string canaryName(const api::ScalableApp& app);
+
+// A digest of the spec's image, command, arguments and environment.
+std::string canaryReleaseId(const api::ScalableApp& app);
+
+// Except those that are being deleted.
+std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
+
+bool runsRequestedRelease(const api::ScalableApp& app, const base::Json& webDeployment);
+
+// There are web Deployments, and all of them run another release than the spec asks for.
+bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
+
+// The status does not yet record that a new release was accepted.
+bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
+
+// Web pods, workers and jobs may get the spec's release: it is migrated and not held by a canary.
+bool mayReplacePods(const api::ScalableApp& app, const Observed& observed);
+
+// Visitors may return from the canary at any moment, so the web tier must not shrink.
+bool canaryTakesVisitors(const api::ScalableApp& app);
+
+// How to check the pods of the web tier. A release that is held may have changed `web.health`.
+HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed);
+
+}  // namespace plan

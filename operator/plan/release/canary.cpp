@@ -1,0 +1,186 @@
+#include "plan/release/canary.h"
+
+#include <chrono>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/rollout.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/web_pods.h"
+#include "plan/release/state.h"
+#include "plan/release/steps.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+constexpr const char* kWithdrawalAnnotation = "scalableapp.dev/withdrawn";
+// New pods are slow at first, while they fill their caches.
+constexpr std::chrono::seconds kWarmUp{60};
+
+// With a tier label of its own, so that no Service, budget or autoscaler of the web tier selects it.
+base::Result<Json> canaryTemplate(const ScalableApp& app) {
+    auto pod = webTemplate(app, "");
+    if (!pod) {
+        return pod;
+    }
+    (*pod)["metadata"]["labels"].update(labelsFor(app, kCanaryTier));
+    (*pod)["metadata"]["annotations"][kReleaseIdAnnotation] = canaryReleaseId(app);
+    auto& spec = (*pod)["spec"];
+    spec["topologySpreadConstraints"] =
+        spreadOver({kZoneDomain, kNodeDomain}, selectorFor(app, kCanaryTier));
+    std::vector<std::string> zones;
+    for (const auto& zone : app.zones) {
+        if (zone.weight > 0) {
+            zones.push_back(zone.name);
+        }
+    }
+    if (!zones.empty()) {
+        auto affinity = zoneAffinity(zones);
+        if (const auto* given = base::at(spec, "/affinity")) {
+            affinity.merge_patch(*given);
+        }
+        spec["affinity"] = std::move(affinity);
+    }
+    return pod;
+}
+
+Json canaryDeployment(const ScalableApp& app, const CanaryRecord& record, Json pod) {
+    Json out = childOf(app, "apps/v1", "Deployment", canaryName(app), kCanaryTier);
+    if (record.isWithdrawn()) {
+        out["metadata"]["annotations"][kWithdrawalAnnotation] = base::dumpJson(toJson(record));
+    }
+    out["spec"] = {{"selector", {{"matchLabels", selectorFor(app, kCanaryTier)}}},
+                   {"progressDeadlineSeconds", app.progressDeadlineSeconds},
+                   {"revisionHistoryLimit", 0},
+                   {"strategy",
+                    {{"type", "RollingUpdate"},
+                     {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", "100%"}}}}},
+                   {"template", std::move(pod)}};
+    return out;
+}
+
+std::optional<CanaryShare> shareOfRecord(const ScalableApp& app, const CanaryRecord& record) {
+    if (!record.hasShare() || !app.web.canary) {
+        return std::nullopt;
+    }
+    return CanaryShare{.test = record.test(),
+                       .percent = record.percent,
+                       .slowMilliseconds = app.web.canary->slowMilliseconds,
+                       .slowFrom = record.startedAt + kWarmUp,
+                       .expiry = record.shareUntil};
+}
+
+TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
+    TierIntents out;
+    if (observed.assumeServing) {
+        return out;
+    }
+    const auto seen = canaryEvidence(app, observed);
+    const auto record = nextCanaryRecord(app, observed, seen);
+    const auto share = shareOfRecord(app, record);
+    announceShare(share, observed, out);
+    if (seen.deployment != nullptr && seen.request.empty() &&
+        !annotationOf(*seen.deployment, kCanaryRequestAnnotation).empty()) {
+        out.annotations.push_back(annotationPatch(*seen.deployment, kCanaryRequestAnnotation, ""));
+    }
+    // Pods go, or become those of a third release, only when no visitor is sent to them.
+    if (!share && seen.shareInForce() && seen.deployment != nullptr) {
+        out.staying.push_back(seen.deployment);
+        return out;
+    }
+    if (record.replicas == 0 && !record.isWithdrawn()) {
+        return out;
+    }
+    auto pod = canaryTemplate(app);
+    if (!pod) {
+        out.problem = invalidPatch(pod.error().message);
+        return out;
+    }
+    out.objects.push_back(canaryDeployment(app, record, std::move(*pod)));
+    out.scales.push_back({.apiVersion = "apps/v1",
+                          .kind = "Deployment",
+                          .namespace_ = app.namespace_,
+                          .name = canaryName(app),
+                          .replicas = record.replicas});
+    return out;
+}
+
+void recoverWithdrawal(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (base::at(out.canary, "/phase") != nullptr) {
+        return;
+    }
+    if (const auto* deployment = findChild(observed, "Deployment", canaryName(app))) {
+        if (auto record = base::parseJson(annotationOf(*deployment, kWithdrawalAnnotation))) {
+            out.canary = std::move(*record);
+        }
+    }
+}
+
+std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& observed) {
+    const bool hasPods =
+        countAt(findChild(observed, "Deployment", canaryName(app)), "/spec/replicas") > 0;
+    return hasPods ? sharePolls(observed) : std::vector<PodRequest>();
+}
+
+std::vector<TierRow> canaryRows(const Json& app) {
+    const auto* summary = base::at(app, "/status/canary");
+    const auto record = summary == nullptr ? CanaryRecord{} : canaryRecordIn(*summary);
+    if (record.replicas == 0 && !record.isWithdrawn()) {
+        return {};
+    }
+    return {{.title = "Canary", .engine = record.image + ", " + record.phase}};
+}
+
+std::map<std::string, double> phaseMetric(const Json& status) {
+    const auto phase = base::textAt(status, "/canary/phase");
+    return phase.empty() ? std::map<std::string, double>()
+                         : std::map<std::string, double>{{phase, 1}};
+}
+
+template <int64_t VisitorCounts::*Count>
+std::map<std::string, double> visitorMetric(const Json& status) {
+    std::map<std::string, double> out;
+    for (const std::string side : {"new", "old"}) {
+        if (base::at(status, "/canary/" + side) != nullptr) {
+            out[side] = static_cast<double>(visitorCountsAt(status, "/canary/" + side).*Count);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Tier canaryTier() {
+    return {.name = kCanaryTier,
+            .condition = "CanaryReady",
+            .pods = TierPods{.role = PodRole::Program, .logsRank = 2, .restartRank = 2},
+            .diagram = TierDiagram{.rank = 3, .after = {"loadBalancer"}, .rows = canaryRows},
+            .field = "web",
+            .wanted = [](const ScalableApp& app) { return app.web.canary.has_value(); },
+            .intents = canaryIntents,
+            .state = canaryState,
+            .recover = recoverWithdrawal,
+            .probePort = kWebPort,
+            .polls = canaryPolls,
+            .statusMetrics = {{"scalableapp_canary_phase",
+                               "1 for the phase of the ScalableApp's canary; absent without one",
+                               "phase", phaseMetric},
+                              {"scalableapp_canary_visitors",
+                               "Visitors of the new and the old release in the last test",
+                               "release", visitorMetric<&VisitorCounts::visitors>},
+                              {"scalableapp_canary_failed_visitors",
+                               "Visitors who got at least one error in the last test", "release",
+                               visitorMetric<&VisitorCounts::failed>},
+                              {"scalableapp_canary_slow_visitors",
+                               "Visitors who got at least one slow response in the last test",
+                               "release", visitorMetric<&VisitorCounts::slow>}},
+            .remedies = {{kReleaseWithdrawn,
+                          "apply a corrected release, or go back: kubectl scalableapp release "
+                          "rollback $APP -n $NS"}}};
+}
+
+}  // namespace plan

@@ -1,0 +1,104 @@
+#include "plan/release/record.h"
+
+#include <array>
+#include <chrono>
+#include <utility>
+
+namespace plan {
+namespace {
+
+using base::Json;
+using namespace canary_phase;
+
+constexpr std::array kRecordTexts{std::pair{"phase", &CanaryRecord::phase},
+                                  std::pair{"release", &CanaryRecord::release},
+                                  std::pair{"image", &CanaryRecord::image},
+                                  std::pair{"reason", &CanaryRecord::reason},
+                                  std::pair{"message", &CanaryRecord::message},
+                                  std::pair{"stableRelease", &CanaryRecord::stableRelease},
+                                  std::pair{"previousRelease", &CanaryRecord::previousRelease}};
+constexpr std::array kRecordNumbers{std::pair{"replicas", &CanaryRecord::replicas},
+                                    std::pair{"interruptions", &CanaryRecord::interruptions},
+                                    std::pair{"percent", &CanaryRecord::percent}};
+constexpr std::array kRecordTimes{
+    std::pair{"since", &CanaryRecord::since}, std::pair{"startedAt", &CanaryRecord::startedAt},
+    std::pair{"endsAt", &CanaryRecord::endsAt}, std::pair{"shareUntil", &CanaryRecord::shareUntil}};
+
+Json countsJson(const VisitorCounts& counts) {
+    return {{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
+}
+
+}  // namespace
+
+bool CanaryRecord::isWithdrawn() const {
+    return phase == kWithdrawing || phase == kWithdrawn;
+}
+
+bool CanaryRecord::hasShare() const {
+    return (phase == kTesting || phase == kPromoting) && shareUntil != base::WallTime();
+}
+
+int64_t CanaryRecord::test() const {
+    return std::chrono::system_clock::to_time_t(startedAt);
+}
+
+CanaryRecord canaryRecordIn(const Json& summary) {
+    CanaryRecord out;
+    const auto pointer = [](const char* name) { return std::string("/") + name; };
+    for (const auto& [name, member] : kRecordTexts) {
+        out.*member = base::textAt(summary, pointer(name), out.*member);
+    }
+    for (const auto& [name, member] : kRecordNumbers) {
+        out.*member = base::intAt(summary, pointer(name)).value_or(0);
+    }
+    for (const auto& [name, member] : kRecordTimes) {
+        base::parseTime(base::viewAt(summary, pointer(name)), out.*member);
+    }
+    out.ofNew = visitorCountsAt(summary, "/new");
+    out.ofOld = visitorCountsAt(summary, "/old");
+    return out;
+}
+
+Json toJson(const CanaryRecord& record) {
+    auto out = Json::object();
+    for (const auto& [name, member] : kRecordTexts) {
+        if (!(record.*member).empty()) {
+            out[name] = record.*member;
+        }
+    }
+    for (const auto& [name, member] : kRecordNumbers) {
+        if (record.*member != 0) {
+            out[name] = record.*member;
+        }
+    }
+    for (const auto& [name, member] : kRecordTimes) {
+        if (record.*member != base::WallTime()) {
+            out[name] = base::formatTime(record.*member);
+        }
+    }
+    if (record.percent > 0) {
+        out["new"] = countsJson(record.ofNew);
+        out["old"] = countsJson(record.ofOld);
+    }
+    return out;
+}
+
+std::string countsText(const CanaryRecord& record) {
+    const auto number = [](int64_t value) { return std::to_string(value); };
+    std::string out = number(record.ofNew.failed) + " of " + number(record.ofNew.visitors) +
+                      " visitors of the new release failed, and " + number(record.ofOld.failed) +
+                      " of " + number(record.ofOld.visitors) + " of the old one";
+    if (record.ofNew.slow + record.ofOld.slow > 0) {
+        out += "; " + number(record.ofNew.slow) + " and " + number(record.ofOld.slow) +
+               " got a slow response";
+    }
+    return out;
+}
+
+bool canaryRequestApplies(const std::string& verb, const std::string& phase) {
+    const bool undecided = phase == kStarting || phase == kTesting;
+    return (verb == "promote" && (undecided || phase == kWithdrawing || phase == kWithdrawn)) ||
+           (verb == "abort" && undecided) || (verb == "retry" && phase == kWithdrawn);
+}
+
+}  // namespace plan

@@ -1,0 +1,151 @@
+#include "plan/release/state.h"
+
+#include <chrono>
+
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/release/steps.h"
+#include "plan/stateful/operation.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using namespace canary_phase;
+
+constexpr const char* kWaitingForBalancers = "WaitingForBalancers";
+constexpr const char* kBalancersText =
+    "waiting until visitors pass through the load balancers, and each of them reaches a canary pod "
+    "and answers the operator on port 8404";
+
+std::string releaseCommand(const ScalableApp& app, const char* verb) {
+    return std::string("kubectl scalableapp release ") + verb + " " + app.name + " -n " +
+           app.namespace_;
+}
+
+void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, TierState& out) {
+    const bool podsReady = seen.readyPods >= record.replicas;
+    out.doing = podsReady ? kWaitingForBalancers : "StartingCanary";
+    out.progress =
+        podsReady ? kBalancersText
+                  : "starting " + record.image + ", " + countOf(seen.readyPods, record.replicas);
+    out.cause = seen.cause;
+}
+
+void describeTest(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
+                  base::WallTime now, TierState& out) {
+    out.doing = kTestingRelease;
+    out.progress = std::to_string(record.percent) + " % of the visitors get " + record.image;
+    if (now < record.endsAt && now < record.shareUntil) {
+        const auto end = base::formatTime(record.endsAt);
+        out.progress += " until " + end.substr(end.find('T') + 1) + ": " + countsText(record);
+        sooner(out.requeueAfter, untilAfter(record.endsAt, now));
+    } else if (now >= record.shareUntil || (app.web.canary && app.web.canary->automatic)) {
+        out.doing = kWaitingForBalancers;
+        out.progress = kBalancersText;
+    } else {
+        out.doing = kAwaitingPromotion;
+        out.progress +=
+            ": " + countsText(record) + "; to promote it: " + releaseCommand(app, "promote");
+    }
+    out.cause = seen.cause;
+}
+
+void describeWithdrawal(const ScalableApp& app, const CanaryRecord& record, TierState& out) {
+    out.serving = false;
+    out.doing = kReleaseWithdrawn;
+    out.progress = record.message;
+    out.cause = Cause{.reason = kReleaseWithdrawn,
+                      .subject = record.image,
+                      .detail = record.message,
+                      .since = "",
+                      .needsHelp = true,
+                      .fix =
+                          "the previous release serves; apply a corrected release or the "
+                          "previous one, or test this one again: " +
+                          releaseCommand(app, "retry")};
+}
+
+void describePhase(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
+                   base::WallTime now, TierState& out) {
+    if (record.phase == kWaiting) {
+        out.doing = "WaitingForMigration";
+        out.progress = record.image + " is tested after its migration";
+    } else if (record.phase == kStarting) {
+        describeStart(record, seen, out);
+        const auto deadline = record.since + std::chrono::seconds(app.progressDeadlineSeconds);
+        if (deadline > now) {
+            sooner(out.requeueAfter, untilAfter(deadline, now));
+        }
+    } else if (record.phase == kTesting) {
+        describeTest(app, record, seen, now, out);
+    } else if (record.isWithdrawn()) {
+        describeWithdrawal(app, record, out);
+    } else if (record.phase == kIdle) {
+        out.progress = "no release to test";
+    } else {
+        out.doing = record.phase == kPromoting ? "PromotingRelease" : "";
+        out.progress = record.image + (record.phase == kSkipped ? " was " : " was promoted: ") +
+                       record.message;
+    }
+}
+
+void addPhaseEvent(const CanaryRecord& record, const CanaryRecord& before, TierState& out) {
+    if (record.phase == before.phase && record.release == before.release) {
+        return;
+    }
+    // The cause of a withdrawal already becomes an event.
+    std::string reason;
+    if (record.phase == kTesting) {
+        reason = "CanaryStarted";
+    } else if (record.phase == kPromoting) {
+        reason = record.reason == "Passed" ? "ReleasePromoted" : record.reason;
+    } else if (record.phase == kSkipped) {
+        reason = "CanarySkipped";
+    } else {
+        return;
+    }
+    out.events.push_back(
+        {.reason = reason, .action = "Release", .note = "canary: " + out.progress});
+}
+
+}  // namespace
+
+TierState canaryState(const ScalableApp& app, const Observed& observed) {
+    using namespace std::chrono_literals;
+    const auto seen = canaryEvidence(app, observed);
+    const auto before = canaryRecordIn(app.remembered.canary);
+    const auto record = nextCanaryRecord(app, observed, seen);
+    TierState out;
+    out.serving = true;
+    out.summary = toJson(record);
+    describePhase(app, record, seen, observed.now, out);
+    if (out.doing.empty() && heldByCanary(app, observed)) {
+        out.doing = "RollingOut";  // from the next plan on
+    }
+    out.settled = out.doing.empty();
+    addPhaseEvent(record, before, out);
+    if (!out.settled && record.phase != kWithdrawn && record.phase != kIdle) {
+        reportObserved(
+            app,
+            {.kind = "Release", .set = app.name, .step = record.phase, .message = record.image},
+            observed.now, out);
+    }
+    if (record.phase != before.phase) {
+        sooner(out.requeueAfter, 100ms);
+    }
+    if (record.hasShare()) {
+        const auto renewal = record.shareUntil - kShareLifetime + kShareRenewal;
+        sooner(out.requeueAfter,
+               untilAfter(renewal > observed.now ? renewal : observed.now + kShareRenewal,
+                          observed.now));
+    }
+    if (!app.web.ports.empty()) {
+        out.warnings.push_back({.reason = "PartiallyEnforced",
+                                .message = "`web.canary` does not test `web.ports`: they stay on "
+                                           "the previous release until the promotion"});
+    }
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,296 @@
+#include "plan/release/steps.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "plan/common/release.h"
+#include "plan/release/verdict.h"
+
+namespace plan {
+namespace {
+
+using namespace canary_phase;
+using std::chrono::seconds;
+
+constexpr int64_t kEnoughVisitors = 100;
+constexpr int64_t kMostRestarts = 1;
+constexpr int64_t kMostInterruptions = 2;
+
+void addCounts(const VisitorCounts& more, VisitorCounts& sum) {
+    sum.visitors += more.visitors;
+    sum.failed += more.failed;
+    sum.slow += more.slow;
+}
+
+class CanarySteps {
+  public:
+    CanarySteps(const api::ScalableApp& app, const api::Canary& spec, const Observed& observed,
+                const CanaryEvidence& seen)
+        : app_(app),
+          spec_(spec),
+          observed_(observed),
+          seen_(seen),
+          now_(std::chrono::floor<seconds>(observed.now)),
+          release_(canaryReleaseId(app)),
+          record_(canaryRecordIn(app.remembered.canary)) {}
+
+    CanaryRecord next() {
+        if (app_.management == api::Management::Observe) {
+            return record_;
+        }
+        if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.phase))) {
+            reset(seen_.isNew ? kWaiting : kIdle);
+        }
+        if (!followRequest()) {
+            advance();
+        }
+        rememberStableRelease();
+        return record_;
+    }
+
+  private:
+    void advance() {
+        const auto phase = record_.phase;
+        if (phase == kWaiting && mayRollOut(app_, observed_)) {
+            begin();
+        } else if (phase == kStarting) {
+            start();
+        } else if (phase == kTesting) {
+            test();
+        } else if (phase == kPromoting) {
+            finishPromotion();
+        } else if (phase == kWithdrawing && !seen_.shareInForce()) {
+            enter(kWithdrawn);
+            record_.replicas = 0;
+        }
+    }
+
+    void enter(const char* phase) {
+        record_.phase = phase;
+        record_.since = now_;
+    }
+
+    void decide(const char* phase, const char* reason, const std::string& message) {
+        constexpr size_t kLongest = 1024;  // that the CRD takes
+        enter(phase);
+        record_.reason = reason;
+        record_.message = message.substr(0, kLongest);
+    }
+
+    void reset(const char* phase) {
+        const bool idle = phase == std::string_view(kIdle);
+        record_ = {.phase = phase,
+                   .release = idle ? "" : release_,
+                   .image = idle ? "" : app_.web.image,
+                   .since = idle ? base::WallTime() : now_,
+                   .stableRelease = record_.stableRelease,
+                   .previousRelease = record_.previousRelease};
+    }
+
+    bool followRequest() {
+        if (seen_.request.empty() || !seen_.isNew) {
+            return false;
+        }
+        if (seen_.request == "retry") {
+            reset(kStarting);
+            resize();
+            return true;
+        }
+        if (record_.phase == kTesting) {
+            record_ = counted();
+        }
+        const auto counts = record_.percent > 0 ? ": " + countsText(record_) : "";
+        if (seen_.request == "abort") {
+            withdraw("Aborted", "aborted on request" + counts);
+        } else {
+            promote("PromotedOnRequest", "promoted on request" + counts);
+        }
+        return true;
+    }
+
+    void withdraw(const char* reason, const std::string& message) {
+        decide(kWithdrawing, reason, message);
+        record_.shareUntil = {};
+    }
+
+    void promote(const char* reason, const std::string& message) {
+        decide(kPromoting, reason, message);
+        record_.replicas = record_.hasShare() ? record_.replicas : 0;
+    }
+
+    void skip(const char* reason, const std::string& why) {
+        reset(kSkipped);
+        decide(kSkipped, reason, "not tested, because " + why);
+    }
+
+    // These also end a test that has begun.
+    bool skipIfPointless() {
+        const auto& migration = app_.remembered.migration;
+        if (app_.maintenance.enabled) {
+            skip("Maintenance", "the application is in maintenance");
+        } else if (app_.migration && migration.job == migrationName(app_) &&
+                   base::boolAt(migration.guard, "/breaksPrevious") == true) {
+            skip("PreviousReleaseBroken", "its migration breaks the previous release");
+        }
+        return record_.phase == kSkipped;
+    }
+
+    void begin() {
+        if (release_ == record_.stableRelease || release_ == record_.previousRelease) {
+            skip("Rollback", "it is a return to the last good release");
+        } else if (seen_.readyWebPods == 0) {
+            skip("NoReadyPods", "the previous release has no ready pod");
+        } else if (!skipIfPointless()) {
+            enter(kStarting);
+            resize();
+        }
+    }
+
+    void resize() {
+        const int64_t share = (seen_.readyWebPods * spec_.percent + 99) / 100;
+        record_.replicas = std::max({record_.replicas, share, int64_t{1}});
+    }
+
+    std::string podTrouble() const {
+        return seen_.cause ? " (" + seen_.cause->told(kCanaryTier).cause + ")" : "";
+    }
+
+    bool withdrawIfCrashing() {
+        if (seen_.restarts > kMostRestarts) {
+            withdraw("PodsCrashed", "a canary pod was restarted " + std::to_string(seen_.restarts) +
+                                        " times" + podTrouble());
+        }
+        return record_.isWithdrawn();
+    }
+
+    void start() {
+        if (withdrawIfCrashing() || skipIfPointless()) {
+            return;
+        }
+        if (seen_.readyPods < record_.replicas) {
+            if (now_ >= record_.since + seconds(app_.progressDeadlineSeconds)) {
+                withdraw("PodsNotReady",
+                         "its pods were not ready within `progressDeadlineSeconds`" + podTrouble());
+            }
+        } else if (seen_.onlyCurrentPods && seen_.allReachCanary() && !seen_.shareInForce()) {
+            enter(kTesting);
+            record_.percent = spec_.percent;
+            record_.startedAt = now_;
+            record_.endsAt = now_ + seconds(spec_.seconds);
+            record_.shareUntil = now_ + kShareLifetime;
+        }
+    }
+
+    void startAgain(int64_t interruptions) {
+        reset(kStarting);
+        record_.interruptions = interruptions;
+        resize();
+    }
+
+    // The record with the balancers' present counts. A balancer that ends takes its counts along.
+    CanaryRecord counted() const {
+        auto out = record_;
+        out.ofNew = {};
+        out.ofOld = {};
+        for (const auto& report : seen_.reports) {
+            if (report.test == record_.test()) {
+                addCounts(report.ofNew, out.ofNew);
+                addCounts(report.ofOld, out.ofOld);
+            }
+        }
+        return seen_.reports.empty() ? record_ : out;
+    }
+
+    bool withdrawIfWorse() {
+        // While no balancer reaches a pod that Kubernetes calls ready, nobody is sent to it, and the
+        // errors may be those of a node whose loss is not known yet.
+        if (seen_.readyPods > 0 && !seen_.anyReachesCanary()) {
+            return false;
+        }
+        const auto now = counted();
+        const bool fails = faresWorse(now.ofNew.failed, now.ofOld.failed, now.percent);
+        if (fails || faresWorse(now.ofNew.slow, now.ofOld.slow, now.percent)) {
+            record_ = now;
+            withdraw(fails ? "VisitorsFailed" : "VisitorsSlow", countsText(now));
+        }
+        return record_.isWithdrawn();
+    }
+
+    void test() {
+        if (seen_.nodeLost && !seen_.anyReachesCanary()) {
+            startAgain(record_.interruptions);
+        } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPointless()) {
+            return;
+        } else if (seen_.readyPods == 0 && record_.interruptions >= kMostInterruptions) {
+            withdraw("PodsNotReady", "its pods became unready again and again" + podTrouble());
+        } else if (seen_.readyPods == 0 || spec_.percent != record_.percent) {
+            startAgain(record_.interruptions + (seen_.readyPods == 0 ? 1 : 0));
+        } else {
+            continueTest();
+        }
+    }
+
+    bool renewalIsDue() const {
+        return now_ >= record_.shareUntil - kShareLifetime + kShareRenewal;
+    }
+
+    void continueTest() {
+        // A share that the operator cannot judge has to expire. Counts are written only with a
+        // renewal, because each write of the status causes another reconcile.
+        if (renewalIsDue() && seen_.anyReachesCanary()) {
+            record_ = counted();
+            resize();
+            if (now_ > record_.shareUntil && record_.endsAt > record_.shareUntil) {
+                record_.endsAt += now_ - record_.shareUntil;
+            }
+            record_.shareUntil = now_ + kShareLifetime;
+        }
+        if (spec_.automatic && now_ >= record_.endsAt && seen_.allCount(record_.test()) &&
+            seen_.allReachCanary()) {
+            record_ = counted();
+            const bool little = record_.ofNew.visitors < kEnoughVisitors;
+            promote(little ? "PromotedOnLittleEvidence" : "Passed",
+                    (little ? "too few visitors to detect more than a gross fault: " : "") +
+                        countsText(record_));
+        }
+    }
+
+    // The canary keeps its visitors until the web tier has the release, too.
+    void finishPromotion() {
+        if (seen_.rolledOutRelease == release_) {
+            enter(kPromoted);
+            record_.replicas = 0;
+            record_.shareUntil = {};
+        } else if (record_.hasShare() && renewalIsDue()) {
+            record_.shareUntil = now_ + kShareLifetime;
+        }
+    }
+
+    void rememberStableRelease() {
+        const auto& running = seen_.rolledOutRelease;
+        if (!running.empty() && running != record_.stableRelease) {
+            // A release that was rolled back is not a good one.
+            const bool back = running == record_.previousRelease;
+            const auto replaced = std::exchange(record_.stableRelease, running);
+            record_.previousRelease = back ? "" : replaced;
+        }
+    }
+
+    const api::ScalableApp& app_;
+    const api::Canary& spec_;
+    const Observed& observed_;
+    const CanaryEvidence& seen_;
+    base::WallTime now_;  // as exact as the status
+    std::string release_;
+    CanaryRecord record_;
+};
+
+}  // namespace
+
+CanaryRecord nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
+                              const CanaryEvidence& seen) {
+    const auto spec = app.web.canary.value_or(api::Canary{});
+    return CanarySteps(app, spec, observed, seen).next();
+}
+
+}  // namespace plan

@@ -1,0 +1,25 @@
+// The next step in the test of a release.
+//
+//   Waiting -> Starting -> Testing -> Promoting -> Promoted
+//      |          `----------`------> Withdrawing -> Withdrawn
+//      `-> Skipped
+//
+// Other tiers act on the recorded phase, so a promotion is in the status before any pod is
+// replaced. Thread safety: pure functions.
+#pragma once
+
+#include <chrono>
+
+#include "plan/release/evidence.h"
+#include "plan/release/record.h"
+
+namespace plan {
+
+// The balancers drop a share that the operator has not renewed for this long.
+inline constexpr std::chrono::seconds kShareLifetime{30};
+inline constexpr std::chrono::seconds kShareRenewal{10};
+
+CanaryRecord nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
+                              const CanaryEvidence& seen);
+
+}  // namespace plan

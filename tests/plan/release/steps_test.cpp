@@ -1,0 +1,585 @@
+// The test of a release from its first plan to its last, in a simulated cluster.
+#include <gmock/gmock.h>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/objects.h"
+#include "plan/release/record.h"
+#include "plan/simulation.h"
+
+namespace steps_test {
+namespace {
+
+using namespace plan_test;
+using namespace std::chrono_literals;
+using base::Json;
+using base::textAt;
+using plan::VisitorCounts;
+using testing::AllOf;
+using testing::Contains;
+using testing::HasSubstr;
+
+constexpr const char* kWeb = R"({"image":"shop:1","replicas":6,"canary":{"seconds":30}})";
+constexpr const char* kOthers = R"({"workers":[{"name":"mail","command":["work"]}],
+    "jobs":[{"name":"report","schedule":"@daily","command":["report"]}]})";
+
+Json countsOf(const VisitorCounts& counts) {
+    return {{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
+}
+
+// Adds what Simulation lacks: the status as memory, annotation patches, canary pods, and two
+// balancers that follow their share and report the same counts.
+class CanarySteps : public testing::Test {
+  protected:
+    void begin(const std::string& web = kWeb, const std::string& spec = kOthers) {
+        cluster_ = Simulation(app(web, spec));
+        for (const char* name : {"lb-0", "lb-1"}) {
+            cluster_.seen.children.push_back(podOf(name, plan::kBalancerTier, true));
+        }
+        steps();
+        ASSERT_EQ(reason(), "Ready") << base::dumpJson(cluster_.last.status);
+    }
+
+    void release(const std::string& image) {
+        cluster_.app.web.image = image;
+        ++cluster_.app.generation;
+    }
+
+    void test(const std::string& image = "shop:2") {
+        release(image);
+        steps();
+        ASSERT_EQ(phase(), "Testing") << base::dumpJson(cluster_.last.status);
+    }
+
+    void withdraw() {
+        test();
+        new_ = {.visitors = 5, .failed = 4};
+        old_ = {.visitors = 15};
+        steps();
+        ASSERT_EQ(phase(), "Withdrawn");
+        new_ = {};
+    }
+
+    void step() {
+        answer();
+        cluster_.step();
+        cluster_.app.remember(cluster_.last.status);
+        for (const auto& note : cluster_.last.annotations) {
+            if (auto* object = cluster_.find(note.kind, note.name)) {
+                (*object)["metadata"]["annotations"][note.annotation] = note.value;
+            }
+        }
+        for (const auto& event : cluster_.last.events) {
+            events_.push_back(event.reason);
+        }
+        runCanaryPods();
+    }
+
+    void steps() {
+        for (int i = 0; i < 12; ++i) {
+            step();
+        }
+    }
+
+    void pass(std::chrono::seconds time) {
+        for (; time > 0s; time -= 10s) {
+            cluster_.pass(10s);
+            step();
+        }
+        steps();
+    }
+
+    void request(const std::string& verb) {
+        (*cluster_.find("Deployment",
+                        "shop-canary"))["metadata"]["annotations"][plan::kCanaryRequestAnnotation] =
+            verb + " " + said("release");
+        steps();
+    }
+
+    std::string said(const std::string& field) const {
+        return textAt(cluster_.last.status, "/canary/" + field);
+    }
+    std::string phase() const { return said("phase"); }
+    std::string reason() const { return condition(cluster_.last, "Ready")->reason; }
+    bool stalled() const { return condition(cluster_.last, "Stalled") != nullptr; }
+    std::string share() {
+        return plan::annotationOf(*cluster_.find("Pod", "lb-0"), plan::kShareAnnotation);
+    }
+    int64_t replicas(const std::string& name) {
+        const auto* deployment = cluster_.find("Deployment", name);
+        return deployment == nullptr ? -1 : base::intAt(*deployment, "/spec/replicas").value_or(-1);
+    }
+    std::string image(const std::string& name = "shop-web") {
+        const auto* deployment = cluster_.find("Deployment", name);
+        return deployment == nullptr
+                   ? ""
+                   : textAt(*deployment, "/spec/template/spec/containers/0/image");
+    }
+    // Of web pods, workers and jobs.
+    std::string images() {
+        return image() + " " + image("shop-worker-mail") + " " +
+               textAt(*cluster_.find("CronJob", "shop-job-report"),
+                      "/spec/jobTemplate/spec/template/spec/containers/0/image");
+    }
+
+    Simulation cluster_{app()};
+    VisitorCounts new_;
+    VisitorCounts old_;
+    bool podsReady_ = true;
+    bool reachable_ = true;
+    bool silent_ = false;
+    int restarts_ = 0;
+    std::vector<std::string> events_;
+
+  private:
+    Json podOf(const std::string& name, const char* tier, bool ready) const {
+        Json out = plan::childOf(cluster_.app, "v1", "Pod", name, tier);
+        out["metadata"].erase("ownerReferences");
+        out["spec"]["nodeName"] = std::string("node-") + tier;
+        out["status"] = {
+            {"phase", "Running"},
+            {"podIP", "10.0.0.1"},
+            {"conditions",
+             Json::array({{{"type", "Ready"}, {"status", ready ? "True" : "False"}}})},
+            {"containerStatuses", Json::array({{{"name", "web"}, {"restartCount", restarts_}}})}};
+        return out;
+    }
+
+    void runCanaryPods() {
+        std::erase_if(cluster_.seen.children, [](const Json& child) {
+            return child["kind"] == "Pod" && plan::tierOf(child) == plan::kCanaryTier;
+        });
+        for (int64_t i = 0; i < replicas("shop-canary"); ++i) {
+            auto pod = podOf("canary-" + std::to_string(i), plan::kCanaryTier, podsReady_);
+            pod["metadata"]["annotations"] = (*cluster_.find(
+                "Deployment", "shop-canary"))["spec"]["template"]["metadata"]["annotations"];
+            cluster_.seen.children.push_back(std::move(pod));
+        }
+    }
+
+    void answer() {
+        std::istringstream text(share());
+        int64_t expiry = 0;
+        int64_t percent = 0;
+        char colon = 0;
+        if (text >> expiry) {
+            text >> test_ >> colon >> percent;
+        }
+        const bool inForce = expiry > std::chrono::system_clock::to_time_t(cluster_.seen.now);
+        const Json body{{"test", test_},
+                        {"percent", inForce ? percent : 0},
+                        {"servers", podsReady_ && reachable_ ? 1 : 0},
+                        {"new", countsOf(new_)},
+                        {"old", countsOf(old_)}};
+        cluster_.seen.answers.clear();
+        for (const auto& poll : plan::pollsOf(cluster_.app, cluster_.seen)) {
+            if (poll.path == "/release" && !silent_) {
+                cluster_.seen.answers[poll.id] = {200, base::dumpJson(body)};
+            }
+        }
+    }
+
+    int64_t test_ = 0;
+};
+
+TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
+    begin();
+    EXPECT_EQ(phase(), "Idle") << "the first release is not tested";
+    release("shop:2");
+    step();
+    EXPECT_EQ(phase() + share(), "Starting");
+    EXPECT_NE(reason(), "Ready");
+    steps();
+    EXPECT_EQ(reason(), "TestingRelease");
+    EXPECT_EQ(replicas("shop-canary"), 2);
+    EXPECT_EQ(image("shop-canary"), "shop:2");
+    EXPECT_THAT(share(), HasSubstr(":25:1000:"));
+    new_ = {.visitors = 60, .failed = 1};
+    old_ = {.visitors = 180, .failed = 2};
+    pass(20s);
+    EXPECT_EQ(images(), "shop:1 shop:1 shop:1");
+    cluster_.pass(10s);
+    step();
+    EXPECT_EQ(phase(), "Promoting");
+    EXPECT_EQ(images(), "shop:1 shop:1 shop:1") << "the step is recorded first";
+    step();
+    step();
+    EXPECT_EQ(images(), "shop:2 shop:2 shop:2");
+    EXPECT_EQ(replicas("shop-canary"), 2);
+    EXPECT_NE(share(), "");
+    steps();
+    EXPECT_EQ(phase() + " " + said("reason") + " " + reason(), "Promoted Passed Ready");
+    EXPECT_EQ(replicas("shop-canary"), -1);
+    EXPECT_EQ(share(), "");
+    EXPECT_THAT(events_, AllOf(Contains("CanaryStarted"), Contains("ReleasePromoted")));
+}
+
+TEST_F(CanarySteps, AnIdleApplicationIsPromotedAndToldHowLittleWasSeen) {
+    begin();
+    test();
+    pass(30s);
+    EXPECT_EQ(said("reason"), "PromotedOnLittleEvidence");
+    EXPECT_THAT(said("message"), HasSubstr("0 of 0 visitors"));
+    EXPECT_EQ(reason(), "Ready");
+}
+
+TEST_F(CanarySteps, ServedVisitorsChangeTheStatusOnlyWithARenewal) {
+    begin();
+    test();
+    const auto before = cluster_.last.status;
+    new_.visitors = 50;
+    cluster_.pass(9s);
+    step();
+    EXPECT_EQ(cluster_.last.status, before);
+    EXPECT_THAT(cluster_.last.requeueAfter, testing::Optional(testing::Le(2s)));
+    cluster_.pass(1s);
+    step();
+    EXPECT_EQ(base::intAt(cluster_.last.status, "/canary/new/visitors"), 100);
+}
+
+TEST_F(CanarySteps, AFailingReleaseLosesItsShareAtOnceAndItsPodsAfterwards) {
+    begin();
+    test();
+    new_ = {.visitors = 5, .failed = 3};
+    old_ = {.visitors = 15};
+    step();
+    EXPECT_EQ(phase(), "Testing");
+    new_.failed = 4;
+    step();
+    EXPECT_EQ(phase(), "Withdrawing");
+    EXPECT_EQ(share(), "");
+    EXPECT_EQ(replicas("shop-canary"), 2);
+    steps();
+    EXPECT_EQ(replicas("shop-canary"), 0);
+    EXPECT_EQ(reason(), "ReleaseWithdrawn");
+    EXPECT_THAT(condition(cluster_.last, "Ready")->message,
+                HasSubstr("8 of 10 visitors of the new release failed, and 0 of 30"));
+    EXPECT_TRUE(stalled());
+    EXPECT_EQ(std::ranges::count(events_, "ReleaseWithdrawn"), 1);
+    EXPECT_EQ(images(), "shop:1 shop:1 shop:1");
+}
+
+TEST_F(CanarySteps, SlowVisitorsWithdrawItAndTroubleOnBothSidesDoesNot) {
+    begin();
+    test();
+    new_ = {.visitors = 100, .failed = 70};
+    old_ = {.visitors = 300, .failed = 210};
+    steps();
+    EXPECT_EQ(phase(), "Testing");
+    new_.slow = 4;
+    steps();
+    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn VisitorsSlow");
+}
+
+TEST_F(CanarySteps, PodsThatCrashOrNeverGetReadyWithdrawIt) {
+    begin();
+    podsReady_ = false;
+    release("shop:2");
+    pass(590s);
+    EXPECT_EQ(phase() + share(), "Starting");
+    pass(20s);
+    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn PodsNotReady");
+    podsReady_ = true;
+    restarts_ = 1;
+    test("shop:3");
+    restarts_ = 2;
+    steps();
+    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn PodsCrashed");
+}
+
+TEST_F(CanarySteps, PodsThatKeepBecomingUnreadyWithdrawIt) {
+    begin();
+    test();
+    for (const char* expected : {"Testing", "Testing", "Withdrawn"}) {
+        podsReady_ = false;
+        pass(40s);
+        podsReady_ = true;
+        steps();
+        EXPECT_EQ(phase(), expected);
+    }
+}
+
+TEST_F(CanarySteps, TheLossOfItsNodeStartsTheCountsAgain) {
+    begin();
+    test();
+    const auto first = said("startedAt");
+    reachable_ = false;
+    new_ = {.visitors = 20, .failed = 20};
+    pass(10s);
+    EXPECT_EQ(phase(), "Testing");
+    cluster_.seen.overdueNodes = {"node-canary"};
+    steps();
+    EXPECT_EQ(phase() + share(), "Starting");
+    cluster_.seen.overdueNodes = {};
+    reachable_ = true;
+    new_ = {};
+    steps();
+    EXPECT_EQ(phase(), "Testing");
+    EXPECT_NE(said("startedAt"), first);
+}
+
+TEST_F(CanarySteps, AShareThatCannotBeJudgedExpiresAndItsTimeDoesNotCount) {
+    begin(R"({"image":"shop:1","canary":{"seconds":100}})");
+    test();
+    const auto first = share();
+    silent_ = true;
+    pass(200s);
+    EXPECT_EQ(share(), first);
+    EXPECT_EQ(reason(), "WaitingForBalancers");
+    silent_ = false;
+    steps();
+    pass(60s);
+    EXPECT_EQ(phase(), "Testing");
+    pass(10s);
+    EXPECT_EQ(phase(), "Promoted");
+}
+
+TEST_F(CanarySteps, AWithdrawnReleaseStaysOutThroughScalingNodeLossAndALostStatus) {
+    begin();
+    withdraw();
+    cluster_.app.web.replicas = 9;
+    steps();
+    EXPECT_EQ(cluster_.available("web"), 9);
+    cluster_.breakPods("shop-web");
+    pass(60s);
+    cluster_.mendPods("shop-web");
+    cluster_.app.maintenance.enabled = true;
+    steps();
+    cluster_.app.maintenance.enabled = false;
+    cluster_.app.remember(Json::object());
+    cluster_.app.conditions = {};
+    step();
+    EXPECT_THAT(said("message"), HasSubstr("8 of 10"));
+    pass(600s);
+    EXPECT_EQ(reason() + share(), "ReleaseWithdrawn");
+    EXPECT_EQ(images(), "shop:1 shop:1 shop:1");
+    EXPECT_EQ(cluster_.available("web"), 9);
+
+    release("shop:1");
+    steps();
+    EXPECT_EQ(phase() + " " + reason(), "Idle Ready");
+    EXPECT_EQ(replicas("shop-canary"), -1);
+}
+
+TEST_F(CanarySteps, TheOldReleaseCoversALostZoneAndFillsANewOne) {
+    begin(kWeb, R"({"zones":[{"name":"z1"},{"name":"z2"}]})");
+    withdraw();
+    cluster_.breakPods("shop-web-z2");
+    pass(60s);
+    for (int i = 0; i < 5; ++i) {
+        step();
+        EXPECT_EQ(replicas("shop-web-z1"), 6);
+    }
+    EXPECT_NE(plan::annotationOf(*cluster_.find("Deployment", "shop-web-z2"),
+                                 "scalableapp.dev/zone-lost"),
+              "");
+    cluster_.mendPods("shop-web-z2");
+    steps();
+    EXPECT_EQ(replicas("shop-web-z1"), 3);
+    cluster_.app.zones.push_back(cluster_.app.zones.back());
+    cluster_.app.zones.back().name = "z3";
+    steps();
+    EXPECT_EQ(image("shop-web-z3"), "shop:1");
+    EXPECT_THAT(base::dumpJson(*cluster_.find("Deployment", "shop-web-z3")),
+                AllOf(HasSubstr(R"("values":["z3"])"), testing::Not(HasSubstr("z1"))));
+    EXPECT_EQ(replicas("shop-web-z3"), 2);
+    EXPECT_EQ(reason(), "ReleaseWithdrawn");
+}
+
+TEST_F(CanarySteps, WhatTheNewReleaseDropsStaysUntilItsPromotion) {
+    begin();
+    cluster_.app.cache = app(kWeb, R"({"cache":{}})").cache;
+    steps();
+    const auto servers = plan::childrenOf(cluster_.seen, "cache").size();
+    ASSERT_GT(servers, 0U);
+    cluster_.app.cache.reset();
+    cluster_.app.workers.clear();
+    cluster_.app.jobs.clear();
+    withdraw();
+    EXPECT_EQ(plan::childrenOf(cluster_.seen, "cache").size(), servers);
+    ASSERT_TRUE(cluster_.has("CronJob", "shop-job-report"));
+    EXPECT_EQ(images(), "shop:1 shop:1 shop:1");
+    request("promote");
+    EXPECT_EQ(image("shop-worker-mail"), "");
+    EXPECT_FALSE(cluster_.has("CronJob", "shop-job-report"));
+}
+
+TEST_F(CanarySteps, AWithdrawalHidesNoOtherCause) {
+    begin();
+    withdraw();
+    cluster_.app.loadBalancer.overrides.podTemplatePatch = "[]";
+    steps();
+    EXPECT_EQ(reason(), "InvalidPatch");
+    EXPECT_EQ(condition(cluster_.last, "CanaryReady")->reason, "ReleaseWithdrawn");
+}
+
+TEST_F(CanarySteps, TheOldPodsKeepTheirHealthCheck) {
+    begin();
+    cluster_.app.web.health.path = "/up";
+    withdraw();
+    const auto config = textAt(*cluster_.find("Deployment", "shop-lb"),
+                               "/spec/template/metadata/annotations/scalableapp.dev~1haproxy.cfg");
+    const auto canary = config.find("\nbackend canary");
+    EXPECT_THAT(config.substr(0, canary), HasSubstr(R"(uri "/healthz")"));
+    EXPECT_THAT(config.substr(canary), HasSubstr(R"(uri "/up")"));
+}
+
+TEST_F(CanarySteps, NoBalancerIsReplacedAndTheAutoscalerDoesNotShrinkTheOldRelease) {
+    begin(R"({"image":"shop:1","autoscaling":{"maxReplicas":10},"canary":{}})");
+    const auto balancers = (*cluster_.find("Deployment", "shop-lb"))["spec"];
+    const auto least = [&] {
+        return (*cluster_.find("HorizontalPodAutoscaler", "shop-web"))["spec"]["minReplicas"];
+    };
+    (*cluster_.find("Deployment", "shop-web"))["spec"]["replicas"] = 7;
+    steps();
+    test();
+    EXPECT_EQ(least(), 7);
+    EXPECT_EQ((*cluster_.find("Deployment", "shop-lb"))["spec"], balancers);
+    request("abort");
+    EXPECT_EQ(least(), 2);
+}
+
+TEST_F(CanarySteps, AThirdReleaseIsTestedAgainstTheSameBaseline) {
+    begin();
+    test();
+    const auto second = share();
+    cluster_.pass(5s);
+    release("shop:3");
+    step();
+    EXPECT_EQ(image("shop-canary") + share(), "shop:2");
+    steps();
+    EXPECT_EQ(image("shop-canary") + " " + image(), "shop:3 shop:1");
+    EXPECT_THAT(share(), AllOf(testing::Ne(""), testing::Ne(second)));
+}
+
+TEST_F(CanarySteps, ManualPromotionWaitsWithoutStalling) {
+    begin(R"({"image":"shop:1","canary":{"seconds":30,"promotion":"Manual"}})");
+    test();
+    pass(700s);
+    EXPECT_EQ(reason(), "AwaitingPromotion");
+    EXPECT_FALSE(stalled());
+    request("promote");
+    EXPECT_THAT(events_, testing::Not(Contains("ProgressDeadlineExceeded")));
+    EXPECT_EQ(said("reason") + " " + image(), "PromotedOnRequest shop:2");
+}
+
+TEST_F(CanarySteps, RequestsActOnceAndOnlyOnTheirRelease) {
+    begin();
+    test();
+    auto& notes = (*cluster_.find("Deployment", "shop-canary"))["metadata"]["annotations"];
+    notes[plan::kCanaryRequestAnnotation] = "promote 0123456789";
+    steps();
+    EXPECT_EQ(phase(), "Testing");
+    request("abort");
+    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn Aborted");
+    request("retry");
+    EXPECT_EQ(phase(), "Testing");
+    new_ = {.visitors = 9, .failed = 9};
+    steps();
+    EXPECT_EQ(phase(), "Withdrawn");
+    request("promote");
+    EXPECT_EQ(phase() + " " + image(), "Promoted shop:2");
+}
+
+TEST_F(CanarySteps, OnlyAChangeOfTheProgramIsARelease) {
+    using Change = void (*)(api::ScalableApp&);
+    const std::vector<std::pair<Change, const char*>> cases{
+        {[](api::ScalableApp& to) { to.web.args = {"-v"}; }, "Testing"},
+        {[](api::ScalableApp& to) { to.web.command = {"serve"}; }, "Testing"},
+        {[](api::ScalableApp& to) { to.web.env.emplace_back().name = "A"; }, "Testing"},
+        {[](api::ScalableApp& to) { to.envFrom.emplace_back().secret = "keys"; }, "Testing"},
+        {[](api::ScalableApp& to) { to.web.resources.limits["memory"] = "1Gi"; }, "Idle"},
+        {[](api::ScalableApp& to) { to.web.drainSeconds = 9; }, "Idle"},
+        {[](api::ScalableApp& to) { to.cache.emplace(); }, "Idle"}};
+    for (size_t i = 0; i < cases.size(); ++i) {
+        begin();
+        cases[i].first(cluster_.app);
+        steps();
+        EXPECT_EQ(phase(), cases[i].second) << i;
+    }
+}
+
+TEST_F(CanarySteps, SettingTheFieldTestsOnlyAReleaseThatComesWithIt) {
+    for (const auto& [image, expected] : {std::pair{"shop:1", "Idle"}, {"shop:2", "Testing"}}) {
+        begin(R"({"image":"shop:1"})");
+        cluster_.app.web.canary.emplace();
+        release(image);
+        steps();
+        EXPECT_EQ(phase(), expected);
+    }
+}
+
+TEST_F(CanarySteps, ARollbackIsNotTestedAndTheWayForwardIs) {
+    begin();
+    test();
+    pass(30s);
+    release("shop:1");
+    step();
+    EXPECT_NE(reason(), "Ready");
+    steps();
+    EXPECT_EQ(said("reason") + " " + image(), "Rollback shop:1");
+    test("shop:2");
+}
+
+TEST_F(CanarySteps, IsSkippedWhenNothingCanBeCompared) {
+    begin();
+    cluster_.breakPods("shop-web");
+    steps();
+    release("shop:2");
+    steps();
+    EXPECT_EQ(said("reason") + " " + image(), "NoReadyPods shop:2");
+    begin();
+    cluster_.app.maintenance.enabled = true;
+    release("shop:2");
+    steps();
+    EXPECT_EQ(said("reason") + " " + image(), "Maintenance shop:2");
+}
+
+TEST_F(CanarySteps, WaitsForTheMigrationAndIsSkippedIfThatBreaksTheOldRelease) {
+    for (const bool breaks : {false, true}) {
+        begin();
+        cluster_.app.migration.emplace().command = {"migrate"};
+        release("shop:2");
+        steps();
+        EXPECT_EQ(phase(), "Waiting");
+        auto* job = cluster_.find("Job", plan::migrationName(cluster_.app));
+        ASSERT_NE(job, nullptr);
+        (*job)["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+        cluster_.app.remembered.migration.guard = {{"breaksPrevious", breaks}};
+        steps();
+        EXPECT_EQ(phase() + " " + image(), breaks ? "Skipped shop:2" : "Testing shop:1");
+        EXPECT_TRUE(plan::mayRollOut(cluster_.app, cluster_.seen)) << "shards may move meanwhile";
+    }
+}
+
+TEST_F(CanarySteps, APausedOperatorDecidesNothing) {
+    begin();
+    test();
+    cluster_.app.management = api::Management::Observe;
+    pass(60s);
+    EXPECT_EQ(phase() + " " + image(), "Testing shop:1");
+}
+
+TEST_F(CanarySteps, EdgesKeepTheirEpochUntilThePromotion) {
+    begin();
+    cluster_.app.cdn = app(kWeb, R"({"cdn":{"paths":[{"match":"/*","ttlSeconds":60}]}})").cdn;
+    steps();
+    const auto epoch = [&] { return textAt(cluster_.last.status, "/cdn/epoch"); };
+    const auto first = epoch();
+    withdraw();
+    EXPECT_EQ(epoch(), first);
+    EXPECT_THAT(condition(cluster_.last, "CDNReady")->message,
+                testing::Not(HasSubstr("is purged when")));
+    request("promote");
+    EXPECT_NE(epoch(), first);
+}
+
+TEST_F(CanarySteps, FurtherPortsAreReportedAsNotTested) {
+    begin(R"({"image":"shop:1","canary":{},"ports":[{"name":"grpc","port":9090}]})");
+    EXPECT_THAT(base::dumpJson(cluster_.last.status["warnings"]), HasSubstr("PartiallyEnforced"));
+}
+
+}  // namespace
+}  // namespace steps_test
