@@ -127,7 +127,9 @@ TEST_F(Guard, TheJobStartsWhenThePrimaryIsReadyAndLogsInAsItsOwnUser) {
     EXPECT_EQ(recorded("step"), "Disarming");
     EXPECT_FALSE(settings().contains("run"));
     EXPECT_EQ(migrated("status"), "False");
+    EXPECT_FALSE(has("Deployment/shop-web")) << "a canary needs the verdict";
     answer("Disarmed");
+    EXPECT_TRUE(has("Deployment/shop-web"));
     EXPECT_EQ(migrated("status"), "True");
     EXPECT_THAT(migrated("message"), HasSubstr("212 statements seen in 3 h, 4 unchecked"));
     EXPECT_FALSE(breaksPrevious());

@@ -45,7 +45,7 @@ class Import : public testing::Test {
         auto plan = plan::planApp(spec_, seen);
         spec_.remember(plan.status);
         for (const auto& annotation : plan.annotations) {
-            request_ = annotation.value;
+            request_ = annotation.kind == "StatefulSet" ? annotation.value : request_;
         }
         return plan;
     }

@@ -25,6 +25,7 @@ class SwitchingCluster {
         auto& annotations = (*find(seen, "Pod", "shop-pg-0"))["metadata"]["annotations"];
         annotations["scalableapp.dev/switchover"] = request;
         last = plan::planApp(spec, seen);
+        std::erase_if(last.annotations, [](const auto& one) { return one.kind != "Pod"; });
         for (const auto& annotation : last.annotations) {
             if (writesLeft-- == 0) {
                 return;
