@@ -78,13 +78,19 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
-            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience)"
+            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || has(self.web.canary)"
               message: "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: remove it, and let the cloud load balancer check `web.health.path`"
             - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
               message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
             - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !(has(self.database.sharding) || has(self.database.__import__) || has(self.database.restore) || has(self.database.upgradeTo))"
               message: "a second region may not be combined with `sharding`, `import`, `restore` or `upgradeTo` of `database`: remove that field, or keep one entry in `geo.regions`"
-            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
+            - rule: "!has(self.web.canary) || !has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'SourceIPHash'"
+              message: "`web.canary` may not be combined with `loadBalancer.algorithm: SourceIPHash`, because visitors would lose their pod: choose another algorithm"
+            - rule: "!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions)"
+              message: "`web.canary` may not be combined with `geo.regions`, because requests with a cookie go to the writable region: remove `web.canary`"
+            - rule: "!has(self.migration) || !has(self.migration.guard) || (has(self.database) && !has(self.database.external))"
+              message: "`migration.guard` needs a `database` that the operator runs, because it works inside the database's pods: remove `migration.guard`"
+            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
               message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights"
@@ -1079,6 +1085,39 @@ spec:
                         minimum: 0
                         maximum: 3600
                         default: 120
+                  canary:
+                    description: Sends a share of the visitors to each new release first, and withdraws the release if more of them get errors or slow responses. Adds the load balancer.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      percent:
+                        description: Share of the visitors that get the new release.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 50
+                        default: 25
+                      seconds:
+                        description: How long the test lasts.
+                        type: integer
+                        format: int32
+                        minimum: 30
+                        maximum: 86400
+                        default: 300
+                      slowMilliseconds:
+                        description: A response that starts later than this counts as slow.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 600000
+                        default: 1000
+                      promotion:
+                        description: "`Manual` waits for `kubectl scalableapp release promote`. A failing release is withdrawn in both modes."
+                        type: string
+                        enum:
+                        - Automatic
+                        - Manual
+                        default: Automatic
                   health:
                     description: "Health check of the application. A status of 200 to 399 makes a pod ready; a pod that does not respond for a minute is restarted. The check should cover only the process itself, not its dependencies."
                     type: object
@@ -5293,6 +5332,23 @@ spec:
                     - Each
                     - Once
                     default: Each
+                  guard:
+                    description: Ends a migration that blocks the application, and rolls back one that would break the statements of the running release.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      maxBlockSeconds:
+                        description: How long the migration may make another session wait for a lock.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 3600
+                        default: 2
+                      accept:
+                        description: "An image whose migration is only reported and never stopped. It applies while it equals `web.image`."
+                        type: string
+                        minLength: 1
+                        maxLength: 512
                   env:
                     description: "Environment variables in addition to `spec.env` and `web.env`. Same fields as `spec.env`."
                     type: array
@@ -5820,6 +5876,27 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-list-map-keys:
                 - name
+              maintenance:
+                description: Takes the application offline for a change that cannot be made online.
+                type: object
+                minProperties: 0
+                properties:
+                  enabled:
+                    description: Visitors get status 503 from the load balancer, which is added if there is none. Workers and jobs stop after their current work. Migrations still run.
+                    type: boolean
+                    default: false
+                  page:
+                    description: HTML of the page, with its styles and images inline. Defaults to a plain page in English.
+                    type: string
+                    minLength: 1
+                    maxLength: 32768
+                  retryAfterSeconds:
+                    description: "Value of the `Retry-After` header."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 86400
+                    default: 300
               monitoring:
                 description: Optional metrics and logs.
                 type: object

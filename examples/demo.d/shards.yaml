@@ -6,4 +6,4 @@ spec:
       clusters: 2
       replicas: 0
       tables: [{name: customers, key: id}, {name: orders, key: customer}, {name: outbox, key: customer}]
-  migration: {command: [shop, migrate]}
+  migration: {command: [shop, migrate], guard: {}}

@@ -16,6 +16,7 @@ spec:
     image: shop:1
     resources: {requests: {cpu: 50m, memory: 16Mi}, limits: {memory: 128Mi}}
     autoscaling: {minReplicas: 3, maxReplicas: 6, targetCPUUtilizationPercent: 60, scaleDownStabilizationSeconds: 30}
+    canary: {seconds: 30}
   loadBalancer: {algorithm: LeastConnections}
   cdn:
     replicasPerZone: 2

@@ -10,11 +10,12 @@ spec:
     image: words-django:1
     port: 8000
     health: {headers: [{name: Host, value: words.example.com}]}
+    canary: {}                          # a quarter of the visitors try each release first
   database: {replicas: 1}
   queue:
     replicas: 1                         # 3, the default, survives the loss of a node
     queues: [{name: celery}]
-  migration: {command: [python, manage.py, migrate]}
+  migration: {command: [python, manage.py, migrate], guard: {}}
   workers:
     - name: celery
       queue: celery

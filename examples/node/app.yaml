@@ -9,9 +9,10 @@ spec:
   web:
     image: words-node:1
     port: 3000
+    canary: {}                          # a quarter of the visitors try each release first
   database: {replicas: 1}
   cache: {purpose: Session}             # persistent and never evicted, as BullMQ requires
-  migration: {command: [node, node_modules/.bin/node-pg-migrate, up]}
+  migration: {command: [node, node_modules/.bin/node-pg-migrate, up], guard: {}}
   workers:
     - name: count
       command: [node, worker.js]

@@ -31,6 +31,7 @@ spec:
     ports: [{name: metrics, port: 9090}]  # orders, revenue and active users, for Prometheus
     env: [{name: METRICS_PORT, value: "9090"}]
     health: {path: /healthz, startupSeconds: 60}
+    canary: {seconds: 30}                 # a quarter of the visitors try each release; the default is 300 s
     drainSeconds: 5
     overrides:
       podTemplatePatch: >-
@@ -60,6 +61,7 @@ spec:
         - {name: outbox, key: customer}
   migration:
     command: [shop, migrate]
+    guard: {}                             # it may neither block nor break the running release
   cache:
     purpose: CacheAndSession
     memoryMiB: 128

@@ -15,6 +15,10 @@ void readMaintenance(Fields& spec, Maintenance& out) {
             from.text("page", out.page, {1, kLongestMaintenancePage},
                       "HTML of the page, with its styles and images inline. Defaults to a plain "
                       "page in English.");
+            from.rule(out.page.size() <= kLongestMaintenancePage,
+                      "`page` must have at most 32768 bytes: shorten it, or load its images from "
+                      "another host",
+                      {"size(bytes(self)) <= 32768", "page"});
             from.integer("retryAfterSeconds", out.retryAfterSeconds, 1, 86400,
                          "Value of the `Retry-After` header.");
         });

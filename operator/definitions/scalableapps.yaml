@@ -519,7 +519,7 @@ spec:
                     required: [set]
                     properties:
                       set: {description: "Name of the set in `sets`; `NAME/move` and the like for work that its pods carry out.", type: string, maxLength: 63}
-                      kind: {description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`.", type: string, maxLength: 63}
+                      kind: {description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`, `Migration`.", type: string, maxLength: 63}
                       step: {description: "Current step. The last one is `Succeeded` or `Failed`.", type: string, maxLength: 63}
                       message: {description: "What the step waits for, or the result.", type: string, maxLength: 1024}
                       startedAt: {<<: *time, description: "When the operation began."}
@@ -572,6 +572,32 @@ spec:
                       maxItems: 20
                       x-kubernetes-list-type: atomic
                       items: {type: string, maxLength: 300}
+                    guard:
+                      description: "What `migration.guard` checked and found."
+                      type: object
+                      properties:
+                        job: {description: "The migration that it is about.", type: string, maxLength: 63}
+                        run: {description: "Identifies the latest attempt.", type: string, maxLength: 63}
+                        step: {description: "`Arming`, `Waiting`, `Running`, `Disarming` or `Done`.", type: string, maxLength: 63}
+                        since: {<<: *time, description: "When the step began."}
+                        statements: {description: "Statements of the running release that were seen.", type: integer}
+                        unchecked: {description: "Those of them that could not be checked.", type: integer}
+                        periodSeconds: {description: "The period in which they were seen.", type: integer}
+                        unenforced: {description: "What was not guarded, and why.", type: string, maxLength: 512}
+                        breaksPrevious: {description: "`accept` let a change through that breaks the previous release.", type: boolean}
+                        findings:
+                          description: "Why the migration was stopped, or would have been without `accept`."
+                          type: array
+                          maxItems: 8
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            properties:
+                              run: {description: "The attempt.", type: string, maxLength: 63}
+                              database: {description: "Its database.", type: string, maxLength: 63}
+                              reason: {description: "Its kind.", type: string, maxLength: 63}
+                              message: {description: "What happened.", type: string, maxLength: 300}
+                              accepted: {description: "It was only reported.", type: boolean}
                 canary:
                   description: "The test of the desired release (`web.canary`)."
                   type: object

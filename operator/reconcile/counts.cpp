@@ -61,15 +61,35 @@ std::map<std::string, Counts> CountBook::record(const kube::ObjectKey& key,
     return out;
 }
 
-void CountBook::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
+bool CountBook::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
                     const plan::PodAnswer& answer, base::WallTime now) {
     const plan::Observed observed{.children = {}, .now = now, .answers = {{poll.id, answer}}};
     const std::lock_guard lock(mutex_);
     for (const auto& tier : plan::tiers()) {
         if (tier.counts != nullptr && poll.tier == tier.name) {
             turn(key, tier, tier.counts(observed), now);
+            return alarmChanged(key, tier, now);
         }
     }
+    return false;
+}
+
+bool CountBook::alarmChanged(const kube::ObjectKey& app, const plan::Tier& tier,
+                             base::WallTime now) {
+    if (tier.countsAreAlarming == nullptr) {
+        return false;
+    }
+    Counts lately;
+    for (const auto& [pod, page] : pages_[{app, tier.name}]) {
+        // The page of a pod that no longer answers is kept for longer than it is recent.
+        if (now - page.newerAt < 2 * kWindow) {
+            for (const auto& readings : page.counters) {
+                lately[readings.counter] += grown(readings.older, readings.last);
+            }
+        }
+    }
+    return tier.countsAreAlarming(lately) ? alarming_.insert({app, tier.name}).second
+                                          : alarming_.erase({app, tier.name}) > 0;
 }
 
 std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const plan::Tier& tier,
@@ -128,6 +148,7 @@ void CountBook::forget(const kube::ObjectKey& app) {
 }
 
 void CountBook::forget(const kube::ObjectKey& app, const plan::Tier& tier) {
+    alarming_.erase({app, tier.name});
     if (pages_.erase({app, tier.name}) == 0) {
         return;
     }

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,8 +30,8 @@ class CountBook {
     std::map<std::string, plan::Counts> record(const kube::ObjectKey& key,
                                                const api::ScalableApp& app,
                                                const plan::Observed& observed);
-    // The same for one answer between reconciles.
-    void add(const kube::ObjectKey& key, const plan::PodRequest& poll,
+    // The same for one answer between reconciles. True: `Tier::countsAreAlarming` has changed.
+    bool add(const kube::ObjectKey& key, const plan::PodRequest& poll,
              const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
 
@@ -51,6 +52,7 @@ class CountBook {
     std::map<std::string, plan::Counts> turn(const kube::ObjectKey& app, const plan::Tier& tier,
                                              const std::map<std::string, plan::Counts>& counts,
                                              base::WallTime now);
+    bool alarmChanged(const kube::ObjectKey& app, const plan::Tier& tier, base::WallTime now);
     void measure(const kube::ObjectKey& app, const plan::Tier& tier, const plan::Counts& more);
     void forget(const kube::ObjectKey& app, const plan::Tier& tier);
 
@@ -58,6 +60,7 @@ class CountBook {
     std::mutex mutex_;
     // By app and tier, then by pod.
     std::map<std::pair<kube::ObjectKey, std::string>, std::map<std::string, Page>> pages_;
+    std::set<std::pair<kube::ObjectKey, std::string>> alarming_;
 };
 
 }  // namespace reconcile

@@ -52,16 +52,20 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
               }),
       passwords_(keyInSecret(manager.client(), manager.homeNamespace()),
                  saltInConfigMap(manager.client())),
-      poller_(
-          passwords_, manager.clock(),
-          {.changed =
-               [this](const kube::ObjectKey& app) {
-                   reconciler_.wake(app);
-                   controller_.enqueue(app);
-               },
-           .counted =
-               [this](const kube::ObjectKey& app, const plan::PodRequest& poll,
-                      const plan::PodAnswer& answer) { reconciler_.count(app, poll, answer); }}),
+      poller_(passwords_, manager.clock(),
+              {.changed =
+                   [this](const kube::ObjectKey& app) {
+                       reconciler_.wake(app);
+                       controller_.enqueue(app);
+                   },
+               .counted =
+                   [this](const kube::ObjectKey& app, const plan::PodRequest& poll,
+                          const plan::PodAnswer& answer) {
+                       if (reconciler_.count(app, poll, answer)) {
+                           reconciler_.wake(app);
+                           controller_.enqueue(app);
+                       }
+                   }}),
       reconciler_(
           manager.client(), observer_,
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },

@@ -131,9 +131,9 @@ void Reconciler::wake(const kube::ObjectKey& app) {
     unchanged_.forget(app);
 }
 
-void Reconciler::count(const kube::ObjectKey& app, const plan::PodRequest& poll,
+bool Reconciler::count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                        const plan::PodAnswer& answer) {
-    counts_.add(app, poll, answer, clock_.wall());
+    return counts_.add(app, poll, answer, clock_.wall());
 }
 
 runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,

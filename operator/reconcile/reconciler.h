@@ -54,7 +54,8 @@ class Reconciler {
     // Something has changed that its own children do not tell of.
     void wake(const kube::ObjectKey& app);
     // Adds the counters in a poll's answer to the metrics, without a reconcile.
-    void count(const kube::ObjectKey& app, const plan::PodRequest& poll,
+    // True: the application needs a reconcile.
+    bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
     NodeLeases& nodeLeases() { return nodeLeases_; }
 

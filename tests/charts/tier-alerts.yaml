@@ -40,6 +40,21 @@ tests:
           - {labels: '{alertname="ScalableAppCacheTooSmall", name="small"}', value: 1}
           - {labels: '{alertname="ScalableAppBacklogGrowing", name="backlog"}', value: 1}
           - {labels: '{alertname="ScalableAppVolumeAlmostFull", name="disk"}', value: 1}
+  - name: maintenance silences the alerts about web pods and the backlog, and no others
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x30'}
+      - {series: 'scalableapp_maintenance{namespace="ns", name="shop"}', values: '1x30'}
+      - {series: 'scalableapp_circuit_open{namespace="ns", name="shop"}', values: '1x30'}
+      - {series: 'scalableapp_autoscaling_active{namespace="ns", name="shop"}', values: '0x30'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="shop", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+600x30'}
+      - {series: 'rabbitmq_detailed_queue_messages{namespace="ns", name="shop", tier="queue", queue="orders"}', values: '0+100x30'}
+      - {series: 'pg_replication_lag_seconds{namespace="ns", name="shop", tier="database", pod="shop-pg-1"}', values: '0+60x30'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="ScalableAppReplicationLagHigh"}', value: 1}
   - name: a rollout of every tier, with restarted counters, a switchover and a cold cache, fires nothing
     interval: 1m
     input_series:

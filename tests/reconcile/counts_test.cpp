@@ -54,6 +54,25 @@ TEST_F(CountBook, WhatIsNewGoesIntoTheMetrics) {
     EXPECT_THAT(text, HasSubstr(R"(cdn_fetches_total{name="shop",namespace="ns",result="ok"} 2)"));
 }
 
+TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
+    const auto counted = [&](std::chrono::seconds at, const std::string& pod, int good, int bad) {
+        const std::string series = "haproxy_frontend_http_responses_total{proxy=\"public\",code=";
+        return book.add(kCounted,
+                        {.id = "loadBalancer/responses/" + pod, .path = "", .tier = "loadBalancer"},
+                        {200, series + "\"2xx\"} " + std::to_string(good) + "\n" + series +
+                                  "\"5xx\"} " + std::to_string(bad) + "\n"},
+                        base::WallTime{} + at);
+    };
+    EXPECT_FALSE(counted(0s, "a", 0, 500)) << "errors from before the first reading";
+    EXPECT_FALSE(counted(5s, "a", 1000, 504));
+    EXPECT_FALSE(counted(10s, "a", 1000, 504));
+    EXPECT_FALSE(counted(20s, "a", 1000, 506));
+    EXPECT_FALSE(counted(20s, "b", 0, 0));
+    EXPECT_TRUE(counted(25s, "b", 0, 2)) << "the balancers count together";
+    EXPECT_FALSE(counted(26s, "b", 0, 9));
+    EXPECT_TRUE(counted(60s, "a", 2000, 506)) << "b has not answered for long";
+}
+
 TEST_F(CountBook, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
     const plan::PodRequest poll{.id = "cdn/tally/edge-1", .path = "/tally/", .tier = "cdn"};
     for (const char* hits : {"3", "10"}) {

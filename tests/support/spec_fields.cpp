@@ -167,6 +167,9 @@ const std::map<std::string, Json>& companions() {
         {"geo.service", kFollowing},
         {"geo.service.nodePort", {{"type", "NodePort"}}},
         {"geo.service.sourceRanges", {{"type", "LoadBalancer"}}},
+        {"maintenance.page", {{"enabled", true}}},
+        {"maintenance.retryAfterSeconds", {{"enabled", true}}},
+        {"migration", {{"database", Json::object()}}},
         {"monitoring",
          {{"cache", {{"highlyAvailable", false}}},
           {"loadBalancer", {{"algorithm", "RoundRobin"}}}}},
@@ -384,6 +387,10 @@ bool countsWithAnswersOnly(const SpecField& field) {
         }
     }
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
+           // They count while a release is tested: tests/plan/release.
+           field.path.starts_with("web.canary.") ||
+           // They go to the members while a migration runs: tests/plan/database/guard_test.cpp.
+           field.path.starts_with("migration.guard.") ||
            // The walk changes the other region's entry, which counts only there.
            field.path == "geo.regions[].web" || field.path == "geo.regions[].continents" ||
            field.path == kRestart || field.path == "workers[].queue" ||
@@ -402,7 +409,7 @@ bool isOfRunningJob(const SpecField& field) {
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
            !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
-           !field.path.starts_with("cdn.providers");
+           !field.path.starts_with("cdn.providers") && !field.path.starts_with("web.canary.");
 }
 
 Json specSchema(const std::string& folder) {

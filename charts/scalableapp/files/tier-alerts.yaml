@@ -3,6 +3,7 @@
   expr: >-
     sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m]))
     / (sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 1) > 0.05
+    unless on (namespace, name) scalableapp_maintenance
   for: 5m
   labels: {severity: critical}
   annotations:
@@ -46,6 +47,7 @@
     max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"}) > 100
     and max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"})
     > max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"} offset 2m)
+    unless on (namespace, name) scalableapp_maintenance
   for: 10m
   labels: {severity: warning}
   annotations:

@@ -170,6 +170,10 @@ std::string text(const Advice& advice) {
     std::string out =
         view.name + " in " + view.namespace_ +
         (view.stage.empty() ? "" : ": stage " + view.stage + " (how far it has grown)") + "\n";
+    if (!view.errors.empty()) {
+        out += "First of all, requests fail: " + view.errors +
+               "\n  what to do: " + view.errorsRemedy + "\n";
+    }
     if (!view.ready) {
         out +=
             "It is not ready, which can distort these figures: see `kubectl scalableapp status " +
@@ -211,6 +215,9 @@ base::Json json(const Advice& advice) {
                    {"withinLimits", base::Json::array()},
                    {"notMeasured", advice.notMeasured},
                    {"singlePointsOfFailure", advice.view.singlePointsOfFailure}};
+    if (!advice.view.errors.empty()) {
+        out["errors"] = {{"message", advice.view.errors}, {"whatToDo", advice.view.errorsRemedy}};
+    }
     for (const auto& step : advice.due) {
         auto entry = checkJson(step.check);
         entry["step"] = step.check.step;

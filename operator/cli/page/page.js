@@ -107,7 +107,7 @@ function drawPath() {
 
 function drawVerdict() {
   const lost = zonesOf(state).filter((zone) => zone.level === "down" && state.rows.some((row) => row.ready > 0));
-  const level = {"Ready": "ok", "Not ready": "down"}[state.verdict] ?? "warning";
+  const level = {"Ready": "ok", "Not ready": "down", "Requests fail": "down"}[state.verdict] ?? "warning";
   show("verdict",
     lost.map((zone) => banner("down", `${MARKS.down} ${zone.title} is down`, "None of its pods is ready.")),
     banner(level, `${MARKS[level]} ${state.verdict}`, state.cause,

@@ -125,8 +125,16 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
         std::ranges::all_of(rows, [](const Json& row) { return row["level"] == "ok"; });
     std::string verdict = "Not ready";
     std::string cause = view.rootCause;
+    std::string remedy = view.whatToDo;
     if (view.conditions.empty()) {
         cause = "No status yet: is the operator running?";
+    } else if (!view.errors.empty()) {
+        verdict = "Requests fail";
+        cause = view.errors + (cause.empty() ? "" : ". Root cause: " + cause);
+        remedy = remedy.empty() ? view.errorsRemedy : view.errorsRemedy + "; " + remedy;
+    } else if (view.ready && !view.maintenance.empty()) {
+        verdict = "In maintenance";
+        cause = view.maintenance;
     } else if (view.ready) {
         // The status lags behind the pods, for longer if the operator's own node is lost.
         verdict = allWell ? "Ready" : "Degraded";
@@ -143,7 +151,7 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
             {"verdict", verdict},
             {"cause", cause},
             {"lastLogLine", view.lastWords},
-            {"remedy", view.whatToDo},
+            {"remedy", remedy},
             {"zones", zonesOf(status.app, rows)},
             {"rows", std::move(rows)},
             {"inProgress", inProgress(status.app, activity)},

@@ -79,6 +79,27 @@ std::string listed(const std::vector<EarlierRelease>& releases) {
     return out.empty() ? "none" : out;
 }
 
+void warnOfOtherChanges(const NamedApp& app) {
+    const auto& releases = base::arrayAt(app.json, "/status/web/releases");
+    if (releases.empty()) {
+        return;
+    }
+    std::string others;
+    for (const auto& change : base::arrayAt(releases.back(), "/changes")) {
+        const auto name = textAt(change, "");
+        if (std::ranges::none_of(
+                kFields, [&](const char* field) { return name == std::string("web.") + field; })) {
+            others += (others.empty() ? "" : ", ") + name;
+        }
+    }
+    if (!others.empty()) {
+        std::cerr << "warning: the last release changed " << others
+                  << ", which `rollback` does not undo; this does: kubectl scalableapp release "
+                     "rollback "
+                  << app.key.name << " -n " << app.key.namespace_ << '\n';
+    }
+}
+
 }  // namespace
 
 base::Result<EarlierRelease> earlierRelease(const Json& app, const std::vector<Json>& replicaSets,
@@ -98,6 +119,7 @@ base::Result<EarlierRelease> earlierRelease(const Json& app, const std::vector<J
 
 int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
+        warnOfOtherChanges(app);
         kube::ListOptions options;
         options.namespace_ = app.key.namespace_;
         options.labelSelector =

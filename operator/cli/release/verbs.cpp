@@ -3,11 +3,53 @@
 #include "cli/common/declare.h"
 #include "cli/common/options.h"
 #include "cli/common/tier_lists.h"
+#include "cli/release/canary_command.h"
+#include "cli/release/history_commands.h"
+#include "cli/release/maintenance_command.h"
 #include "cli/release/pause_command.h"
 #include "cli/release/restart_command.h"
 #include "cli/release/rollback_command.h"
 
 namespace cli {
+namespace {
+
+void declareReleaseGroup(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("release", "its releases: the list, going back, the canary");
+    group->require_subcommand(1);
+    auto [list, listFlags] = declareVerb<HistoryFlags>(
+        *group, line, "list", "the last releases, and what each changed", releaseListCommand);
+    addName(*list, listFlags->name);
+    addOutput(*list, line.globals);
+    auto [back, flags] = declareVerb<HistoryFlags>(
+        *group, line, "rollback", "undoes the last change of image, command or environment",
+        releaseRollbackCommand);
+    addName(*back, flags->name);
+    back->add_option("--to", flags->to, "a number of `release list`")
+        ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
+        ->type_name("NUMBER");
+    back->add_flag("--dry-run", flags->dryRun, "only say what would change");
+    back->add_flag("--force", flags->force, "even if a later migration has broken that release");
+    addOutput(*back, line.globals);
+    declareCanaryVerbs(*group, line);
+}
+
+void declareMaintenance(CLI::App& app, CommandLine& line) {
+    auto* group = app.add_subcommand("maintenance", "a 503 page, with workers and jobs stopped");
+    group->require_subcommand(1);
+    const auto declare = [&](const char* name, const char* about,
+                             int (*run)(const Globals&, const MaintenanceFlags&)) {
+        auto verb = declareVerb<MaintenanceFlags>(*group, line, name, about, run);
+        addName(*verb.first, verb.second->name);
+        addSeconds(*verb.first, "--timeout", verb.second->timeoutSeconds, "seconds to wait for it");
+        addOutput(*verb.first, line.globals);
+        return verb;
+    };
+    auto [on, flags] = declare("on", "begins it, and waits for running work", maintenanceOnCommand);
+    on->add_option("--page", flags->pageFile, "an HTML file to show")->type_name("FILE");
+    declare("off", "ends it, and waits until the application is ready", maintenanceOffCommand);
+}
+
+}  // namespace
 
 void declarePause(CLI::App& app, CommandLine& line) {
     auto [pause, pauseFlags] = declareVerb<PauseFlags>(
@@ -35,6 +77,8 @@ void declareReleases(CLI::App& app, CommandLine& line) {
         ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
         ->type_name("REVISION");
     addOutput(*rollback, line.globals);
+    declareReleaseGroup(app, line);
+    declareMaintenance(app, line);
 }
 
 }  // namespace cli

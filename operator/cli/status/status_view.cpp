@@ -392,6 +392,13 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
     followPath(app, evidence, tiers, view);
     view.whatToDo = whatToDo(view, app, remedy);
     view.rollback = rollbackOf(view, told, app);
+    if (const auto* errors = api::findCondition(view.conditions, "HighErrorRate")) {
+        view.errors = errors->message;
+        view.errorsRemedy = remedyOfCondition(view, "HighErrorRate", api::kTrue);
+    }
+    if (const auto* maintenance = api::findCondition(view.conditions, "InMaintenance")) {
+        view.maintenance = maintenance->message;
+    }
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
         view.operations.push_back(operation);
     }
@@ -421,6 +428,15 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     std::string out =
         paint.title(view.name) + " in " + view.namespace_ + ": " + state +
         (view.stage.empty() ? "" : ", stage " + view.stage + " (how far it has grown)") + "\n";
+    if (!view.errors.empty()) {
+        out += paint.bad("✖ requests fail: " + view.errors) +
+               "\n  what to do: " + view.errorsRemedy + "\n";
+    }
+    if (view.ready && !view.maintenance.empty()) {
+        out += "in maintenance: " + view.maintenance +
+               "; to end it: kubectl scalableapp maintenance off " + view.name + " -n " +
+               view.namespace_ + "\n";
+    }
     if (!view.rootCause.empty()) {
         out += paint.bad("✖ root cause: " + view.rootCause) + "\n";
     }
@@ -483,6 +499,9 @@ base::Json json(const AppView& view) {
     }
     if (!view.warnings.empty()) {
         out["warnings"] = view.warnings;
+    }
+    if (!view.errors.empty()) {
+        out["errors"] = {{"message", view.errors}, {"whatToDo", view.errorsRemedy}};
     }
     if (!view.rollback.empty()) {
         out["rollback"] = view.rollback;

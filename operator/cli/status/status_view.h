@@ -45,6 +45,9 @@ struct AppView {
     std::string lastWords;  // of the program that it is about; empty: it ended without any
     std::string whatToDo;   // about it, or about the hop that is broken; empty: nothing is known
     std::string rollback;   // the command, where a new image fails and an earlier one still serves
+    std::string errors;     // the message of `HighErrorRate`; empty: there is none
+    std::string errorsRemedy;  // with the command
+    std::string maintenance;   // the message of `InMaintenance`; empty: there is none
     std::vector<Hop> path;
     std::string firstBroken;  // the name of a hop; empty: all work
     std::vector<PodRow> pods;

@@ -31,7 +31,12 @@ const Json* endedAs(const Json& job, const char* how) {
 
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
     const auto* job = findChild(observed, "Job", migrationName(app));
-    return job != nullptr && endedAs(*job, "Complete") != nullptr;
+    // Whether the previous release can still run is known only when the guard has reported.
+    const auto& guard = app.remembered.migration.guard;
+    const auto step = base::viewAt(guard, "/step");
+    const bool awaitsVerdict = base::viewAt(guard, "/job") == migrationName(app) &&
+                               (step == "Running" || step == "Disarming");
+    return job != nullptr && endedAs(*job, "Complete") != nullptr && !awaitsVerdict;
 }
 
 bool migrationHasArrived(const api::ScalableApp& app) {

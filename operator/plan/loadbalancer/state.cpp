@@ -4,6 +4,7 @@
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/circuits.h"
+#include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/routing.h"
@@ -111,6 +112,7 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
         tellOfCircuit(app, *state, out);
         out.conditions.push_back(std::move(*state));
     }
+    reportErrors(app, observed, out);
     return out;
 }
 

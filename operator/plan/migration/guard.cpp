@@ -75,7 +75,7 @@ bool jobIsDue(const ScalableApp& app, const Observed& observed) {
            findChild(observed, "Job", migrationName(app)) == nullptr &&
            std::ranges::none_of(shardRuns(app, observed),
                                 [&](const ShardRun& run) { return run.hasFailed(observed); }) &&
-           boundServersServe(app, observed);
+           migrationMayStart(app, observed);
 }
 
 void enterStep(GuardRecord& record, GuardStep step, base::WallTime now) {

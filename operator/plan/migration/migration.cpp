@@ -99,7 +99,7 @@ bool isToBeReplaced(const ScalableApp& app, const Json& job, const Observed& obs
         sooner(out.requeueAfter, untilAfter(*retry, observed.now));
         return false;
     }
-    return retry && boundServersServe(app, observed);
+    return retry && migrationMayStart(app, observed);
 }
 
 // No further shard starts after a failure, so that a wrong migration reaches as few as possible.
@@ -117,7 +117,7 @@ void migrateShards(const ScalableApp& app, const std::vector<ShardRun>& runs,
         room -= run.hasFailed(observed) ? kShardsAtOnce : run.job != nullptr && !run.isDone();
     }
     if (room <= 0 || started.size() == runs.size() ||
-        unfinishedMigration(observed, started) != nullptr || !boundServersServe(app, observed)) {
+        unfinishedMigration(observed, started) != nullptr || !migrationMayStart(app, observed)) {
         return;
     }
     const auto guard = runForNewJob(app, observed);
@@ -154,7 +154,7 @@ TierIntents jobIntents(const ScalableApp& app, const Observed& observed) {
     if (present == nullptr) {
         if (observed.assumeServing ||
             (guard && std::ranges::all_of(runs, &ShardRun::isDone) &&
-             unfinishedMigration(observed) == nullptr && boundServersServe(app, observed))) {
+             unfinishedMigration(observed) == nullptr && migrationMayStart(app, observed))) {
             out.objects.push_back(std::move(*job));
         }
     } else if (!isToBeReplaced(app, *present, observed, out)) {

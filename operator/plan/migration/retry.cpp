@@ -6,6 +6,7 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/release.h"
 #include "plan/failures.h"
 #include "plan/migration/guard_record.h"
@@ -74,7 +75,10 @@ std::optional<base::WallTime> failureTime(const Json& job, const std::vector<con
 }  // namespace
 
 // Backpressure does not hold a migration back: the release may bring the workers that end it.
-bool boundServersServe(const ScalableApp& app, const Observed& observed) {
+bool migrationMayStart(const ScalableApp& app, const Observed& observed) {
+    if (!maintenanceWaitsFor(app, observed).empty()) {
+        return false;
+    }
     return std::all_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
             return true;

@@ -17,8 +17,8 @@ namespace plan {
 inline constexpr const char* kRetriesAnnotation = "scalableapp.dev/retries";
 inline constexpr int64_t kMaxMigrationRetries = 3;
 
-// The database, cache and queue that the application is bound to.
-bool boundServersServe(const api::ScalableApp& app, const Observed& observed);
+// The database, cache and queue of the application serve, and a requested maintenance is in force.
+bool migrationMayStart(const api::ScalableApp& app, const Observed& observed);
 
 // Empty for a Job of an operator that did not retry.
 std::optional<int64_t> retriesBefore(const base::Json& job);

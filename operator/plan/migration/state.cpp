@@ -6,6 +6,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/database/sharding/bindings.h"
@@ -150,6 +151,9 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
         out.progress =
             "waits for the split of the database to end; to migrate first, set "
             "`database.sharding.paused`";
+    } else if (!maintenanceWaitsFor(app, observed).empty()) {
+        out.doing = "EnteringMaintenance";
+        out.progress = "waits until the maintenance is in force";
     } else {
         const auto& moving = app.remembered.sharding.moving;
         out.doing = "WaitingForServers";

@@ -11,6 +11,7 @@
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
 #include "plan/status.h"
+#include "plan/web/history.h"
 #include "plan/web/releases.h"
 #include "plan/web/resize.h"
 
@@ -353,6 +354,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
                    {"selector", selectorText(app)},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
     reportRelease(app, imageOfDeployments(observed), out);
+    reportHistory(app, observed, out);
     putZones(app, web, out);
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);

@@ -153,6 +153,7 @@ Part partOf(const ScalableApp& app, const api::Worker& worker, const Observed& o
     auto workload = correctedWorkload(app, worker, observed, copies, out);
     int64_t least =
         worker.fixedReplicas().value_or(worker.scaling.external ? 0 : worker.scaling.minReplicas);
+    least = app.maintenance.enabled ? 0 : least;
     out.wanted = countAt(workload.deployment, "/spec/replicas");
     out.replicas = countAt(workload.deployment, "/status/replicas");
     out.cause = rootCause(workload);
@@ -228,6 +229,9 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
     out.serving = all.serving;
     out.settled = all.doing.empty();
     out.progress = progressOf(all.ready, all.wanted, follows(app) && brokersAreSilent(observed));
+    if (app.maintenance.enabled && all.wanted == 0) {
+        out.progress = "scaled to zero for maintenance";
+    }
     out.doing = all.doing;
     out.cause = all.cause;
     out.summary.update({{"replicas", all.replicas},

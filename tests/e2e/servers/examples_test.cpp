@@ -18,6 +18,7 @@ using namespace e2e;
 constexpr const char* kApp = "words";
 constexpr const char* kText = "one two three";
 constexpr std::string_view kDirect = "database: {";
+constexpr std::string_view kCanary = "canary: {}";
 constexpr int64_t kWords = 3;
 constexpr int kBatch = 10;
 
@@ -131,6 +132,9 @@ class ExampleApplication : public ClusterTest {
         std::ostringstream text;
         text << std::ifstream(E2E_EXAMPLES "/" + name_ + "/app.yaml").rdbuf();
         auto out = text.str();
+        if (const auto at = out.find(kCanary); at != std::string::npos) {
+            out.replace(at, kCanary.size(), "canary: {seconds: 30}");
+        }
         return out.replace(out.find(kDirect), kDirect.size(), database_);
     }
 

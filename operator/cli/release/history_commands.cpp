@@ -1,0 +1,129 @@
+#include "cli/release/history_commands.h"
+
+#include <iostream>
+#include <vector>
+
+#include "api/labels.h"
+#include "cli/common/lookup.h"
+#include "cli/common/table.h"
+#include "cli/release/settings_rollback.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+std::string changesOfRelease(const Json& release) {
+    std::string out;
+    for (const auto& change : base::arrayAt(release, "/changes")) {
+        out += (out.empty() ? "" : ", ") + textAt(change, "");
+    }
+    if (const auto number = base::intAt(release, "/returnsTo")) {
+        out += " (as in release " + std::to_string(*number) + ")";
+    }
+    return out.empty() ? "-" : out;
+}
+
+kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& app) {
+    kube::ListOptions options;
+    options.namespace_ = app.key.namespace_;
+    options.labelSelector =
+        std::string(api::kAppLabel) + "=" + app.key.name + "," + api::kTierLabel + "=web";
+    const auto found = app.client.list(*reconcile::childType("apps/v1", "Deployment"), options, {});
+    if (!found) {
+        return base::failWith(found.error());
+    }
+    std::vector<Json> deployments;
+    std::vector<const Json*> pointers;
+    deployments.reserve(found->items.size());
+    pointers.reserve(found->items.size());
+    for (const auto& item : found->items) {
+        pointers.push_back(&deployments.emplace_back(item->json()));
+    }
+    return plan::recordedReleases(pointers);
+}
+
+void announceRollback(const std::string& name, const SettingsRollback& rollback) {
+    std::cout << "Rolling " << name << " back to release " << rollback.number << " ("
+              << rollback.image << ") changes:\n";
+    for (const auto& change : rollback.changes) {
+        std::cout << "  " << change << '\n';
+    }
+    for (const auto& note : rollback.notes) {
+        std::cout << "Note: " << note << '\n';
+    }
+    std::cout.flush();
+}
+
+}  // namespace
+
+std::string releasesTable(const Json& app) {
+    std::vector<std::vector<std::string>> rows{
+        {"RELEASE", "STARTED", "IMAGE", "MIGRATION", "OUTCOME", "CHANGED"}};
+    for (const auto& release : base::arrayAt(app, "/status/web/releases")) {
+        rows.push_back({std::to_string(base::intAt(release, "/number").value_or(0)),
+                        textAt(release, "/startedAt"), textAt(release, "/image"),
+                        textAt(release, "/migration", "-"), textAt(release, "/outcome"),
+                        changesOfRelease(release)});
+    }
+    return rows.size() > 1
+               ? alignedTable(rows)
+               : "No release of " + textAt(app, "/metadata/name") + " is recorded yet.\n";
+}
+
+int releaseListCommand(const Globals& globals, const HistoryFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        std::cout << (globals.output == "text"
+                          ? releasesTable(app.json)
+                          : render({{"releases", base::arrayAt(app.json, "/status/web/releases")}},
+                                   globals.output));
+        return kOk;
+    });
+}
+
+int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        const auto record = readRecord(app);
+        if (!record) {
+            return complain(record.error().str(), kFailed);
+        }
+        const auto rollback = planRollback(app.json, *record, flags.to);
+        if (!rollback) {
+            return complain(rollback.error().message, kFailed);
+        }
+        const bool text = globals.output == "text";
+        if (text) {
+            announceRollback(flags.name, *rollback);
+        }
+        if (rollback->brokenBy != 0 && !flags.force) {
+            return complain("the migration of release " + std::to_string(rollback->brokenBy) +
+                                " broke statements of the code before it: release a fix, or "
+                                "repair the schema and add --force",
+                            kFailed);
+        }
+        if (!flags.dryRun) {
+            const auto patched = app.client.patch(reconcile::scalableApps(), app.key,
+                                                  kube::PatchType::JsonPatch, rollback->patch, {});
+            if (!patched) {
+                return complainOfApp(app.key, patched.error());
+            }
+        }
+        if (text) {
+            std::cout << (flags.dryRun ? "Nothing was changed (--dry-run).\n"
+                                       : "The spec is changed. Change your manifest too, or the "
+                                         "next apply undoes this.\n");
+        } else {
+            std::cout << render({{"release", rollback->number},
+                                 {"image", rollback->image},
+                                 {"changes", rollback->changes},
+                                 {"notes", rollback->notes},
+                                 {"applied", !flags.dryRun}},
+                                globals.output);
+        }
+        return kOk;
+    });
+}
+
+}  // namespace cli

@@ -1,0 +1,126 @@
+#include "cli/release/maintenance_command.h"
+
+#include <chrono>
+#include <iostream>
+#include <thread>
+#include <utility>
+
+#include "api/condition.h"
+#include "api/maintenance.h"
+#include "base/json.h"
+#include "cli/common/lookup.h"
+#include "kube/encoding.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+base::Result<std::string> readMaintenancePage(const std::string& file) {
+    const auto refuse = [&](const std::string& why) {
+        return base::fail("--page " + file + ": " + why);
+    };
+    auto page = kube::readFile(file);
+    if (!page) {
+        return refuse(page.error().message);
+    }
+    if (page->starts_with("\xef\xbb\xbf")) {
+        page->erase(0, 3);
+    }
+    if (page->empty() || page->size() > api::kLongestMaintenancePage) {
+        return refuse("it has " + std::to_string(page->size()) + " bytes; use a page of 1 to " +
+                      std::to_string(api::kLongestMaintenancePage));
+    }
+    // dumpJson replaces bytes that are not UTF-8.
+    const auto again = base::parseJson(base::dumpJson(*page));
+    if (page->find('\0') != std::string::npos || !again || *again != *page) {
+        return refuse("it is not UTF-8 text; save it as UTF-8");
+    }
+    return page;
+}
+
+// Empty: the change is in force.
+std::string maintenanceProgress(const Json& app, int64_t generation, bool enabled) {
+    if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
+        return "waiting for the operator";
+    }
+    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
+    const auto* condition = api::findCondition(conditions, enabled ? "InMaintenance" : "Ready");
+    if (condition == nullptr) {
+        return "the operator does not report it: is it older than this plugin?";
+    }
+    return condition->status == api::kTrue ? "" : condition->message;
+}
+
+int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, const NamedApp& app,
+                     int64_t generation, bool enabled) {
+    const auto deadline =
+        std::chrono::steady_clock::now() + std::chrono::seconds(flags.timeoutSeconds);
+    const bool text = globals.output == "text";
+    std::string shown;
+    while (std::chrono::steady_clock::now() < deadline) {
+        const auto now = app.again();
+        if (!now && !now.error().transient()) {
+            return complainOfApp(app.key, now.error());
+        }
+        const auto progress =
+            now ? maintenanceProgress((*now)->json(), generation, enabled) : now.error().str();
+        if (progress.empty()) {
+            const Json done = (*now)->json();
+            for (const auto& warning : base::arrayAt(done, "/status/warnings")) {
+                if (base::viewAt(warning, "/tier") == "maintenance") {
+                    std::cerr << "warning: " << base::textAt(warning, "/message") << '\n';
+                }
+            }
+            std::cout << (text ? flags.name + (enabled ? " is in maintenance\n" : " serves again\n")
+                               : render({{"name", flags.name}, {"maintenance", enabled}},
+                                        globals.output));
+            return kOk;
+        }
+        if (std::exchange(shown, progress) != progress && text) {
+            std::cout << progress << '\n' << std::flush;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(250));
+    }
+    return complain("not finished within " + std::to_string(flags.timeoutSeconds) + " s: " + shown +
+                        " (it continues; see status " + flags.name + ")",
+                    kFailed);
+}
+
+int setMaintenance(const Globals& globals, const MaintenanceFlags& flags, bool enabled) {
+    Json maintenance{{"enabled", enabled}};
+    if (!flags.pageFile.empty()) {
+        const auto page = readMaintenancePage(flags.pageFile);
+        if (!page) {
+            return complain(page.error().message);
+        }
+        maintenance["page"] = *page;
+    }
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        if (base::viewAt(app.json, "/spec/management") == "Observe") {
+            return complain(flags.name + " is paused, so nothing would change: resume it first",
+                            kFailed);
+        }
+        const auto patched = app.merge({{"spec", {{"maintenance", maintenance}}}});
+        if (!patched) {
+            return complainOfApp(app.key, patched.error());
+        }
+        if (base::at((*patched)->json(), "/spec/maintenance") == nullptr) {
+            return complain("the cluster's CRD has no `spec.maintenance`: upgrade the operator",
+                            kFailed);
+        }
+        return awaitMaintenance(globals, flags, app, (*patched)->meta().generation, enabled);
+    });
+}
+
+}  // namespace
+
+int maintenanceOnCommand(const Globals& globals, const MaintenanceFlags& flags) {
+    return setMaintenance(globals, flags, true);
+}
+
+int maintenanceOffCommand(const Globals& globals, const MaintenanceFlags& flags) {
+    return setMaintenance(globals, flags, false);
+}
+
+}  // namespace cli

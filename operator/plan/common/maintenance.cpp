@@ -1,0 +1,67 @@
+#include "plan/common/maintenance.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/rollout.h"
+#include "plan/routing.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+std::vector<const Json*> activePodsOfTier(const Observed& observed, const char* tier) {
+    auto out = childrenOf(observed, tier);
+    std::erase_if(out, [](const Json* child) {
+        return base::viewAt(*child, "/kind") != "Pod" || !isActivePod(*child);
+    });
+    return out;
+}
+
+// A terminating balancer of the earlier configuration still forwards on the connections that it has.
+bool visitorsGetThePage(const api::ScalableApp& app, const Observed& observed) {
+    const auto pods = activePodsOfTier(observed, "loadBalancer");
+    return innerEntryOf(app, observed) == "loadBalancer" && !readyPodsOf(pods).empty() &&
+           std::ranges::all_of(pods, [](const Json* pod) { return servesMaintenancePage(*pod); });
+}
+
+bool isScaledByOthers(const api::ScalableApp& app, const Json& pod) {
+    const auto* labels = base::at(pod, "/metadata/labels");
+    return labels != nullptr && std::ranges::any_of(app.workers, [&](const api::Worker& worker) {
+               return worker.scaling.external && labels->value(api::kRoleLabel, "") == worker.name;
+           });
+}
+
+}  // namespace
+
+bool servesMaintenancePage(const Json& pod) {
+    return !annotationOf(pod, kMaintenancePageAnnotation).empty();
+}
+
+std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& observed) {
+    if (!app.maintenance.enabled || observed.assumeServing) {
+        return "";
+    }
+    std::string out =
+        visitorsGetThePage(app, observed) ? "" : "the load balancers to send the page";
+    const auto add = [&](int64_t count, const std::string& what, const char* until) {
+        if (count > 0) {
+            out += (out.empty() ? "" : ", ") + std::to_string(count) + " " + what +
+                   (count == 1 ? " " : "s ") + until;
+        }
+    };
+    add(std::ranges::count_if(activePodsOfTier(observed, "workers"),
+                              [&](const Json* pod) { return !isScaledByOthers(app, *pod); }),
+        "worker pod", "to stop");
+    add(std::ranges::count_if(jobsOf(observed, "jobs"),
+                              [&](const Json* run) { return isUnderWay(*run, observed); }),
+        "job", "to finish");
+    return out;
+}
+
+}  // namespace plan

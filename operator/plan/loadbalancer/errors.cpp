@@ -1,0 +1,177 @@
+#include "plan/loadbalancer/errors.h"
+
+#include <charconv>
+#include <optional>
+#include <string_view>
+
+#include "api/condition.h"
+#include "plan/common/children.h"
+#include "plan/common/maintenance.h"
+#include "plan/common/polls.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/load_balancer.h"
+
+namespace plan {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr const char* kResponsesPoll = "loadBalancer/responses";
+constexpr std::string_view kResponsesSeries =
+    "haproxy_frontend_http_responses_total{proxy=\"public\",code=\"";
+constexpr int64_t kHighPercent = 5;
+constexpr int64_t kFewestErrors = 3;
+// The errors of a database failover stay in the counting window for up to 35 s.
+constexpr auto kSustained = 40s;
+// Bridges a pause between visitors, and an operator restart, after which nothing is counted yet.
+constexpr auto kKeptWithoutResponses = 60s;
+constexpr auto kWhileErrorsLast = 10s;
+constexpr auto kReleaseIsRecent = 15min;
+
+Counts responsesIn(std::string_view text) {
+    Counts out{{"responses", 0}, {"errors", 0}};
+    for (size_t at = text.find(kResponsesSeries); at != std::string_view::npos;
+         at = text.find(kResponsesSeries, at + 1)) {
+        auto rest = text.substr(at + kResponsesSeries.size());
+        rest = rest.substr(0, rest.find('\n'));
+        const auto digits = rest.substr(rest.rfind(' ') + 1);
+        int64_t count = 0;
+        std::from_chars(digits.data(), digits.data() + digits.size(), count);
+        out["responses"] += count;
+        out["errors"] += rest.starts_with("5xx") ? count : 0;
+    }
+    return out;
+}
+
+int64_t counterIn(const Counts& counts, const char* name) {
+    const auto found = counts.find(name);
+    return found == counts.end() ? 0 : found->second;
+}
+
+int64_t errorPercentOf(const Counts& counts) {
+    const int64_t responses = counterIn(counts, "responses");
+    return responses == 0 ? 0
+                          : std::min<int64_t>(100, 100 * counterIn(counts, "errors") / responses);
+}
+
+Counts countedByBalancers(const Observed& observed) {
+    Counts out;
+    for (const auto& answer : answersTo(observed, kResponsesPoll)) {
+        if (const auto found = observed.countedLately.find(answer.first);
+            found != observed.countedLately.end()) {
+            for (const auto& [name, count] : found->second) {
+                out[name] += count;
+            }
+        }
+    }
+    return out;
+}
+
+std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
+                                               const Observed& observed) {
+    const auto& before = app.remembered.errors;
+    const auto lately = countedByBalancers(observed);
+    if (counterIn(lately, "responses") == 0) {
+        return before && observed.now < before->seenAt + kKeptWithoutResponses ? before
+                                                                               : std::nullopt;
+    }
+    const int64_t percent = errorPercentOf(lately);
+    if (before ? percent < kHighPercent : !hasHighErrorRate(lately)) {
+        return std::nullopt;
+    }
+    // Every poll would otherwise cause a status write.
+    if (before && observed.now < before->seenAt + kWhileErrorsLast) {
+        return before;
+    }
+    return api::RememberedErrors{
+        .since = before ? before->since : observed.now, .seenAt = observed.now, .percent = percent};
+}
+
+// The running release, if it was rolling out when the errors began, or had just done so.
+const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime since) {
+    const auto& history = app.remembered.release.history;
+    if (history.size() < 2) {
+        return nullptr;
+    }
+    const auto& last = history.back();
+    const auto outcome = base::viewAt(last, "/outcome");
+    base::WallTime started;
+    base::WallTime finished;
+    if ((outcome != "RollingOut" && outcome != "Released") ||
+        base::at(last, "/returnsTo") != nullptr ||
+        !base::parseTime(base::textAt(last, "/startedAt"), started) || started > since) {
+        return nullptr;
+    }
+    const bool longAgo = base::parseTime(base::textAt(last, "/finishedAt"), finished) &&
+                         finished + kReleaseIsRecent < since;
+    return longAgo ? nullptr : &last;
+}
+
+ExtraCondition highErrorRate(const api::ScalableApp& app, const api::RememberedErrors& errors) {
+    ExtraCondition out{.type = kErrorRateCondition,
+                       .value = true,
+                       .reason = "ServerErrors",
+                       .message = std::to_string(errors.percent) +
+                                  " % of the responses have a 5xx status, since " +
+                                  base::formatTime(errors.since)};
+    if (const auto* release = releaseBefore(app, errors.since)) {
+        out.reason = "ErrorsAfterRelease";
+        out.message += "; release " + std::to_string(base::intAt(*release, "/number").value_or(0)) +
+                       " (" + base::textAt(*release, "/image") + ") began just before, at " +
+                       base::textAt(*release, "/startedAt");
+    }
+    return out;
+}
+
+}  // namespace
+
+std::vector<PodRequest> errorPolls(const Observed& observed) {
+    auto pods = readyPodsOf(childrenOf(observed, kBalancerTier));
+    std::erase_if(pods, [](const base::Json* pod) { return servesMaintenancePage(*pod); });
+    return pollEach(pods, {.id = kResponsesPoll,
+                           .port = kBalancerAdminPort,
+                           .path = "/metrics?scope=frontend",
+                           .within = 1s,
+                           .expects = std::string(kResponsesSeries),
+                           .digest = ignoreBody,
+                           .hasCounts = true});
+}
+
+std::map<std::string, Counts> responseCounts(const Observed& observed) {
+    std::map<std::string, Counts> out;
+    for (const auto& [pod, answer] : answersTo(observed, kResponsesPoll)) {
+        out[pod] = responsesIn(answer->body);
+    }
+    return out;
+}
+
+bool hasHighErrorRate(const Counts& lately) {
+    return counterIn(lately, "errors") >= kFewestErrors && errorPercentOf(lately) >= kHighPercent;
+}
+
+void reportErrors(const api::ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto errors = app.maintenance.enabled ? std::nullopt : errorsNow(app, observed);
+    if (errors) {
+        out.summary["errors"] = {{"percent", errors->percent},
+                                 {"since", base::formatTime(errors->since)},
+                                 {"seenAt", base::formatTime(errors->seenAt)}};
+        sooner(out.requeueAfter, kWhileErrorsLast);
+    }
+    const bool was = api::findCondition(app.conditions, kErrorRateCondition) != nullptr;
+    const bool is = errors && errors->seenAt >= errors->since + kSustained;
+    if (is) {
+        out.conditions.push_back(highErrorRate(app, *errors));
+    }
+    if (was != is) {
+        out.events.push_back(
+            {.warning = is,
+             .reason = is ? kErrorRateCondition : "ErrorRateNormal",
+             .action = "Balance",
+             .note = std::string(kBalancerTier) + ": " +
+                     (is ? out.conditions.back().message : "the 5xx responses have ended")});
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,29 @@
+// The share of 5xx responses at the load balancers, and the condition `HighErrorRate`.
+//
+//   auto polls = plan::errorPolls(observed);
+//   plan::reportErrors(app, observed, state);
+//
+// The counts come from HAProxy's own exporter, so balancers of earlier releases have them too.
+// Thread safety: pure functions.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "plan/tier.h"
+
+namespace plan {
+
+inline constexpr const char* kErrorRateCondition = "HighErrorRate";
+
+std::vector<PodRequest> errorPolls(const Observed& observed);
+
+// `responses` and `errors`, by pod.
+std::map<std::string, Counts> responseCounts(const Observed& observed);
+
+bool hasHighErrorRate(const Counts& lately);
+
+void reportErrors(const api::ScalableApp& app, const Observed& observed, TierState& out);
+
+}  // namespace plan

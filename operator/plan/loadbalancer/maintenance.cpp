@@ -1,0 +1,25 @@
+#include "plan/loadbalancer/maintenance.h"
+
+#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
+
+namespace plan {
+
+std::string maintenancePage(const api::Maintenance& maintenance) {
+    return maintenance.page.empty() ? std::string(kLoadbalancerMaintenanceHtml) : maintenance.page;
+}
+
+std::string maintenanceRules(int64_t retryAfterSeconds, const std::string& healthPath) {
+    std::string out;
+    // A cloud load balancer or an edge whose check failed would send its own error instead of the page.
+    if (const auto path = healthPath.substr(0, healthPath.find('?')); path.size() > 1) {
+        out = "    http-request return status 200 if { path " + asArgument(path) + " }\n";
+    }
+    return out +
+           "    http-request return status 503 content-type \"text/html; charset=utf-8\" file "
+           "/etc/scalableapp/" +
+           kMaintenancePageFile + " hdr Retry-After " + std::to_string(retryAfterSeconds) +
+           " hdr Cache-Control no-store\n";
+}
+
+}  // namespace plan

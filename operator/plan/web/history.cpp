@@ -1,0 +1,211 @@
+#include "plan/web/history.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "plan/common/annotations.h"
+#include "plan/common/canary.h"
+#include "plan/common/children.h"
+#include "plan/common/release.h"
+#include "plan/common/rollout.h"
+#include "plan/release_record.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// The limits of the CRD.
+constexpr size_t kListedReleases = 10;
+constexpr size_t kListedChanges = 16;
+
+int64_t numberOfRelease(const Json& entry) {
+    return base::intAt(entry, "/number").value_or(0);
+}
+
+struct ReleaseRecord {
+    std::vector<RecordedRelease> releases;  // the last one is the spec's
+    bool stored = false;                    // a Deployment has it already
+};
+
+ReleaseRecord currentRecord(const ScalableApp& app, const std::vector<const Json*>& deployments) {
+    auto releases = recordedReleases(deployments);
+    auto settings = releaseSettings(app);
+    if (!releases.empty() && base::sameJson(releases.back().settings, settings)) {
+        return {.releases = std::move(releases), .stored = true};
+    }
+    // Without a record the status keeps its last number. One more would count up with every plan
+    // while nothing is applied.
+    const auto& history = app.remembered.release.history;
+    const int64_t first = history.empty() ? 1 : numberOfRelease(history.back());
+    releases.push_back({.number = releases.empty() ? first : releases.back().number + 1,
+                        .settings = std::move(settings)});
+    return {.releases = std::move(releases)};
+}
+
+// True of any other kind of child.
+bool hasOnlyCurrentPods(const Json* deployment) {
+    if (base::viewAt(*deployment, "/kind") != "Deployment") {
+        return true;
+    }
+    return countAt(deployment, "/status/observedGeneration") >=
+               countAt(deployment, "/metadata/generation") &&
+           countAt(deployment, "/status/updatedReplicas") ==
+               countAt(deployment, "/status/replicas");
+}
+
+bool hasEnded(const Json& entry) {
+    return base::at(entry, "/finishedAt") != nullptr;
+}
+
+std::string migrationOutcome(const ScalableApp& app, const Observed& observed) {
+    const auto* job = findChild(observed, "Job", migrationName(app));
+    if (job != nullptr && endedAs(*job, "Failed") != nullptr) {
+        return "Failed";
+    }
+    if (!migrationHasArrived(app) && !isMigratedHere(app, observed)) {
+        return "Pending";
+    }
+    const auto& last = app.remembered.migration;
+    return last.job == migrationName(app) && base::boolAt(last.guard, "/breaksPrevious") == true
+               ? "BreaksPrevious"
+               : "Completed";
+}
+
+std::string releaseOutcome(const ScalableApp& app, const Observed& observed, bool rolledOut) {
+    if (const auto migration = app.migration ? migrationOutcome(app, observed) : "";
+        migration == "Failed" || migration == "Pending") {
+        return migration == "Failed" ? "MigrationFailed" : "Migrating";
+    }
+    if (!std::ranges::all_of(liveWebDeployments(observed),
+                             [&](const Json* one) { return runsRequestedRelease(app, *one); })) {
+        const auto& canary = app.remembered.canary;
+        return base::viewAt(canary, "/phase") == canary_phase::kWithdrawn &&
+                       base::viewAt(canary, "/release") == canaryReleaseId(app)
+                   ? "Withdrawn"
+                   : "RollingOut";
+    }
+    return rolledOut && std::ranges::all_of(childrenOf(observed, "workers"), hasOnlyCurrentPods)
+               ? "Released"
+               : "RollingOut";
+}
+
+// The entry of the spec's release, without what becomes of it.
+Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>& releases,
+                      const std::string& startedAt) {
+    const auto& last = releases.back();
+    Json out{{"number", last.number}, {"image", app.web.image}, {"startedAt", startedAt}};
+    if (releases.size() < 2) {
+        return out;
+    }
+    auto changes = changedSettings(releases[releases.size() - 2].settings, last.settings);
+    if (changes.size() > kListedChanges) {
+        const size_t more = changes.size() - kListedChanges + 1;
+        changes.resize(kListedChanges);
+        changes.back() = "and " + std::to_string(more) + " more";
+    }
+    out["changes"] = changes;
+    const auto same = std::find_if(releases.rbegin() + 1, releases.rend(), [&](const auto& one) {
+        return base::sameJson(one.settings, last.settings);
+    });
+    if (same != releases.rend()) {
+        out["returnsTo"] = same->number;
+    }
+    return out;
+}
+
+// `next`: the release that takes its place.
+void closeRelease(Json& entry, const Json& next) {
+    const auto outcome = base::textAt(entry, "/outcome");
+    if (outcome != "MigrationFailed" && outcome != "Withdrawn") {
+        const bool undone = base::at(next, "/returnsTo") != nullptr;
+        if (undone || outcome != "Released") {
+            entry["outcome"] = undone ? "RolledBack" : "Superseded";
+        }
+    }
+    if (!hasEnded(entry)) {
+        entry["finishedAt"] = next.at("startedAt");
+    }
+}
+
+bool changesSetting(const Json& entry, const char* path) {
+    return std::ranges::count(base::arrayAt(entry, "/changes"), path) > 0;
+}
+
+// A new image has its events in releases.cpp.
+void tellOfSettings(const Json& entry, const char* reason, const char* verb, TierState& out) {
+    std::string changes;
+    for (const auto& change : base::arrayAt(entry, "/changes")) {
+        changes += (changes.empty() ? "" : ", ") + base::textAt(change, "");
+    }
+    if (!changes.empty() && !changesSetting(entry, "web.image")) {
+        out.events.push_back(
+            {.reason = reason,
+             .action = "Release",
+             .note = "web: release " + std::to_string(numberOfRelease(entry)) + verb + changes});
+    }
+}
+
+}  // namespace
+
+void recordReleases(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    const auto deployments = liveWebDeployments(observed);
+    if (deployments.empty()) {
+        return;
+    }
+    const auto text = releasesText(currentRecord(app, deployments).releases);
+    for (const auto* deployment : deployments) {
+        if (annotationOf(*deployment, kReleasesAnnotation) != text) {
+            out.annotations.push_back(annotationPatch(*deployment, kReleasesAnnotation, text));
+        }
+    }
+}
+
+void reportHistory(const ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto deployments = liveWebDeployments(observed);
+    auto history = app.remembered.release.history;
+    if (deployments.empty()) {
+        if (!history.empty()) {
+            out.summary["releases"] = history;
+        }
+        return;
+    }
+    const auto record = currentRecord(app, deployments);
+    const int64_t number = record.releases.back().number;
+    const auto now = base::formatTime(observed.now);
+    std::erase_if(history, [&](const Json& entry) { return numberOfRelease(entry) > number; });
+    if (history.empty() || numberOfRelease(history.back()) != number) {
+        auto entry = describedRelease(app, record.releases, now);
+        if (!history.empty()) {
+            closeRelease(history.back(), entry);
+            tellOfSettings(entry, "ReleaseStarted", " changes ", out);
+        }
+        history.push_back(std::move(entry));
+    } else if (!record.stored && record.releases.size() > 1) {
+        // The spec may change again before the record is stored.
+        history.back() =
+            describedRelease(app, record.releases, base::textAt(history.back(), "/startedAt"));
+    }
+    auto& last = history.back();
+    const bool migrates = record.releases.size() == 1 || changesSetting(last, "web.image") ||
+                          changesSetting(last, "migration.command");
+    if (app.migration && migrates && !hasEnded(last)) {
+        last["migration"] = migrationOutcome(app, observed);
+    }
+    if (!hasEnded(last)) {
+        const bool applied = record.stored || record.releases.size() == 1;
+        last["outcome"] = releaseOutcome(app, observed, applied && out.settled);
+        if (last["outcome"] == "Released") {
+            last["finishedAt"] = now;
+            tellOfSettings(last, last.contains("returnsTo") ? "RolledBack" : "Released",
+                           " has changed ", out);
+        }
+    }
+    history.erase(history.begin(), history.end() - static_cast<ptrdiff_t>(
+                                                       std::min(history.size(), kListedReleases)));
+    out.summary["releases"] = history;
+}
+
+}  // namespace plan

@@ -1,0 +1,106 @@
+// `release rollback`, the warning of `rollback`, and `maintenance`, as programs.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "cli/stub_cluster.h"
+#include "plan/release_record.h"
+
+namespace release_verbs_test {
+namespace {
+
+using base::Json;
+using cli_test::kShopPath;
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+class ReleaseVerbs : public testing::Test {
+  protected:
+    ReleaseVerbs() {
+        const auto record =
+            plan::releasesText({{.number = 1, .settings = {{"web.image", "shop:1"}}},
+                                {.number = 2, .settings = {{"web.image", "shop:2"}}}});
+        const Json web{{"apiVersion", "apps/v1"},
+                       {"kind", "Deployment"},
+                       {"metadata",
+                        {{"name", "shop-web"},
+                         {"namespace", "ns"},
+                         {"annotations", {{plan::kReleasesAnnotation, record}}}}}};
+        cluster_.answer("/apis/apps/v1/namespaces/ns/deployments",
+                        {{200, {{"metadata", {{"resourceVersion", "1"}}}, {"items", {web}}}}});
+    }
+
+    e2e::RunResult run(const std::vector<std::string>& args) {
+        cluster_.answer(kShopPath, {{200, shop_}});
+        return cluster_.run(args);
+    }
+
+    e2e::RunResult withPage(const std::string& content) {
+        const auto file = testing::TempDir() + "page-" + std::to_string(getpid()) + ".html";
+        std::ofstream(file, std::ios::binary) << content;
+        auto out = run({"maintenance", "on", "shop", "--page", file});
+        std::filesystem::remove(file);
+        return out;
+    }
+
+    std::string patches() const {
+        std::string out;
+        for (const auto& request : cluster_.requests()) {
+            out += request.method == "PATCH" ? request.body : "";
+        }
+        return out;
+    }
+
+    cli_test::StubCluster cluster_;
+    Json shop_ = base::parseJson(R"({"apiVersion":"scalableapp.dev/v1alpha1","kind":"ScalableApp",
+        "metadata":{"name":"shop","namespace":"ns","uid":"u","generation":4},
+        "spec":{"maintenance":{},"web":{"image":"shop:2","env":[{"name":"TOKEN","value":"hunter2"}]}},
+        "status":{"observedGeneration":4,"conditions":[{"type":"InMaintenance","status":"True"}],
+          "web":{"releases":[{"number":1,"outcome":"Released"},
+            {"number":2,"outcome":"RollingOut","changes":["web.env.TOKEN","web.image"]}]}}})")
+                     .value();
+};
+
+TEST_F(ReleaseVerbs, RollbackSaysWhatItChangesAndADryRunChangesNothing) {
+    const auto dry = run({"release", "rollback", "shop", "--dry-run"});
+    EXPECT_THAT(dry.out, AllOf(HasSubstr("web.image: shop:2 -> shop:1"), HasSubstr("web.env.TOKEN"),
+                               Not(HasSubstr("hunter2"))))
+        << dry.err;
+    EXPECT_THAT(patches(), IsEmpty());
+    EXPECT_TRUE(run({"release", "rollback", "shop"}).ok());
+    EXPECT_THAT(patches(), AllOf(HasSubstr("/metadata/generation"), HasSubstr("shop:1")));
+}
+
+TEST_F(ReleaseVerbs, RollbackBehindABreakingMigrationNeedsForce) {
+    shop_["status"]["web"]["releases"][1]["migration"] = "BreaksPrevious";
+    EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("--force"));
+    EXPECT_THAT(patches(), IsEmpty());
+    EXPECT_TRUE(run({"release", "rollback", "shop", "--force"}).ok());
+}
+
+TEST_F(ReleaseVerbs, TheOlderRollbackWarnsOfWhatItCannotUndo) {
+    EXPECT_THAT(run({"rollback", "shop"}).err, AllOf(HasSubstr("changed web.env.TOKEN, which"),
+                                                     HasSubstr("release rollback shop")));
+}
+
+TEST_F(ReleaseVerbs, AMaintenancePageMustBeShortUtf8) {
+    EXPECT_THAT(withPage(std::string("\xff\xfe<\0p\0", 6)).err, HasSubstr("save it as UTF-8"));
+    EXPECT_THAT(withPage("<p>gleich zur\xfc\x63k").err, HasSubstr("save it as UTF-8"));
+    EXPECT_THAT(withPage(std::string(32769, 'x')).err, HasSubstr("32769 bytes"));
+    EXPECT_THAT(patches(), IsEmpty());
+    EXPECT_THAT(withPage("\xef\xbb\xbf<p>soon").out, HasSubstr("shop is in maintenance"));
+    EXPECT_THAT(patches(), HasSubstr(R"("page":"<p>soon")"));
+}
+
+TEST_F(ReleaseVerbs, APausedApplicationIsRefusedMaintenance) {
+    shop_["spec"]["management"] = "Observe";
+    EXPECT_THAT(run({"maintenance", "on", "shop"}).err, HasSubstr("resume it first"));
+    EXPECT_THAT(patches(), IsEmpty());
+}
+
+}  // namespace
+}  // namespace release_verbs_test

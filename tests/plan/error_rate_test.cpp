@@ -1,0 +1,144 @@
+// The condition `HighErrorRate`: HAProxy's counts, the decision, and what the plugin shows.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "cli/advice/advice.h"
+#include "cli/page/state.h"
+#include "cli/status/status_view.h"
+#include "plan/balancing.h"
+#include "plan/loadbalancer/errors.h"
+#include "plan/objects.h"
+
+namespace error_rate_test {
+namespace {
+
+using namespace std::chrono_literals;
+using base::Json;
+using plan_test::Balancing;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+Json balancerPod() {
+    auto pod = plan_test::edgePod("lb");
+    pod["metadata"]["labels"]["scalableapp.dev/tier"] = "loadBalancer";
+    pod["status"]["podIP"] = "127.0.0.1";
+    return pod;
+}
+
+TEST_F(Balancing, ResponsesAndErrorsAreCountedOnce) {
+    auto retrying = model();
+    retrying.resilience.retry.emplace();
+    const plan_test::Balancer balancer(retrying, {{"web", pods(1)}});
+    for (const int status : {200, 200, 404, 500, 503}) {
+        pod(0).status = status;
+        ASSERT_EQ(balancer.get("/").status, status);
+    }
+    plan::Observed seen{.children = {balancerPod()}, .now = {}};
+    const auto poll = plan::errorPolls(seen).at(0);
+    EXPECT_TRUE(plan_test::soon([&] {
+        seen.answers[poll.id] = {200, balancer.admin(poll.path).body};
+        return plan::responseCounts(seen)["lb"] == plan::Counts{{"responses", 5}, {"errors", 2}};
+    })) << seen.answers[poll.id].body;
+    EXPECT_THAT(seen.answers[poll.id].body, HasSubstr(poll.expects));
+    EXPECT_LT(seen.answers[poll.id].body.size(), poll.mostBytes);
+}
+
+class ErrorRate : public testing::Test {
+  protected:
+    ErrorRate() {
+        seen_.children.push_back(balancerPod());
+        seen_.answers["loadBalancer/responses/lb"] = {200, ""};
+    }
+
+    // Plans every five seconds with these recent counts. Returns the condition's reason at the end.
+    std::string during(std::chrono::seconds time, int64_t errors, int64_t responses) {
+        seen_.countedLately["lb"] = {{"responses", responses}, {"errors", errors}};
+        for (const auto end = seen_.now + time; seen_.now < end;) {
+            seen_.now += 5s;
+            last_ = plan::planApp(shop_, seen_);
+            if (!releases_.is_null()) {
+                last_.status["web"]["releases"] = releases_;
+            }
+            plan_test::remember(shop_, last_);
+            shop_.remember(last_.status);
+            for (const auto& event : last_.events) {
+                if (event.action == "Balance") {
+                    events_.push_back(event.reason);
+                }
+            }
+        }
+        const auto* condition = plan_test::condition(last_, "HighErrorRate");
+        return condition == nullptr ? "" : condition->reason;
+    }
+
+    void released(std::chrono::seconds ago) {
+        const auto time = base::formatTime(seen_.now - ago);
+        releases_ = Json::array({{{"number", 6}, {"outcome", "Released"}},
+                                 {{"number", 7},
+                                  {"image", "shop:7"},
+                                  {"outcome", "Released"},
+                                  {"startedAt", time},
+                                  {"finishedAt", time}}});
+    }
+
+    api::ScalableApp shop_ =
+        plan_test::app(R"({"image":"shop:1"})", R"({"loadBalancer":{"algorithm":"RoundRobin"}})");
+    plan::Observed seen_ = plan_test::seenAfter(shop_);
+    plan::Plan last_;
+    Json releases_;
+    std::vector<std::string> events_;
+};
+
+TEST_F(ErrorRate, StrayErrorsAndAFailoverAreNotReported) {
+    EXPECT_EQ(during(120s, 2, 4), "");
+    EXPECT_EQ(during(120s, 40, 1000), "");
+    EXPECT_EQ(during(35s, 700, 1000), "");
+    EXPECT_EQ(during(5s, 0, 1000), "");
+    EXPECT_EQ(during(35s, 700, 1000), "");
+    EXPECT_THAT(events_, ElementsAre());
+}
+
+TEST_F(ErrorRate, LastingErrorsAreAConditionUntilTheyEndAndLeaveReadyAlone) {
+    during(5s, 0, 100);
+    const auto ready = plan_test::condition(last_, "Ready")->message;
+    const auto since = base::formatTime(seen_.now + 5s);
+    EXPECT_EQ(during(45s, 77, 100), "ServerErrors");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
+                AllOf(HasSubstr("77 %"), HasSubstr(since)));
+    EXPECT_EQ(plan_test::condition(last_, "Ready")->message, ready);
+    EXPECT_LE(last_.requeueAfter.value(), 10s);
+    EXPECT_EQ(during(30s, 0, 0), "ServerErrors") << "a restarted operator has no counts yet";
+    EXPECT_EQ(during(5s, 0, 100), "");
+    EXPECT_THAT(events_, ElementsAre("HighErrorRate", "ErrorRateNormal"));
+}
+
+TEST_F(ErrorRate, EndsWhenNobodyAsksAnyMore) {
+    EXPECT_EQ(during(45s, 9, 9), "ServerErrors");
+    EXPECT_EQ(during(65s, 0, 0), "");
+}
+
+TEST_F(ErrorRate, AnOldReleaseIsNotBlamed) {
+    released(1h);
+    EXPECT_EQ(during(45s, 77, 100), "ServerErrors");
+}
+
+TEST_F(ErrorRate, StatusAdviceAndThePageLeadWithTheReleaseBefore) {
+    released(60s);
+    EXPECT_EQ(during(45s, 77, 100), "ErrorsAfterRelease");
+    const Json app{{"metadata", {{"name", "shop"}, {"namespace", "ns"}}},
+                   {"spec", {{"web", {{"image", "shop:7"}}}}},
+                   {"status", last_.status}};
+    const auto view = cli::viewOf(app, {});
+    const auto leads = AllOf(HasSubstr("77 %"), HasSubstr("release 7 (shop:7)"),
+                             HasSubstr("kubectl scalableapp release rollback shop -n ns"));
+    const auto firstLines = [](const std::string& text) { return text.substr(0, 400); };
+    EXPECT_THAT(firstLines(cli::text(view, seen_.now, false)), leads);
+    EXPECT_THAT(firstLines(cli::advice::text({.view = view})), leads);
+    const auto page = cli::page::stateOf({app, {}, view}, {}, {}, seen_.now);
+    EXPECT_EQ(page["verdict"], "Requests fail");
+    EXPECT_THAT(base::textAt(page, "/cause") + base::textAt(page, "/remedy"), leads);
+}
+
+}  // namespace
+}  // namespace error_rate_test
