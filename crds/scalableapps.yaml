@@ -5890,6 +5890,9 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 32768
+                    x-kubernetes-validations:
+                    - rule: "size(bytes(self)) <= 32768"
+                      message: "`page` must have at most 32768 bytes: shorten it, or load its images from another host"
                   retryAfterSeconds:
                     description: "Value of the `Retry-After` header."
                     type: integer
@@ -5940,7 +5943,7 @@ spec:
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `RestartPending`: servers still have the pod template of an earlier operator version."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in force. `RestartPending`: servers still have the pod template of an earlier operator version."
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -6130,6 +6133,64 @@ spec:
                     description: The image that is being rolled out.
                     type: string
                     maxLength: 512
+                  releases:
+                    description: The last releases, oldest first.
+                    type: array
+                    maxItems: 10
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: object
+                      properties:
+                        number:
+                          description: "For `release rollback --to`."
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        image:
+                          description: "Its `web.image`."
+                          type: string
+                          maxLength: 512
+                        changes:
+                          description: Names of the settings that it changed.
+                          type: array
+                          maxItems: 16
+                          x-kubernetes-list-type: atomic
+                          items:
+                            description: A setting.
+                            type: string
+                            maxLength: 512
+                        returnsTo:
+                          description: An earlier release with the same settings.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        migration:
+                          description: State of its migration.
+                          type: string
+                          enum:
+                          - Pending
+                          - Failed
+                          - Completed
+                          - BreaksPrevious
+                        outcome:
+                          description: What became of it.
+                          type: string
+                          enum:
+                          - Migrating
+                          - RollingOut
+                          - Released
+                          - MigrationFailed
+                          - Withdrawn
+                          - RolledBack
+                          - Superseded
+                        startedAt:
+                          description: When the operator saw it.
+                          type: string
+                          format: date-time
+                        finishedAt:
+                          description: When it was rolled out or replaced.
+                          type: string
+                          format: date-time
                   zones:
                     description: "Web pods by zone, if `zones` is set."
                     type: array
@@ -6189,6 +6250,30 @@ spec:
                     enum:
                     - Web
                     - LoadBalancer
+                  errors:
+                    description: Present while 5 % or more of the responses have a 5xx status.
+                    type: object
+                    properties:
+                      percent:
+                        description: Their share in the last 10 to 20 seconds.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      since:
+                        description: When they began.
+                        type: string
+                        format: date-time
+                      seenAt:
+                        description: When the share was measured.
+                        type: string
+                        format: date-time
+              maintenance:
+                description: "Present while `maintenance.enabled` is set."
+                type: object
+                properties:
+                  inForce:
+                    description: Visitors get the page, and workers and jobs have stopped.
+                    type: boolean
               exposure:
                 description: The external entry point.
                 type: object
@@ -7260,7 +7345,7 @@ spec:
                       type: string
                       maxLength: 63
                     kind:
-                      description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`."
+                      description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`, `Migration`."
                       type: string
                       maxLength: 63
                     step:
@@ -7352,6 +7437,163 @@ spec:
                     items:
                       type: string
                       maxLength: 300
+                  guard:
+                    description: "What `migration.guard` checked and found."
+                    type: object
+                    properties:
+                      job:
+                        description: The migration that it is about.
+                        type: string
+                        maxLength: 63
+                      run:
+                        description: Identifies the latest attempt.
+                        type: string
+                        maxLength: 63
+                      step:
+                        description: "`Arming`, `Waiting`, `Running`, `Disarming` or `Done`."
+                        type: string
+                        maxLength: 63
+                      since:
+                        description: When the step began.
+                        type: string
+                        format: date-time
+                      statements:
+                        description: Statements of the running release that were seen.
+                        type: integer
+                      unchecked:
+                        description: Those of them that could not be checked.
+                        type: integer
+                      periodSeconds:
+                        description: The period in which they were seen.
+                        type: integer
+                      unenforced:
+                        description: What was not guarded, and why.
+                        type: string
+                        maxLength: 512
+                      breaksPrevious:
+                        description: "`accept` let a change through that breaks the previous release."
+                        type: boolean
+                      findings:
+                        description: "Why the migration was stopped, or would have been without `accept`."
+                        type: array
+                        maxItems: 8
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          properties:
+                            run:
+                              description: The attempt.
+                              type: string
+                              maxLength: 63
+                            database:
+                              description: Its database.
+                              type: string
+                              maxLength: 63
+                            reason:
+                              description: Its kind.
+                              type: string
+                              maxLength: 63
+                            message:
+                              description: What happened.
+                              type: string
+                              maxLength: 300
+                            accepted:
+                              description: It was only reported.
+                              type: boolean
+              canary:
+                description: "The test of the desired release (`web.canary`)."
+                type: object
+                properties:
+                  phase:
+                    description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`."
+                    type: string
+                  release:
+                    description: Digest of its image, command, arguments and environment.
+                    type: string
+                  image:
+                    description: Its image.
+                    type: string
+                  reason:
+                    description: Reason of the decision, in one word.
+                    type: string
+                  message:
+                    description: The decision in words.
+                    type: string
+                  since:
+                    description: When the phase began.
+                    type: string
+                    format: date-time
+                  replicas:
+                    description: Desired canary pods.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  interruptions:
+                    description: How often they all became unready.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  percent:
+                    description: Share of visitors in the test.
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  startedAt:
+                    description: When the test began.
+                    type: string
+                    format: date-time
+                  endsAt:
+                    description: When it ends.
+                    type: string
+                    format: date-time
+                  shareUntil:
+                    description: When the share expires unless the operator renews it.
+                    type: string
+                    format: date-time
+                  new:
+                    description: Visitors of the new release.
+                    type: object
+                    properties:
+                      visitors:
+                        description: All.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      failed:
+                        description: Those with an error.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      slow:
+                        description: Those with a slow response.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                  old:
+                    description: Visitors of the old release.
+                    type: object
+                    properties:
+                      visitors:
+                        description: All.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      failed:
+                        description: Those with an error.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      slow:
+                        description: Those with a slow response.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                  stableRelease:
+                    description: The last release that was rolled out completely.
+                    type: string
+                  previousRelease:
+                    description: The one before it.
+                    type: string
               jobs:
                 description: The scheduled jobs.
                 type: object

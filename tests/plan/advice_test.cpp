@@ -68,8 +68,8 @@ TEST(Advice, AFieldThatDoesNotExistIsFound) {
 TEST(Advice, ForEveryFailureOfPodsNamesFieldsOfTheTier) {
     for (const auto& tier : plan::tiers()) {
         // These have no pods.
-        if (const std::string name = tier.name;
-            name == "exposure" || name == "externalDatabase" || name == "geo") {
+        if (const std::string name = tier.name; name == "exposure" || name == "externalDatabase" ||
+                                                name == "geo" || name == "maintenance") {
             continue;
         }
         for (const auto& failure : plan::failures()) {

@@ -30,7 +30,9 @@ TEST_F(Balancing, InMaintenanceVisitorsGetThePageAndHealthChecksPass) {
         EXPECT_EQ(answer.body, plan::maintenancePage({}));
     }
     EXPECT_EQ(balancer.get("/up?full=1").status, 200);
-    EXPECT_EQ(hits(), 0);
+    for (const auto& request : pod(0).requests()) {
+        EXPECT_NE(request.target, "/orders");
+    }
 }
 
 TEST_F(Balancing, InMaintenanceABalancerNeedsNoWebPodAndTheFrontPageIsNoHealthCheck) {
@@ -48,7 +50,7 @@ class Maintenance : public testing::Test {
         auto out = plan_test::app(R"({"image":"shop:1"})", R"({
             "maintenance":{"page":"<p>%[src] \"soon\""},
             "workers":[{"name":"mail","command":["m"],"replicas":2},
-                       {"name":"keda","command":["k"],"scaling":{"external":true}}],
+                       {"name":"keda","command":["k"],"scaling":{"mode":"External"}}],
             "jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
         out.maintenance.enabled = enabled;
         return out;

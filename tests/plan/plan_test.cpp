@@ -28,6 +28,7 @@ TEST(Plan, NothingIsLeftToDoAfterItsOwnOutput) {
         EXPECT_EQ(condition(first, "Stalled"), nullptr);
         EXPECT_TRUE(first.removals.empty());
         remember(spec, first);
+        spec.remember(first.status);
         seen.now += 1h;
         auto second = plan::planApp(spec, seen);
         EXPECT_EQ(second.status, first.status);

@@ -134,6 +134,7 @@ TEST(RootCause, FieldsChangeWithNeitherTimeNorTheOrderOfPods) {
     auto seen = twoPodsOutOfMemory();
     const auto first = plan::planApp(spec, seen);
     remember(spec, first);
+    spec.remember(first.status);
     std::ranges::reverse(seen.children);
     seen.now += 30s;
     const auto second = plan::planApp(spec, seen);

@@ -51,6 +51,9 @@ class Unreachable : public testing::Test {
         seen_.silentSince.clear();
         polled_.clear();
         for (const auto& poll : plan::pollsOf(app_, seen_)) {
+            if (poll.hasCounts) {
+                continue;
+            }
             polled_.push_back(poll.id.substr(poll.id.find('/') + 1));
             if (silent.contains(polled_.back())) {
                 seen_.silentSince[poll.id] = seen_.now;

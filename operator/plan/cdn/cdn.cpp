@@ -9,6 +9,7 @@
 #include "plan/cdn/reports.h"
 #include "plan/cdn/state.h"
 #include "plan/common/annotations.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
@@ -36,8 +37,8 @@ std::string webHostOf(const ScalableApp& app) {
     return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
 }
 
-std::string configOf(const ScalableApp& app) {
-    auto check = healthCheckOf(app);
+std::string configOf(const ScalableApp& app, const Observed& observed) {
+    auto check = servingHealthCheck(app, observed);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
     const auto exposure = app.loadBalancer.exposure;
@@ -112,7 +113,8 @@ Json volumesOf(const ScalableApp& app) {
                         {{"name", "tmp"}, {"emptyDir", {{"sizeLimit", "512Mi"}}}}});
 }
 
-base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) {
+base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone,
+                               const Observed& observed) {
     Json labels = labelsFor(app, kEdgeTier);
     labels.update(selectorIn(app, zone));
     Json out = proxyPod({.labels = labels,
@@ -127,7 +129,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) 
     }
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app);
+        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app, observed);
     }
     return done;
 }
@@ -150,7 +152,7 @@ void keepEarlierConfig(Json& pod, const Json* running) {
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
                                 const std::string& epoch, const Observed& observed) {
-    auto pod = podTemplate(app, group.zone);
+    auto pod = podTemplate(app, group.zone, observed);
     if (!pod) {
         return base::fail(pod.error().message);
     }
@@ -299,14 +301,14 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
     });
 }
 
-bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
+bool hasAskedConfig(const ScalableApp& app, const Observed& observed, const Json& pod) {
     const auto has = annotationOf(pod, kConfigAnnotation);
-    const auto asked = configOf(app);
+    const auto asked = configOf(app, observed);
     return has == asked || has == withoutBodilessRetries(asked);
 }
 
 std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observed& observed) {
-    const auto earlier = withoutBodilessRetries(configOf(app));
+    const auto earlier = withoutBodilessRetries(configOf(app, observed));
     const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [&](const Json* child) {
         const auto* pod = base::at(*child, "/spec/template");
         return base::viewAt(*child, "/kind") == "Deployment" && pod != nullptr &&

@@ -27,10 +27,11 @@ TierState maintenanceState(const api::ScalableApp& app, const Observed& observed
     out.summary = {{"inForce", out.settled}};
     for (const auto& worker : app.workers) {
         if (worker.scaling.external) {
-            out.warnings.push_back({.reason = "WorkerNotStopped",
-                                    .message = "the worker " + worker.name +
-                                               " has `scaling.external` and keeps running: pause "
-                                               "its autoscaler and scale it to 0"});
+            out.warnings.push_back(
+                {.reason = "WorkerNotStopped",
+                 .message = "the worker " + worker.name +
+                            " has `scaling.mode: External` and keeps running: pause "
+                            "its autoscaler and scale it to 0"});
         }
     }
     const auto* before = api::findCondition(app.conditions, kMaintenanceCondition);

@@ -426,6 +426,17 @@ TEST_F(CanarySteps, TheOldPodsKeepTheirHealthCheck) {
     EXPECT_THAT(config.substr(canary), HasSubstr(R"(uri "/up")"));
 }
 
+TEST_F(CanarySteps, EdgesKeepTheHealthCheckOfTheOldPods) {
+    begin();
+    cluster_.app.web.health.path = "/only-in-the-new-release";
+    withdraw();
+    cluster_.app.cdn = app(kWeb, R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}]}})").cdn;
+    steps();
+    ASSERT_TRUE(cluster_.has("Deployment", "shop-edge"));
+    const auto edges = base::dumpJson(*cluster_.find("Deployment", "shop-edge"));
+    EXPECT_EQ(edges.find("/only-in-the-new-release"), std::string::npos);
+}
+
 TEST_F(CanarySteps, NoBalancerIsReplacedAndTheAutoscalerDoesNotShrinkTheOldRelease) {
     begin(R"({"image":"shop:1","autoscaling":{"maxReplicas":10},"canary":{}})");
     const auto balancers = (*cluster_.find("Deployment", "shop-lb"))["spec"];
