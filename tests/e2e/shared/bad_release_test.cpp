@@ -15,7 +15,7 @@ using testing::HasSubstr;
 class BadRelease : public InsideTest {};
 
 TEST_F(BadRelease, IsReportedAndRolledBackExactly) {
-    const std::string balancer = "  loadBalancer: {algorithm: RoundRobin, replicas: 1}\n";
+    const std::string balancer = "  loadBalancer: {algorithm: RoundRobin}\n";
     apply(appYaml("shop", "replicas: 1, drainSeconds: 1") + balancer);
     ASSERT_TRUE(becomesReady("shop"));
     const auto good = get("scalableapp", "shop").value()["spec"];
