@@ -172,6 +172,9 @@ TEST_F(DatabaseChanges, AnImageThatSortsDifferentlyIsRefusedUntilItMayReindex) {
                recorded("shop-pg-0") == recorded("shop-pg-1");
     }));
     becomes(R"({"spec": {"database": {"replicas": 0}}})");
+    // The application is Ready while the other member, if it leads, still hands over.
+    ASSERT_TRUE(eventually(90s, "shop-pg-0 is the only member",
+                           [&] { return gone("pod", "shop-pg-1") && primary() == "shop-pg-0"; }));
     ask("shop-pg-0", "create table names (name text collate \"en_US.utf8\" primary key)");
     const std::string fileOfIndex = "select pg_relation_filenode('names_pkey')";
     const auto before = ask("shop-pg-0", fileOfIndex);
