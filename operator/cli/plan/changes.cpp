@@ -259,8 +259,8 @@ Change refusalOf(const std::string& app, const std::string& why) {
 
 std::string text(const std::string& app, const std::vector<Change>& changes) {
     auto keptLast = changes;
-    std::ranges::stable_partition(keptLast,
-                                  [](const Change& one) { return one.action != Action::Keep; });
+    std::stable_partition(keptLast.begin(), keptLast.end(),
+                          [](const Change& one) { return one.action != Action::Keep; });
     std::string out = app + "\n";
     for (const auto& change : keptLast) {
         auto words = wordsOf(change.action);
