@@ -159,12 +159,16 @@ Remembered parseRemembered(const Json& status) {
     out.migration = {.job = textAt(status, "/migration/job"),
                      .retries = intAt(status, "/migration/retries").value_or(0),
                      .lastLogLines = textsAt(status, "/migration/lastLogLines")};
-    if (const auto* guard = base::at(status, "/migration/guard")) {
-        out.migration.guard = *guard;
-    }
-    if (const auto* canary = base::at(status, "/canary")) {
-        out.canary = *canary;
-    }
+    const auto keep = [&](const char* pointer, Json& copy) {
+        if (const auto* part = base::at(status, pointer)) {
+            copy = *part;
+        }
+    };
+    keep("/migration/guard", out.migration.guard);
+    keep("/canary", out.canary);
+    keep("/bucket", out.bucket);
+    keep("/copy", out.copy);
+    keep("/web/scaling", out.scaling);
     for (const auto& item : arrayAt(status, "/workers/unattended")) {
         if (const auto since = wallTimeAt(item, "/since")) {
             out.unattended[textAt(item, "/name")] = {

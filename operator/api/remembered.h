@@ -136,7 +136,10 @@ struct Remembered {
     RememberedRelease release;
     std::optional<RememberedErrors> errors;
     RememberedMigration migration;
-    base::Json canary = base::Json::object();  // `status.canary`
+    base::Json canary = base::Json::object();           // `status.canary`
+    base::Json bucket = base::Json::object();           // `status.bucket`
+    base::Json copy = base::Json::object();             // `status.copy`
+    base::Json scaling = base::Json::object();          // `status.web.scaling`
     std::map<std::string, UnattendedQueue> unattended;  // by worker
     bool hadJobs = false;                               // scheduled, or finishing a run
 

@@ -8,7 +8,6 @@
 namespace api {
 namespace {
 
-constexpr int64_t kMaxReplicas = 1000;
 constexpr size_t kMaxName = 40;
 
 bool isOneOf(char c, const char* others) {
@@ -36,20 +35,6 @@ bool validHealthPath(const std::string& path) {
     return path.starts_with('/') && std::all_of(path.begin(), path.end(), [](char c) {
                return isLetter(c) || isDigit(c) || isOneOf(c, "-._~!&()*+,=:@%/?");
            });
-}
-
-void readAutoscaling(Fields& from, Autoscaling& out) {
-    from.integer("minReplicas", out.minReplicas, 1, kMaxReplicas, "Minimum number of pods.");
-    from.require("maxReplicas", "say how many pods there may be at most");
-    from.integer("maxReplicas", out.maxReplicas, 1, kMaxReplicas, "Maximum number of pods.");
-    from.integer("targetCPUUtilizationPercent", out.targetCPUUtilizationPercent, 1, 100,
-                 "Target CPU utilization, as a percentage of the CPU request.");
-    from.integer("scaleDownStabilizationSeconds", out.scaleDownStabilizationSeconds, 0, 3600,
-                 "How long load must stay low before a scale-down, in seconds.");
-    from.rule(out.minReplicas <= out.maxReplicas,
-              "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower "
-              "`minReplicas`",
-              {"self.minReplicas <= self.maxReplicas"});
 }
 
 // They end up in the configuration of proxies, where a line break would begin a directive.
@@ -183,6 +168,7 @@ void addToEveryTier(const std::vector<std::string>& pullSecrets, ScalableApp& ap
     addIfSet(app.database);
     addIfSet(app.cache);
     addIfSet(app.queue);
+    addIfSet(app.bucket);
     if (app.database) {
         addIfSet(app.database->pooler, true);
         addIfSet(app.database->backup, true);
@@ -230,11 +216,13 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readDatabase(spec, out.database, out.externalDatabase);
     readCache(spec, out.cache);
     readQueue(spec, out.queue);
+    readUploads(spec, out.bucket);
     readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
     readMaintenance(spec, out.maintenance);
     readMonitoring(spec, out.monitoring);
+    readCopy(spec, out.copy);
     std::vector<std::string> pullSecrets;
     readPullSecrets(spec, pullSecrets,
                     "Secrets with registry credentials for every pod of the application: its own, "
@@ -249,9 +237,13 @@ void readSpec(Fields& spec, ScalableApp& out) {
                "has(self.web.canary)"});
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     checkCanary(spec, out);
+    checkAutoscaling(spec, out);
+    checkUploads(spec, out);
+    checkCopy(spec, out);
     checkGuard(spec, out.migration, out.database.has_value());
     // Not with `maintenance.enabled`: turning that off must always be accepted.
-    spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary || !saysHowBalancersAre(spec, out.loadBalancer),
+    spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary ||
+                  !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
               {"!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || "

@@ -16,11 +16,13 @@
 #include <string>
 #include <vector>
 
+#include "api/autoscaling.h"
 #include "api/cache.h"
 #include "api/canary.h"
 #include "api/cdn.h"
 #include "api/condition.h"
 #include "api/containers.h"
+#include "api/copy.h"
 #include "api/database.h"
 #include "api/geo.h"
 #include "api/maintenance.h"
@@ -30,6 +32,7 @@
 #include "api/remembered.h"
 #include "api/tasks.h"
 #include "api/traffic.h"
+#include "api/uploads.h"
 #include "api/workers.h"
 #include "base/json.h"
 #include "base/result.h"
@@ -41,14 +44,6 @@ inline constexpr const char* kKind = "ScalableApp";
 
 // What the schema cannot show as a default, because it depends on other fields.
 inline constexpr int64_t kDefaultWebReplicas = 2;  // where there is no autoscaling
-
-struct Autoscaling {
-    int64_t minReplicas = 2;
-    int64_t maxReplicas = 0;
-    int64_t targetCPUUtilizationPercent = 70;
-    int64_t scaleDownStabilizationSeconds = 120;
-    bool operator==(const Autoscaling&) const = default;
-};
 
 struct Health {
     std::string path = "/healthz";
@@ -112,16 +107,22 @@ struct ScalableApp {
     std::optional<ExternalDatabase> externalDatabase;  // `database.external`, in place of it
     std::optional<Cache> cache;
     std::optional<Queue> queue;
+    std::optional<Uploads> bucket;
     std::vector<Worker> workers;
     std::optional<Migration> migration;
     std::vector<Job> jobs;
     Maintenance maintenance;
     Monitoring monitoring;
+    std::optional<Copy> copy;
+
+    bool scalesByRequests() const {
+        return web.autoscaling && web.autoscaling->targetConcurrentRequests;
+    }
 
     // A tier of its own, in front of the web tier.
     bool hasLoadBalancerTier() const {
         return loadBalancer.algorithm.has_value() || resilience.any() || web.canary.has_value() ||
-               maintenance.enabled;
+               maintenance.enabled || scalesByRequests();
     }
 
     // As it was last written: transition times continue from here.

@@ -70,6 +70,7 @@ struct CircuitBreaker {
 struct Bulkhead {
     int64_t maxConcurrentRequests = 0;  // at one web pod, from all balancers together
     int64_t maxPendingRequests = 100;   // waiting for a pod, at all balancers together
+    bool fair = false;                  // `order`
     bool operator==(const Bulkhead&) const = default;
 };
 

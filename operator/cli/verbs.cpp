@@ -13,6 +13,7 @@
 #include "cli/check/verbs.h"
 #include "cli/common/options.h"
 #include "cli/completion.h"
+#include "cli/copy/verbs.h"
 #include "cli/database/verbs.h"
 #include "cli/export/verbs.h"
 #include "cli/page/verbs.h"
@@ -91,6 +92,7 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declareRotate(app, line);
     regions::declareRegionVerbs(app, line);
     declareRestore(app, line);
+    declareCopy(app, line);
     declareImport(app, line);
     declareExport(app, line);
     declareCheck(app, line);

@@ -51,6 +51,7 @@ struct Environment {
     std::map<std::string, std::string> configVersions = {};
     bool resizeInPlace = false;     // pods may get other resources while they run
     std::string patroniImage = {};  // databases get Patroni from it; empty: the usual one
+    std::string bucketImage = {};   // with versitygw and the tool that backs it up; likewise
     // Null: proxies get no NetworkPolicy. Else they do, and these peers may read their metrics.
     base::Json metricsReaders = nullptr;
     // Peers that may read the metrics of databases, poolers, caches and queues.

@@ -1,6 +1,8 @@
 #include "plan/backup/backup.h"
+#include "plan/bucket/bucket.h"
 #include "plan/cache/cache.h"
 #include "plan/cdn/cdn.h"
+#include "plan/copy/copy.h"
 #include "plan/database/database.h"
 #include "plan/database/external.h"
 #include "plan/database/regions/regions.h"
@@ -26,7 +28,8 @@ const std::vector<Tier>& tiers() {
         databaseTier(),     externalDatabaseTier(),
         regionsTier(),      poolerTier(),
         shardingTier(),     cacheTier(),
-        queueTier(),        migrationTier(),
+        queueTier(),        bucketTier(),
+        copyTier(),         migrationTier(),
         canaryTier(),       webTier(),
         workersTier(),      jobsTier(),
         loadBalancerTier(), cdnTier(),

@@ -18,10 +18,14 @@ target_compile_definitions(processes_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/cr
                                                   SOURCES="${PROJECT_SOURCE_DIR}/operator")
 sa_test(default_images_test SOURCES default_images_test.cpp LINK sa_plan)
 sa_test(kept_template_test SOURCES kept_template_test.cpp member_set_test.cpp merge_test.cpp LINK sa_plan)
+add_subdirectory(bucket)
 add_subdirectory(cache)
+add_subdirectory(copy)
 add_subdirectory(database)
+add_subdirectory(overload)
 add_subdirectory(queue)
 add_subdirectory(release)
+add_subdirectory(scaling)
 add_subdirectory(workers)
 
 # People's images have newer proxies than Debian 12.

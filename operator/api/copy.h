@@ -1,0 +1,26 @@
+// `spec.copy`: marks an application as a copy of another one, for staging or review.
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace api {
+
+class Fields;
+struct ScalableApp;
+
+struct Copy {
+    std::string expiresAt;          // RFC 3339; empty: never
+    std::vector<std::string> mask;  // a command; empty: the data is not masked
+    bool streamed = false;          // the plugin loads the data
+    bool operator==(const Copy&) const = default;
+};
+
+void readCopy(Fields& spec, std::optional<Copy>& out);
+// The rules that involve other sections, or the previous spec.
+void checkCopy(Fields& spec, const ScalableApp& app);
+
+}  // namespace api

@@ -1,0 +1,31 @@
+// `spec.bucket`: an S3 bucket for the application's files. api::Bucket is that of the backups.
+//
+// Thread safety: plain values, pure functions.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "api/pod_fields.h"
+
+namespace api {
+
+struct ScalableApp;
+
+struct Uploads {
+    std::string externalSecretName;  // empty: the operator runs the bucket
+    std::string path = "/uploads";  // on the application's host; without the '/', the bucket's name
+    Storage storage{.sizeGiB = 10};
+    Resources resources;
+    Overrides overrides;
+    bool operator==(const Uploads&) const = default;
+
+    bool isOwn() const { return externalSecretName.empty(); }
+    std::string bucketName() const { return path.substr(1); }
+};
+
+void readUploads(Fields& spec, std::optional<Uploads>& out);
+// The rules that involve other sections.
+void checkUploads(Fields& spec, const ScalableApp& app);
+
+}  // namespace api

@@ -1,0 +1,9 @@
+#pragma once
+
+#include "plan/tier.h"
+
+namespace plan {
+
+Tier bucketTier();
+
+}  // namespace plan
