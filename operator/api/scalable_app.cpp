@@ -117,7 +117,8 @@ void readWeb(Fields& from, Web& out) {
     from.integer("replicas", out.replicas, 0, kMaxReplicas,
                  "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set "
                  "(see `status.effective`). If this field is set, `kubectl scale` can change it.");
-    from.object("autoscaling", "Scales the number of pods by CPU utilization.",
+    from.object("autoscaling",
+                "Scales the number of pods by CPU utilization, requests in flight and time.",
                 [&](Fields& scaling) { readAutoscaling(scaling, out.autoscaling.emplace()); });
     from.rule(!(out.replicas && out.autoscaling),
               "`replicas` may not be set together with `autoscaling`: remove one of them",
@@ -229,12 +230,13 @@ void readSpec(Fields& spec, ScalableApp& out) {
                     "those of its servers, and chaos probes. A change replaces the pods.");
     addToEveryTier(pullSecrets, out);
     spec.rule(out.loadBalancer.healthPath.empty() || out.loadBalancer.algorithm || out.cdn ||
-                  out.web.canary || spec.find("resilience") != nullptr,
+                  out.web.canary || out.scalesByRequests() || spec.find("resilience") != nullptr,
               "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: "
               "remove it, and let the cloud load balancer check `web.health.path`",
               {"!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || "
                "has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || "
-               "has(self.web.canary)"});
+               "has(self.web.canary) || (has(self.web.autoscaling) && "
+               "has(self.web.autoscaling.targetConcurrentRequests))"});
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     checkCanary(spec, out);
     checkAutoscaling(spec, out);
@@ -243,11 +245,12 @@ void readSpec(Fields& spec, ScalableApp& out) {
     checkGuard(spec, out.migration, out.database.has_value());
     // Not with `maintenance.enabled`: turning that off must always be accepted.
     spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary ||
-                  !saysHowBalancersAre(spec, out.loadBalancer),
+                  out.scalesByRequests() || !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
               {"!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || "
-               "has(self.web.canary) || "
+               "has(self.web.canary) || (has(self.web.autoscaling) && "
+               "has(self.web.autoscaling.targetConcurrentRequests)) || "
                "(self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && "
                "!has(self.loadBalancer.overrides)) || (has(self.resilience) && "
                "(has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || "

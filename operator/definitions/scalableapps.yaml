@@ -96,8 +96,10 @@ spec:
                     completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the
                     application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in
                     force. `RestartPending`: servers still have the pod template of an earlier operator version.
+                    `BucketReady`: the bucket serves. `CopyReady`: a copy has its data, masked if it has a mask. `Expired`: a copy
+                    has expired. `ScalingHeld`: requests pile up, but more web pods would not help.
                   type: array
-                  maxItems: 32
+                  maxItems: 48
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
                   items:
@@ -163,6 +165,22 @@ spec:
                     image: {description: "The last image that was rolled out completely.", type: string, maxLength: 512}
                     previousImage: {description: "The one before it.", type: string, maxLength: 512}
                     targetImage: {description: "The image that is being rolled out.", type: string, maxLength: 512}
+                    scaling:
+                      description: "What raises the autoscaler's minimum, with `targetConcurrentRequests` or `schedules`."
+                      type: object
+                      properties:
+                        requestMinReplicas: {<<: *pods, description: "Pods for the requests in flight."}
+                        scheduleMinReplicas: {<<: *pods, description: "Pods of the highest schedule that is active."}
+                        raisedAt: {<<: *time, description: "When `requestMinReplicas` last rose."}
+                        raisedFrom: {<<: *pods, description: "Until 15 s after `raisedAt`, it rises to at most twice this."}
+                        held:
+                          description: "Why `requestMinReplicas` does not rise although requests pile up."
+                          type: object
+                          properties:
+                            tier: {description: "The tier that is the cause.", type: string, maxLength: 32}
+                            reason: {description: "The reason of `ScalingHeld`.", type: string, maxLength: 64}
+                            message: {description: "Its message.", type: string, maxLength: 512}
+                            clearedAt: {<<: *time, description: "When the cause ended. The hold ends 15 s later."}
                     releases:
                       description: "The last releases, oldest first."
                       type: array
@@ -321,6 +339,25 @@ spec:
                   description: "The backups of the database."
                   type: object
                   properties:
+                    files:
+                      description: "The copies of the files of the application's own bucket."
+                      type: object
+                      properties:
+                        running: {description: "True while the files are being copied.", type: boolean}
+                        count: {<<: *count, description: "Number of copies of the present volume."}
+                        earliest: {description: "When the oldest of them began.", type: string, maxLength: 64}
+                        earlierUntil: {description: "When the last copy of an earlier volume began. Such copies do not expire.", type: string, maxLength: 64}
+                        missedSince: {description: "The first scheduled run that has not led to a copy yet.", type: string, maxLength: 64}
+                        last:
+                          description: "The newest copy."
+                          type: object
+                          properties:
+                            name: {description: "Its snapshot in restic.", type: string, maxLength: 64}
+                            startedAt: {description: "When it began.", type: string, maxLength: 64}
+                            finishedAt: {description: "When it ended.", type: string, maxLength: 64}
+                            files: {<<: *count, description: "Number of files."}
+                            bytes: {<<: *count, description: "Size of the files."}
+                            storedBytes: {<<: *count, description: "Size that it added to the repository."}
                     location: {description: "The bucket and folder, or the PVC.", type: string, maxLength: 512}
                     path: {description: "The folder in the bucket, for the `path` of `restore.from`.", type: string, maxLength: 512}
                     credentials:
@@ -624,6 +661,30 @@ spec:
                     old: {<<: *visitors, description: "Visitors of the old release."}
                     stableRelease: {description: "The last release that was rolled out completely.", type: string}
                     previousRelease: {description: "The one before it.", type: string}
+                bucket:
+                  description: "The bucket for uploads."
+                  type: object
+                  properties:
+                    summary: {description: "Ready and desired pods, or `external`.", type: string, maxLength: 64}
+                    secretName: {description: "Secret with the application's binding.", type: string, maxLength: 253}
+                    url: {description: "Value of BUCKET_URL.", type: string, maxLength: 400}
+                    usedPercent: {<<: *count, description: "Used share of the volume, rounded down to a multiple of 5."}
+                    restored:
+                      description: "What `database.restore` brought back. Without `copy`, the source had no copy of files."
+                      type: object
+                      properties:
+                        copy: {description: "The copy's snapshot in restic.", type: string, maxLength: 64}
+                        takenAt: {description: "When that copy began.", type: string, maxLength: 64}
+                        gapSeconds: {description: "From `targetTime` to `takenAt`; negative if the copy is older.", type: integer, format: int64, minimum: -9007199254740991}
+                        files: {<<: *count, description: "Number of files in the copy."}
+                copy:
+                  description: "Present in a copy of another application."
+                  type: object
+                  properties:
+                    step: {description: "How far the copy is.", type: string, maxLength: 63}
+                    masked: {description: "Whether `copy.mask` has succeeded on its data.", type: boolean}
+                    job: {description: "The Job that runs `copy.mask`.", type: string, maxLength: 63}
+                    expiresAt: {<<: *time, description: "When its pods and PVCs are removed."}
                 jobs:
                   description: "The scheduled jobs."
                   type: object
@@ -661,7 +722,8 @@ spec:
                       type: object
                       properties:
                         replicas: {<<: *pods, description: "Number of pods, if neither `replicas` nor `autoscaling` is set."}
-                        minReplicas: {<<: *pods, description: "Minimum number of pods, if `autoscaling.minReplicas` is too low for the zones."}
+                        minReplicas: {<<: *pods, description: "Minimum number of pods, if zones, requests or a schedule raise `autoscaling.minReplicas`."}
+                        minReplicasFrom: {description: "Which minimum counts, with `targetConcurrentRequests` or `schedules`.", type: string, enum: [Spec, Zones, Requests, Schedule]}
                         cpuRequest: {description: "CPU request that autoscaling measures against, if none is set.", type: string, maxLength: 32}
                     database:
                       description: "Resolved defaults of the database."

@@ -96,6 +96,12 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
          {Json::array({{{"name", "a"}}}), Json::array({{{"name", "a"}}, {{"name", "b"}}})}},
         {"queue.replicas", {3, 1}},
         {"web.autoscaling.maxReplicas", {5, 6}},
+        {"web.autoscaling.schedules[].start", {"0 8 * * *", "@daily"}},
+        {"web.autoscaling.schedules[].minReplicas", {3, 4}},
+        {"web.autoscaling.schedules[].timeZone", {"UTC", "Europe/Berlin"}},
+        {"web.autoscaling.targetConcurrentRequests", {5, 6}},
+        {"bucket.path", {"/uploads", "/files"}},
+        {"copy.expiresAt", {"2099-01-01T00:00:00Z", "2099-01-02T00:00:00Z"}},
         {"web.env",
          {Json::array({{{"name", "A"}, {"value", "v"}}}),
           Json::array({{{"name", "B"}, {"value", "v"}}})}},
@@ -155,6 +161,7 @@ const std::map<std::string, Json>& companions() {
         {"database.upgradeTo", {{"backup", Json::object()}}},
         {"database.restore.from.s3", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.encryptionSecretName", {{"s3", {{"bucket", "a"}, {"path", "a"}}}}},
+        {"copy", {{"database", Json::object()}}},
         {"deletionPolicy", {{"database", Json::object()}}},
         {"geo",
          {{"database", {{"tls", {{"required", true}}}}},
@@ -369,7 +376,8 @@ class Walk {
 }  // namespace
 
 bool isOfDataTier(const SpecField& field) {
-    for (const char* clause : {"database", "cache", "queue", "workers", "deletionPolicy", "geo"}) {
+    for (const char* clause :
+         {"database", "cache", "queue", "bucket", "copy", "workers", "deletionPolicy", "geo"}) {
         if (field.path.starts_with(clause)) {
             return true;
         }
