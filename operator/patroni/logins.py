@@ -96,12 +96,12 @@ def keep_movers_passwords(cursor: Any) -> None:
             sql.set_password(cursor, user, movers_password())
 
 
-def hand_over_objects(cursor: Any, user: str) -> None:
+def hand_over_objects(cursor: Any, user: str, owner: str = OWNER) -> None:
     """A session that has run SET ROLE NONE creates them under its own name, where the other users cannot reach them."""
     for database, in sql.rows(cursor, "SELECT DISTINCT datname FROM pg_shdepend JOIN pg_database d ON d.oid = dbid "
                                       "WHERE refobjid = %s::regrole AND deptype = 'o' AND classid <> 'pg_default_acl'::regclass", user):
         with contextlib.suppress(errors.LockNotAvailable), sql.superuser(database) as inside:
-            sql.run(inside, "REASSIGN OWNED BY {} TO {}", user, OWNER)
+            sql.run(inside, "REASSIGN OWNED BY {} TO {}", user, owner)
 
 
 def bring_in_line(binding: Binding, is_primary: bool) -> bool:

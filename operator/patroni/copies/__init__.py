@@ -1,0 +1,24 @@
+"""The database's part in `kubectl scalableapp copy`. Each database is named after its owner."""
+import json
+import sys
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+from .. import programs
+from ..mover import Problem
+from ..mover.source import text_of
+
+
+def run_program(program: Callable[[], dict[str, Any] | None]) -> None:
+    """The plugin reads one line of JSON. It goes to stderr, because stdout may carry the data."""
+    try:
+        programs.find()
+        answer = program() or {}
+    except (Problem, psycopg2.Error) as error:
+        answer = {"error": text_of(error)}
+    except OSError as error:
+        answer = {"error": str(error)}
+    print(json.dumps({"done": "error" not in answer, **answer}), file=sys.stderr, flush=True)
+    sys.exit(1 if "error" in answer else 0)

@@ -1,0 +1,112 @@
+"""python3 -m copies.dump DATABASE...: writes these databases of the server of `copies.source` to stdout (stream.py).
+
+Nothing in the stream opens another system: it has no passwords, subscriptions, user mappings or scheduled jobs."""
+import contextlib
+import fcntl
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from typing import Any
+
+from psycopg2 import extensions
+
+from .. import guard, paths, sql
+from ..backup import recovery
+from ..mover import Problem, access, contents
+from . import locks, run_program, source, stream
+
+READER = "scalableapp-copy"
+EXTENSIONS = ("SELECT extname, nspname, rolsuper FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace "
+              "JOIN pg_roles r ON r.oid = extowner ORDER BY e.oid")
+# In the order in which they override each other.
+SETTINGS = """
+    SELECT setting, setrole <> 0 FROM pg_db_role_setting, unnest(setconfig) AS setting
+    WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+      AND setrole IN (0, (SELECT oid FROM pg_roles WHERE rolname = current_database())) ORDER BY setrole, setdatabase"""
+NOT_COPIED = """
+    SELECT 'the event trigger ' || evtname FROM pg_event_trigger WHERE evtname !~ '^scalableapp_'
+    UNION ALL SELECT DISTINCT 'the logins at the foreign server ' || srvname FROM pg_user_mappings
+    UNION ALL SELECT 'the publication ' || pubname FROM pg_publication WHERE pubname !~ '^scalableapp_'
+    UNION ALL SELECT 'the subscription ' || subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+              WHERE datname = current_database() AND subname !~ '^scalableapp_'
+    UNION ALL SELECT 'the jobs of pg_cron' FROM pg_extension WHERE extname = 'pg_cron'"""
+
+
+@contextlib.contextmanager
+def superuser(database: str = "postgres") -> Iterator[Any]:
+    with contextlib.closing(recovery.connect(database=database, options=sql.OPTIONS)) as connection:
+        connection.autocommit = True
+        yield connection.cursor()
+
+
+def create_reader(cursor: Any, databases: list[str]) -> None:
+    """Reading a table can run its owner's functions, so pg_dump must not be a superuser."""
+    if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", READER):
+        sql.run(cursor, "CREATE ROLE {0} LOGIN BYPASSRLS IN ROLE pg_read_all_data; ALTER ROLE {0} SET lo_compat_privileges = on", READER)
+    for name in databases:
+        sql.run(cursor, "GRANT CONNECT ON DATABASE {0} TO {1}; ALTER DATABASE {0} ALLOW_CONNECTIONS true CONNECTION LIMIT -1", name, READER)
+
+
+def describe(cursor: Any, name: str, left_out: list[str]) -> stream.Database:
+    settings = []
+    for setting, of_owner in sql.rows(cursor, SETTINGS):
+        key, _, value = setting.partition("=")
+        if "." in key:  # applications keep their keys in such settings
+            left_out.append(f"the setting {key} of {name}")
+        else:
+            settings.append((key, value, of_owner))
+    left_out += [f"{what} in {name}" for what, in sql.rows(cursor, NOT_COPIED)]
+    return stream.Database(name, sql.rows(cursor, EXTENSIONS), settings, contents.filled_views(cursor))
+
+
+def contents_of(wanted: list[str]) -> stream.Contents:
+    with superuser() as cursor:
+        present = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")]
+        names = [name for name in wanted if name in present]
+        create_reader(cursor, names)
+    left_out = [f"the database {name}, which is not in `database.databases`" for name in sorted(set(present) - set(wanted))]
+    left_out += [f"the database {name}, which the backup does not have yet" for name in wanted if name not in present]
+    databases: list[stream.Database] = []
+    roles: set[str] = set()
+    for name in names:
+        with superuser(name) as cursor:
+            databases.append(describe(cursor, name, left_out))
+            # pg_dump would put all of them into its archive. Nobody else uses this server.
+            cursor.execute("DELETE FROM pg_db_role_setting USING pg_database d WHERE d.oid = setdatabase AND datname = %s", (name,))
+            roles.update(role for role, in sql.rows(cursor, "SELECT rolname FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"))
+    return stream.Contents(databases, sorted(roles), left_out)
+
+
+def archive(database: stream.Database, part: str) -> Iterator[bytes]:
+    has_cron = any(name == "pg_cron" for name, _, _ in database.extensions)
+    login = extensions.make_dsn(host=recovery.SOCKETS, port=5432, user=READER, dbname=database.name,
+                                options=" ".join(f"-c {name}={value}" for name, value in access.NEUTRAL.items()))
+    command = ["pg_dump", part, "--format=custom", "--compress=1", "--no-publications", "--no-subscriptions", "--no-security-labels",
+               *("--exclude-schema=" + name for name in [guard.SCHEMA, locks.SCHEMA] + ["cron"] * has_cron), "--dbname=" + login]
+    with tempfile.TemporaryFile(dir=paths.WORK) as errors:
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors) as process:
+            while process.stdout and (block := process.stdout.read(stream.BLOCK_BYTES)):
+                yield block
+        if process.returncode != 0:
+            errors.seek(0)
+            why = re.findall("error: (.*)", errors.read().decode(errors="replace")) or [f"exit code {process.returncode}"]
+            raise Problem(f"cannot dump the database {database.name}: " + "; ".join(why[:2])[:300])
+
+
+def dump() -> dict[str, Any]:
+    with open(os.path.join(paths.WORK, source.READY), encoding="utf-8") as ready:
+        fcntl.flock(ready, fcntl.LOCK_SH)
+        found = contents_of(sys.argv[1:])
+        stream.send_contents(sys.stdout.buffer, found)
+        for database in found.databases:
+            for part in ("--schema-only", "--data-only"):
+                stream.send(sys.stdout.buffer, archive(database, part))
+        return dict(json.load(ready))
+
+
+if __name__ == "__main__":
+    run_program(dump)

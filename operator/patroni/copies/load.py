@@ -1,0 +1,181 @@
+"""python3 -m copies.load: loads the stream on stdin (stream.py) into the empty databases of this member, a copy's primary.
+
+The dump has the application's code, so it is restored by a login that has only the owner's privileges (mover/access.py). Everything
+goes to that owner. A load that fails is undone."""
+import contextlib
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterable
+from typing import IO, Any
+
+import psycopg2
+
+from .. import data_directory, logins, paths, sql
+from ..mover import Problem, access, catalog, contents, schema
+from . import run_program, stream
+
+RECORD = "copy-load"  # beside the data directory
+STARTED, DONE = "started", "done"
+LOCK = 0x636F7079
+# Lines of `pg_restore --list` for what only a superuser may create, or what is created before.
+SKIPPED = re.compile(schema.KIND + r"((COMMENT - )?(EXTENSION|EVENT TRIGGER)|USER MAPPING) ")
+
+
+def check_empty(name: str) -> None:
+    with sql.superuser(name) as cursor:
+        if sql.rows(cursor, f"SELECT FROM {catalog.RELATIONS} AND relkind IN ('r', 'p') LIMIT 1"):
+            raise Problem(f"the database {name} has tables already, and a load never overwrites data: delete this copy and make a new one")
+
+
+def wipe(names: list[str]) -> None:
+    """The agent gives the declared roles their default privileges again."""
+    for name in names:
+        with sql.superuser(name) as cursor:
+            if sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", access.worker_of(name)):
+                logins.hand_over_objects(cursor, access.worker_of(name), name)
+            sql.run(cursor, "SET lock_timeout = '60s'; DROP OWNED BY {} CASCADE", name)
+
+
+def create_extensions(database: stream.Database, target: access.Database) -> None:
+    """First of all, so that their scripts cannot call a function of the application by mistake."""
+    with target.as_superuser.connect() as superuser, target.connect() as owner:
+        sql.run(owner, "SET ROLE {}", target.owner)
+        for name, space, of_superuser in database.extensions:
+            if sql.rows(superuser, "SELECT FROM pg_extension WHERE extname = %s", name):
+                continue
+            found = sql.rows(superuser, "SELECT trusted OR NOT superuser FROM pg_available_extension_versions JOIN "
+                                        "pg_available_extensions USING (name) WHERE name = %s AND version = default_version", name)
+            if not found:
+                raise Problem(f"the image lacks the extension {name}: set `database.image` to one that has it")
+            if not sql.rows(superuser, "SELECT FROM pg_namespace WHERE nspname = %s", space):
+                sql.run(owner, "CREATE SCHEMA {}", space)
+            sql.run(owner if found[0][0] and not of_superuser else superuser, "CREATE EXTENSION {} SCHEMA {}", name, space)
+        contents.let_worker_use_extensions(superuser, target.owner, "ALL")
+        # The dump has these rows, and an earlier attempt may have left them.
+        owner.execute("RESET ROLE")
+        for name, table in reversed(contents.extension_tables(owner).items()):
+            if table.condition is not None:
+                owner.execute(f"DELETE FROM ONLY {name} WHERE {table.rows}")
+        for wrapper, in sql.rows(superuser, "SELECT fdwname FROM pg_foreign_data_wrapper"):
+            sql.run(superuser, "GRANT USAGE ON FOREIGN DATA WRAPPER {} TO {}", wrapper, target.owner)
+
+
+def entries_of(dump: str, target: access.Database) -> str:
+    with target.as_superuser.connect() as cursor:
+        present = "|".join(re.escape(name) for name, in sql.rows(cursor, "SELECT nspname FROM pg_namespace"))
+    existing = re.compile(schema.KIND + f"(SCHEMA -|COMMENT - SCHEMA) ({present}) \\S*$")
+    return "".join(line + "\n" for line in schema.run("pg_restore", "--list", dump).split("\n")
+                   if re.match(schema.KIND, line) and not (SKIPPED.match(line) or existing.match(line) or schema.OF_PG_CRON.match(line)))
+
+
+def restore_command(target: access.Database) -> list[str]:
+    return ["pg_restore", "--exit-on-error", "--no-password", *schema.BARE, "--dbname=" + target.as_owner.conninfo()]
+
+
+def restore_data(blocks: Iterable[bytes], target: access.Database) -> None:
+    """Only the first line of an error is reported, because the others quote rows."""
+    with tempfile.TemporaryFile(dir=paths.WORK) as errors:
+        with contextlib.suppress(BrokenPipeError), \
+                subprocess.Popen(restore_command(target), stdin=subprocess.PIPE, stderr=errors) as process:
+            assert process.stdin
+            for block in blocks:
+                process.stdin.write(block)
+        if process.wait() != 0:
+            errors.seek(0)
+            why = re.findall("error: (.*)", errors.read().decode(errors="replace")) or [f"exit code {process.returncode}"]
+            raise Problem(f"cannot load the rows of {target.name}: {why[0][:300]}")
+    for _ in blocks:  # pg_restore need not read the end of its archive
+        pass
+
+
+def apply_settings(database: stream.Database, target: access.Database) -> list[str]:
+    """Returns those that the owner may not set. FROM CURRENT keeps a list, such as search_path, from being quoted again."""
+    refused = []
+    for name, value, of_owner in database.settings:
+        with target.connect() as cursor:
+            try:
+                sql.run(cursor, "SET ROLE {}", target.owner)
+                sql.rows(cursor, "SELECT pg_catalog.set_config(%s, %s, false)", name, value)
+                sql.run(cursor, ("ALTER ROLE {0} IN" if of_owner else "ALTER") + " DATABASE {0} SET {1} FROM CURRENT", target.name, name)
+            except psycopg2.Error:
+                refused.append(f"the setting {name} of {target.name}")
+    return refused
+
+
+def load_database(database: stream.Database, incoming: IO[bytes]) -> list[str]:
+    """Returns what was left out."""
+    target = access.local(database.name, database.name)
+    create_extensions(database, target)
+    with tempfile.TemporaryDirectory(dir=paths.WORK) as folder:
+        dump, entries = os.path.join(folder, "schema"), os.path.join(folder, "entries")
+        with open(dump, "wb") as archive:
+            archive.writelines(stream.receive(incoming))
+        with open(entries, "w", encoding="utf-8") as listing:
+            listing.write(entries_of(dump, target))
+        of_schema = [*restore_command(target), "--role=" + target.owner, "--use-list=" + entries]
+        schema.run(*of_schema, "--section=pre-data", dump)
+        restore_data(stream.receive(incoming), target)
+        schema.run(*of_schema, "--section=post-data", "--jobs=2", dump)
+    refused = apply_settings(database, target)
+    with target.connect() as cursor:
+        contents.refresh_views(cursor, database.filled_views)
+        cursor.execute("ANALYZE")
+    with sql.superuser(target.name) as cursor:
+        logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # the large objects
+        for wrapper, in sql.rows(cursor, "SELECT fdwname FROM pg_foreign_data_wrapper"):
+            sql.run(cursor, "REVOKE USAGE ON FOREIGN DATA WRAPPER {} FROM {}", wrapper, target.owner)
+    return refused
+
+
+def read_record(path: str) -> str:
+    try:
+        with open(path, encoding="ascii") as file:
+            return file.read()
+    except FileNotFoundError:
+        return ""
+
+
+def write_record(path: str, step: str) -> None:
+    with open(path + ".new", "w", encoding="ascii") as file:
+        file.write(step)
+    data_directory.sync(path + ".new")
+    os.replace(path + ".new", path)
+    data_directory.sync(os.path.dirname(path))
+
+
+def load() -> dict[str, Any]:
+    with sql.superuser() as cursor:
+        if not sql.rows(cursor, "SELECT pg_try_advisory_lock(%s)", LOCK)[0][0]:
+            raise Problem("another load is running: wait for it to end")
+        record = os.path.join(os.path.dirname(sql.rows(cursor, "SHOW data_directory")[0][0]), RECORD)
+        # By now the data may be masked and in use.
+        if read_record(record) == DONE:
+            return {"loadedBefore": True}
+        found = stream.receive_contents(sys.stdin.buffer)
+        names = [database.name for database in found.databases]
+        if read_record(record) == STARTED:
+            wipe(names)
+        for name in names:
+            check_empty(name)
+        write_record(record, STARTED)
+        left_out = list(found.left_out)
+        try:
+            for role in found.roles:
+                if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", role):
+                    sql.run(cursor, "CREATE ROLE {}", role)
+            for database in found.databases:
+                left_out += load_database(database, sys.stdin.buffer)
+        except (Problem, psycopg2.Error):
+            with contextlib.suppress(psycopg2.Error):
+                wipe(names)
+            raise
+        write_record(record, DONE)
+        size = sql.rows(cursor, "SELECT sum(pg_database_size(oid))::int8 FROM pg_database WHERE datname = ANY(%s::name[])", names)[0][0]
+        return {"sizeMiB": (size or 0) >> 20, "leftOut": left_out}
+
+
+if __name__ == "__main__":
+    run_program(load)
