@@ -130,16 +130,17 @@ void readSource(Fields& source, Restore& out) {
     const int buckets = readBuckets(source, out.bucket, true);
     readSecretName(
         source, "encryptionSecretName", out.encryptionSecretName,
-        "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket.");
+        "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket. With "
+        "`application`, the files of `bucket` need it if the source has set its own.");
     source.rule(buckets + (out.application.empty() ? 0 : 1) == 1,
                 "`from` needs either `application` or `s3`, `gcs` or `azure`",
                 {"[has(self.application), has(self.s3), has(self.gcs), "
                  "has(self.azure)].exists_one(isSet, isSet)"});
     source.rule(
-        out.bucket.has_value() != out.encryptionSecretName.empty(),
-        "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`, and only then: it names "
+        !out.bucket || !out.encryptionSecretName.empty(),
+        "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`: it names "
         "the Secret with the passphrase of the backups",
-        {"(has(self.s3) || has(self.gcs) || has(self.azure)) == has(self.encryptionSecretName)"});
+        {"!(has(self.s3) || has(self.gcs) || has(self.azure)) || has(self.encryptionSecretName)"});
 }
 
 }  // namespace

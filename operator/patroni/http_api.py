@@ -47,7 +47,7 @@ def authorization() -> str:
     return "Basic " + base64.b64encode(("operator:" + os.environ["AGENT_PASSWORD"]).encode()).decode()
 
 
-def serve(routes: dict[str, Handler]) -> None:
+def serve(routes: dict[str, Handler], port: int = PORT) -> None:
     """routes: by method and path, such as "GET /health". Returns at once."""
     class Request(http.server.BaseHTTPRequestHandler):
         timeout = 10
@@ -80,13 +80,13 @@ def serve(routes: dict[str, Handler]) -> None:
         def log_message(self, *_: Any) -> None:
             pass
 
-    server = BoundedServer(PORT, Request)
+    server = BoundedServer(port, Request)
     threading.Thread(target=server.serve_forever, name="http", daemon=True).start()
 
 
-def call(host: str, path: str, body: dict[str, Any] | None = None, timeout: float = 3) -> Any:
+def call(host: str, path: str, body: dict[str, Any] | None = None, timeout: float = 3, port: int = PORT) -> Any:
     """A POST if there is a body. Raises OSError unless the answer is JSON with status 200."""
-    connection = http.client.HTTPConnection(host, PORT, timeout=timeout)
+    connection = http.client.HTTPConnection(host, port, timeout=timeout)
     try:
         if body is None:
             connection.request("GET", path)

@@ -76,6 +76,49 @@ TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
     EXPECT_EQ(imageAt("2027-01-05T12:00:00Z"), "postgres:17-alpine") << "it had been deleted";
 }
 
+api::ScalableApp withFiles(Json& object, const char* bucket = "{}") {
+    object = *base::parseJson(kApp);
+    object["spec"]["bucket"] = *base::parseJson(bucket);
+    object["spec"]["database"]["backup"].erase("s3");
+    return *api::parseScalableApp(object, api::UnknownFields::Ignore);
+}
+
+TEST(Restore, AnOwnBucketComesAlongWithItsPassphrase) {
+    const cli::RestoreFlags flags{.name = "shop", .file = "", .time = "", .newName = ""};
+    Json object;
+    auto app = withFiles(object, R"({"path": "/media"})");
+    auto manifest = cli::restoreManifest(object, app, flags);
+    ASSERT_TRUE(manifest.ok()) << manifest.error().message;
+    EXPECT_EQ(base::textAt(*manifest, "/spec/bucket/path"), "/media");
+    EXPECT_EQ(base::textAt(*manifest, "/spec/database/restore/from/encryptionSecretName"),
+              "phrase");
+
+    app = withFiles(object, R"({"external": {"secretName": "cloud"}})");
+    manifest = cli::restoreManifest(object, app, flags);
+    EXPECT_EQ(base::at(*manifest, "/spec/bucket"), nullptr);
+    EXPECT_THAT(cli::filesNote(app, "", {}), HasSubstr("in no backup"));
+}
+
+TEST(Restore, NamesTheGapToTheCopyOfTheFiles) {
+    Json object;
+    const auto app = withFiles(object);
+    const auto noteFor = [&](const char* time, int gap) {
+        return cli::filesNote(app, time, {{"restores", {{"startedAt", "C"}, {"gapSeconds", gap}}}});
+    };
+    EXPECT_THAT(noteFor("T", 5400), HasSubstr("copy of C, 90m after that time"));
+    EXPECT_THAT(noteFor("T", -60), HasSubstr("60s before that time.\n# Later uploads are missing"));
+    EXPECT_THAT(noteFor("", -60), HasSubstr("60s ago"));
+    EXPECT_THAT(cli::filesNote(app, "T", Json::object()), HasSubstr("the new bucket is empty"));
+    EXPECT_THAT(cli::filesNote(app, "T", {}), HasSubstr("`status.bucket.restored`"));
+}
+
+TEST(BackupList, ShowsTheCopiesOfTheFiles) {
+    EXPECT_THAT(cli::fileListText(*base::parseJson(R"({"copies": [{"name": "1a2b", "startedAt": "A",
+        "files": 3, "bytes": 2048, "storedBytes": 1024, "earlier": true}]})")),
+                testing::ContainsRegex("1a2b +A +3 +2.0 KiB +1.0 KiB +earlier"));
+    EXPECT_THAT(cli::fileListText({{"error", "no pod"}}), HasSubstr("cannot be listed: no pod"));
+}
+
 TEST(BackupList, HasARangeForEachDatabase) {
     EXPECT_THAT(cli::backupListText(*base::parseJson(R"({"databases": [
         {"number": 1, "majorVersion": 15, "earliest": "A", "latest": "B", "replaced": true},

@@ -53,9 +53,20 @@ base::Result<Json> askBackupPod(const Target& target, const char* verb) {
     return askBundle(target, pod, plan::kBackupContainer, "backup.request", {"127.0.0.1", verb});
 }
 
-// Cluster 0 gives the answer, and those of the further clusters are in its `clusters`.
+// The database's backups are still listed while the bucket's pod is away.
+base::Result<Json> askBucketPod(const Target& target, const char* verb) {
+    auto answer = askBundle(target, plan::bucketPodName(target.app), plan::kBackupContainer,
+                            plan::kFilesRequestModule, {"127.0.0.1", verb});
+    if (!answer && std::string_view(verb) == "list") {
+        return Json{{"error", answer.error().message}};
+    }
+    return answer;
+}
+
+// Cluster 0 gives the answer. Those of the further clusters are in its `clusters`, and that of the
+// bucket in its `files`.
 int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
-                   std::string (*text)(const Json&)) {
+                   std::string (*text)(const Json&), std::string (*filesText)(const Json&)) {
     return withTarget(globals, flags.name, [&](const Target& target) {
         std::set<int64_t> numbers{0};
         for (const auto& cluster : base::arrayAt(target.app.lastStatus, "/sharding/clusters")) {
@@ -82,7 +93,16 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
                 all["clusters"].push_back(std::move(*answer));
             }
         }
-        std::cout << (globals.output == "text" ? "" : render(all, globals.output));
+        std::string ofFiles;
+        if (plan::copiesFiles(target.app)) {
+            auto answer = askBucketPod(target, verb);
+            if (!answer) {
+                return failWith(answer.error());
+            }
+            ofFiles = filesText(*answer);
+            all["files"] = std::move(*answer);
+        }
+        std::cout << (globals.output == "text" ? ofFiles : render(all, globals.output));
         return kOk;
     });
 }
@@ -101,6 +121,17 @@ std::string discardedText(const Json& answer) {
 std::string numberAt(const Json& object, const char* pointer) {
     const auto number = base::intAt(object, pointer);
     return number ? std::to_string(*number) : "-";
+}
+
+std::string copiedText(const Json& copy) {
+    return "Copy " + textAt(copy, "/name") +
+           " of the files finished: " + sizeAt(copy, "/storedBytes") + " stored for " +
+           numberAt(copy, "/files") + " files of " + sizeAt(copy, "/bytes") + "\n";
+}
+
+std::string discardedCopiesText(const Json& answer) {
+    return "deleted the copies of the files of earlier volumes: " + numberAt(answer, "/discarded") +
+           "\n";
 }
 
 std::string rangeOf(const Json& range) {
@@ -145,21 +176,36 @@ std::string backupListText(const Json& list) {
     return rows.size() > 1 ? out + "\n" + alignedTable(rows) : out;
 }
 
+std::string fileListText(const Json& list) {
+    if (list.contains("error")) {
+        return "\nThe copies of the files cannot be listed: " + textAt(list, "/error") + "\n";
+    }
+    std::vector<std::vector<std::string>> rows{
+        {"COPY-OF-FILES", "STARTED", "FILES", "SIZE", "STORED", "OF-VOLUME"}};
+    for (const auto& copy : base::arrayAt(list, "/copies")) {
+        rows.push_back({textAt(copy, "/name"), textAt(copy, "/startedAt"), numberAt(copy, "/files"),
+                        sizeAt(copy, "/bytes"), sizeAt(copy, "/storedBytes"),
+                        copy.contains("earlier") ? "earlier" : "current"});
+    }
+    return rows.size() > 1 ? "\n" + alignedTable(rows) : "\nThe files have no copy yet\n";
+}
+
 int backupNowCommand(const Globals& globals, const BackupFlags& flags) {
-    return forEachCluster(globals, flags, flags.full ? "full" : "now", finishedText);
+    return forEachCluster(globals, flags, flags.full ? "full" : "now", finishedText, copiedText);
 }
 
 int backupListCommand(const Globals& globals, const BackupFlags& flags) {
-    return forEachCluster(globals, flags, "list", backupListText);
+    return forEachCluster(globals, flags, "list", backupListText, fileListText);
 }
 
 int backupDiscardCommand(const Globals& globals, const BackupFlags& flags) {
     if (!flags.yes) {
         return complain("this deletes the backups of earlier databases named " + flags.name +
-                        " for good: see `kubectl scalableapp backup list " + flags.name +
-                        "`, and confirm with --yes");
+                        " for good, and those of earlier volumes of its bucket: see `kubectl "
+                        "scalableapp backup list " +
+                        flags.name + "`, and confirm with --yes");
     }
-    return forEachCluster(globals, flags, "discard", discardedText);
+    return forEachCluster(globals, flags, "discard", discardedText, discardedCopiesText);
 }
 
 }  // namespace cli

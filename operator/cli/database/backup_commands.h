@@ -1,5 +1,5 @@
 // `kubectl scalableapp backup now|list|discard NAME`: asks the backup pod, which also answers while the
-// database is down.
+// database is down, and then the pod of the application's own bucket.
 //
 //   std::cout << cli::backupListText(answer);
 //
@@ -25,5 +25,8 @@ int backupDiscardCommand(const Globals& globals, const BackupFlags& flags);
 
 // `list`: the answer of operator/patroni/backup/request.py, with its `location`.
 std::string backupListText(const base::Json& list);
+
+// `list`: the answer of operator/patroni/backup/files/request.py, or an `error`.
+std::string fileListText(const base::Json& list);
 
 }  // namespace cli

@@ -1,11 +1,14 @@
 #include "cli/database/restore_command.h"
 
+#include <cstdlib>
 #include <iostream>
 #include <regex>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/manifest.h"
+#include "cli/common/target.h"
 #include "plan/backup/repository.h"
 
 namespace cli {
@@ -122,7 +125,12 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
 
 Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup& backup) {
     if (!backup.bucket) {
-        return {{"application", app.name}};
+        Json out{{"application", app.name}};
+        // The backup pod decrypts the database's backups, but not the copies of the files.
+        if (plan::hasOwnBucket(app) && !backup.encryptionSecretName.empty()) {
+            out["encryptionSecretName"] = backup.encryptionSecretName;
+        }
+        return out;
     }
     const char* store = api::fieldOf(backup.bucket->store);
     Json bucket = object.at("spec").at("database").at("backup").at(store);
@@ -133,7 +141,9 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
 std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
     const auto name = textAt(manifest, "/metadata/name");
     const auto in = " -n " + app.namespace_;
-    const auto first = "# Restores the database of " + app.name +
+    const auto first = "# Restores the database" +
+                       std::string(plan::hasOwnBucket(app) ? " and the files" : "") + " of " +
+                       app.name +
                        " into a new application, which has no web pods, workers or jobs yet.\n"
                        "# 1. Apply this manifest, and wait:\n"
                        "#      kubectl wait --for=condition=DatabaseReady scalableapp/" +
@@ -160,16 +170,38 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
            app.name + " when you no longer need its data. Its backups are not deleted.\n";
 }
 
+// Null: the bucket's pod cannot be asked, which does not hinder a restore.
+Json listOfCopies(const Globals& globals, const NamedApp* named, const api::ScalableApp& app,
+                  const std::string& time) {
+    if (named == nullptr || !plan::copiesFiles(app)) {
+        return {};
+    }
+    auto kubectl = Kubectl::find(globals, named->session);
+    if (!kubectl) {
+        return {};
+    }
+    auto list = askBundle({.client = named->client, .app = app, .kubectl = *kubectl},
+                          plan::bucketPodName(app), plan::kBackupContainer,
+                          plan::kFilesRequestModule, {"127.0.0.1", "list", time});
+    return list ? *list : Json();
+}
+
+// `named`: null for an application from a file.
 int print(const Globals& globals, const Json& object, const api::ScalableApp& app,
-          const RestoreFlags& flags) {
+          const RestoreFlags& flags, const NamedApp* named = nullptr) {
     auto manifest = restoreManifest(object, app, flags);
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
-    std::cout << (globals.output == "text"
-                      ? notesFor(app, asRfc3339(flags.time)) + stepsFor(app, *manifest) +
-                            render(*manifest, "yaml")
-                      : render(*manifest, globals.output));
+    const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
+    const auto ofFiles = filesNote(app, time, listOfCopies(globals, named, app, time));
+    if (globals.output == "text") {
+        std::cout << notesFor(app, asRfc3339(flags.time)) << ofFiles << stepsFor(app, *manifest)
+                  << render(*manifest, "yaml");
+    } else {
+        std::cerr << ofFiles;
+        std::cout << render(*manifest, globals.output);
+    }
     return kOk;
 }
 
@@ -210,6 +242,9 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
             spec[field] = given.at(field);
         }
     }
+    if (plan::hasOwnBucket(app)) {
+        spec["bucket"] = given.at("bucket");
+    }
     spec["database"].erase("import");
     spec["database"].erase("upgradeTo");
     spec["database"]["restore"] = {{"from", sourceOf(object, app, *app.database->backup)}};
@@ -233,13 +268,47 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     return out;
 }
 
+std::string filesNote(const api::ScalableApp& app, const std::string& time, const Json& list) {
+    if (!app.bucket) {
+        return "";
+    }
+    if (!app.bucket->isOwn()) {
+        return "# The files of `bucket.external` are in no backup, and stay as they are.\n";
+    }
+    if (list.is_null()) {
+        return std::string("# The files come from ") +
+               (time.empty() ? "their newest copy"
+                             : "their first copy after that time, or else the newest") +
+               ". The bucket's pod did not list\n"
+               "# the copies, so see `status.bucket.restored` of the new application for the "
+               "gap.\n";
+    }
+    const auto takeOne = "kubectl scalableapp backup now " + app.name + " -n " + app.namespace_;
+    const auto gap = base::intAt(list, "/restores/gapSeconds");
+    if (!gap) {
+        return "# The files have no copy, so the new bucket is empty. To take one: " + takeOne +
+               "\n";
+    }
+    const auto copy = "# The files come from the copy of " +
+                      base::oneLine(textAt(list, "/restores/startedAt")) + ", " +
+                      base::formatAge(std::chrono::seconds(std::abs(*gap)));
+    if (*gap >= 0 && !time.empty()) {
+        return copy +
+               " after that time.\n# Files that were deleted or replaced in between are missing or "
+               "newer.\n";
+    }
+    return copy + (time.empty() ? " ago" : " before that time") +
+           ".\n# Later uploads are missing. If the bucket still has them, first run: " + takeOne +
+           "\n";
+}
+
 int restoreCommand(const Globals& globals, const RestoreFlags& flags) {
     if (!flags.file.empty()) {
         return printFromFile(globals, flags);
     }
     return withApp(globals, flags.name, [&](const NamedApp& named) {
         auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
-        return app ? print(globals, named.json, *app, flags)
+        return app ? print(globals, named.json, *app, flags, &named)
                    : complain(app.error().message, kFailed);
     });
 }

@@ -25,6 +25,10 @@ struct RestoreFlags {
 base::Result<base::Json> restoreManifest(const base::Json& object, const api::ScalableApp& app,
                                          const RestoreFlags& flags);
 
+// Comment lines about the copy of the files that a restore to `time` gets. `list`: the answer of
+// operator/patroni/backup/files/request.py for that time; null if there is none.
+std::string filesNote(const api::ScalableApp& app, const std::string& time, const base::Json& list);
+
 int restoreCommand(const Globals& globals, const RestoreFlags& flags);
 
 }  // namespace cli

@@ -10,13 +10,13 @@ from .. import http_api, network
 LONGEST_WAIT_FOR_START_SECONDS = 300
 
 
-def back_up(host: str, full: bool) -> Any:
-    network.await_server(host, http_api.PORT)
-    request = http_api.call(host, "/backups", {"full": full})
+def back_up(host: str, port: int, full: bool) -> Any:
+    network.await_server(host, port)
+    request = http_api.call(host, "/backups", {"full": full}, port=port)
     deadline = time.monotonic() + LONGEST_WAIT_FOR_START_SECONDS
     while True:
         time.sleep(1)
-        status = http_api.call(host, "/status")
+        status = http_api.call(host, "/status", port=port)
         if status["served"] >= request["requested"]:
             return status["last"]
         if status["failures"] != request["failures"] and "problem" in status:
@@ -27,15 +27,20 @@ def back_up(host: str, full: bool) -> Any:
             raise OSError(status["waiting"] or "the backup pod has restarted")
 
 
-def main() -> None:
-    host, verb = sys.argv[1:]
+def ask(host: str, port: int, verb: str, body: dict[str, Any]) -> None:
     try:
-        result = http_api.call(host, "/" + verb, {}, timeout=600) if verb in ("list", "discard") else back_up(host, verb == "full")
+        is_backup = verb not in ("list", "discard")
+        result = back_up(host, port, verb == "full") if is_backup else http_api.call(host, "/" + verb, body, timeout=600, port=port)
         if "error" in result:
             raise OSError(result["error"])
     except OSError as error:
         sys.exit(str(error))
     print(json.dumps(result))
+
+
+def main() -> None:
+    host, verb = sys.argv[1:]
+    ask(host, http_api.PORT, verb, {})
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ import time
 from typing import Any
 
 from .. import certificates, contract, data_directory, network, paths
+from ..copies import detach
 from ..patching import Method, patch
 from . import catalog, pgbackrest, recovery, stores
 
@@ -87,6 +88,7 @@ def restore(settings: contract.Restore, data: str) -> None:
     except ValueError:
         raise recovery.failure(f'`targetTime` "{settings.target_time}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
     with recovery.recovered(configure(settings.source, data), data, target) as result:
+        detach.if_copy(recovery.connect)
         record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
     # These describe the source's cluster.
     for name in (data_directory.COMPLETE, "patroni.dynamic.json"):

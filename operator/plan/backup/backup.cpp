@@ -1,6 +1,7 @@
 #include "plan/backup/backup.h"
 
 #include "api/labels.h"
+#include "plan/backup/files.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
 #include "plan/backup/state.h"
@@ -42,21 +43,30 @@ Json serviceOf(const Cluster& db) {
     out["spec"] = {
         {"selector", std::move(selector)},
         {"ports", Json::array({port("admin", kPatroniPort), port("pgbackrest", kPgBackRestPort)})}};
+    if (servesFiles(db)) {
+        out["spec"]["ports"].push_back(port("files", kFileServerPort));
+    }
     return out;
 }
 
 // Members of other applications in the namespace may restore from it, with this application's CA.
 Json policyOf(const Cluster& db, const Observed& observed) {
-    return openOnly(
-        db.app, repositoryName(db), backupTierOf(db),
-        {{.from = podsWith(selectorFor(db.app, backupTierOf(db)))},
-         {.ports = {kPgBackRestPort}, .from = podsWith({{api::kTierLabel, tierIn(db.tier())}})},
-         {.ports = {kPatroniPort}, .from = operatorPods(observed.environment.operatorNamespace)}});
+    std::vector<Opening> openings{
+        {.from = podsWith(selectorFor(db.app, backupTierOf(db)))},
+        {.ports = {kPgBackRestPort}, .from = podsWith({{api::kTierLabel, tierIn(db.tier())}})},
+        {.ports = {kPatroniPort}, .from = operatorPods(observed.environment.operatorNamespace)}};
+    if (servesFiles(db)) {
+        openings.push_back(
+            {.ports = {kFileServerPort}, .from = podsWith({{api::kTierLabel, kBucketTier}})});
+    }
+    return openOnly(db.app, repositoryName(db), backupTierOf(db), openings);
 }
 
 bool backupIsRunning(const Cluster& db, const Observed& observed) {
     const auto report = repositoryReport(db, observed);
-    return report && base::boolAt(*report, "/running").value_or(false);
+    const auto files = servesFiles(db) ? filesReport(db, observed) : std::nullopt;
+    return (report && base::boolAt(*report, "/running").value_or(false)) ||
+           (files && base::boolAt(*files, "/running").value_or(false));
 }
 
 }  // namespace
@@ -84,6 +94,7 @@ TierIntents backupIntents(const Cluster& db, const Observed& observed) {
     for (auto& workload : *workloads) {
         out.objects.push_back(std::move(workload));
     }
+    addFileIntents(db, observed, out);
     growVolumes(set, view, observed, out);
     if (!backupIsRunning(db, observed)) {
         out.replaced = outdatedMembers(view);
@@ -94,8 +105,10 @@ TierIntents backupIntents(const Cluster& db, const Observed& observed) {
 std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed) {
     auto pods = observeSet(backupSet(db), observed).pods;
     std::erase_if(pods, [](const Json* pod) { return !isReadyPod(*pod); });
-    return pollEach(
+    auto out = pollEach(
         pods, {.id = kBackupPoll, .port = kPatroniPort, .path = "/status", .every = kPollEvery});
+    addFilePolls(db, observed, kPollEvery, out);
+    return out;
 }
 
 Tier backupTier() {

@@ -34,7 +34,29 @@ api::Overrides overridesOf(const Cluster& db) {
     return out;
 }
 
-base::Result<Json> repositoryPod(const Cluster& db, const std::string& image) {
+// Shares the volumes of the first container.
+Json fileServer(const Cluster& db, const Observed& observed) {
+    Json command =
+        Json::array({kBundlePython, "-I", "-m", "scalableapp.backup.files.server", "/data/files"});
+    for (const auto& name : tlsNamesOf(db.app, repositoryName(db))) {
+        command.push_back(name);
+    }
+    Json mounts = dataMount();
+    mounts.push_back({{"name", "tmp"}, {"mountPath", "/tmp"}});
+    mounts.push_back(
+        {{"name", "secret-ca"}, {"mountPath", "/etc/scalableapp/ca"}, {"readOnly", true}});
+    const Json ownFolder{{"name", "SCALABLEAPP_WORK"}, {"value", "/tmp/files"}};
+    return {{"name", "files"},
+            {"image", bucketImage(observed)},
+            {"command", std::move(command)},
+            {"env", Json::array({filesPassword(db.app.name), ownFolder})},
+            {"resources", proxyResources(db.spec.backup->resources)},
+            {"volumeMounts", std::move(mounts)},
+            {"securityContext", lockedContainer()}};
+}
+
+base::Result<Json> repositoryPod(const Cluster& db, const std::string& image,
+                                 const Observed& observed) {
     const auto& backup = *db.spec.backup;
     auto secrets = bucketMounts(db);
     Json container{
@@ -49,6 +71,10 @@ base::Result<Json> repositoryPod(const Cluster& db, const std::string& image) {
                            .optional = !backup.encryptionSecretName.empty()});
     }
     secrets.push_back({.name = "ca", .secret = databaseCaName(db.app)});
+    std::vector<Json> sidecars;
+    if (servesFiles(db)) {
+        sidecars.push_back(fileServer(db, observed));
+    }
     return bundlePod(db.app, {.labels = labelsOf(db, kRepositoryRole),
                               .image = image,
                               .container = kBackupContainer,
@@ -64,6 +90,7 @@ base::Result<Json> repositoryPod(const Cluster& db, const std::string& image) {
                               .resources = proxyResources(backup.resources),
                               .secrets = std::move(secrets),
                               .containerFields = std::move(container),
+                              .sidecars = std::move(sidecars),
                               .overrides = overridesOf(db)});
 }
 
@@ -148,10 +175,34 @@ std::string rehearsalName(const Cluster& db) {
     return db.app.name + "-rehearsal" + numberInNames(db);
 }
 
+bool servesFiles(const Cluster& db) {
+    return db.number == 0 && copiesFiles(db.app) && !db.spec.backup->bucket;
+}
+
+base::Result<Json> filesCronJob(const Cluster& db, const Observed& observed) {
+    const auto& backup = *db.spec.backup;
+    const auto name = filesName(db.app.name);
+    auto pod =
+        bundlePod(db.app, {.labels = labelsOf(db, kScheduleRole),
+                           .image = bucketImage(observed),
+                           .container = kBackupContainer,
+                           .module = kFilesRequestModule,
+                           .arguments = {hostOf(db.app, name), "now"},
+                           .resources = proxyResources(backup.resources),
+                           .containerFields = {{"env", Json::array({filesPassword(db.app.name)})}},
+                           .podFields = {{"restartPolicy", "Never"}},
+                           .overrides = overridesOf(db)});
+    if (!pod) {
+        return pod;
+    }
+    return cronJobOf(db, name, backup.schedule,
+                     {{"backoffLimit", 3}, {"template", std::move(*pod)}});
+}
+
 base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observed& observed) {
     const auto& backup = *db.spec.backup;
     const auto image = bundleImage(db, observed);
-    auto repository = repositoryPod(db, image);
+    auto repository = repositoryPod(db, image, observed);
     auto schedule = schedulePod(db, image);
     auto rehearsal = rehearsalPod(db, image, observed);
     for (const auto* pod : {&repository, &schedule, &rehearsal}) {

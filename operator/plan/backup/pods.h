@@ -24,7 +24,11 @@ MemberSet backupSet(const Cluster& db);
 
 std::string rehearsalName(const Cluster& db);
 
-// Error: `backup.overrides` cannot be applied.
+// Whether the backup pod stores the copies of the bucket's files on its volume.
+bool servesFiles(const Cluster& db);
+
+// The error of these two: `backup.overrides` cannot be applied.
+base::Result<base::Json> filesCronJob(const Cluster& db, const Observed& observed);
 base::Result<std::vector<base::Json>> backupWorkloads(const Cluster& db, const Observed& observed);
 
 }  // namespace plan

@@ -90,6 +90,8 @@ std::vector<SecretMount> memberBackupMounts(const Cluster& db) {
     return out;
 }
 
+}  // namespace
+
 std::optional<contract::Restore> restoreSettings(const Cluster& db) {
     const auto& restore = db.spec.restore;
     if (!restore) {
@@ -110,7 +112,18 @@ std::optional<contract::Restore> restoreSettings(const Cluster& db) {
     return out;
 }
 
-}  // namespace
+std::vector<SecretMount> restoreMounts(const api::Restore& restore) {
+    std::vector<SecretMount> out;
+    if (restore.bucket) {
+        addBucketMounts("restore-", *restore.bucket, restore.encryptionSecretName, out);
+    }
+    return out;
+}
+
+Json filesPassword(const std::string& app) {
+    return {{"name", "AGENT_PASSWORD"},
+            {"valueFrom", {{"secretKeyRef", {{"name", filesName(app)}, {"key", "password"}}}}}};
+}
 
 std::string bucketPath(const ScalableApp& app, const api::Bucket& bucket) {
     return (bucket.path.empty() ? "" : bucket.path + "/") + app.namespace_ + "/" + app.name +

@@ -11,6 +11,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/bucket/address.h"
 #include "plan/database/bundle.h"
 #include "plan/tier.h"
 
@@ -18,6 +19,17 @@ namespace plan {
 
 inline constexpr const char* kBackupContainer = "backup";
 inline constexpr const char* kBackupPoll = "backup/status";
+
+// The copies of the files of the application's own bucket.
+inline constexpr const char* kFilesPoll = "backup/files";
+inline constexpr int64_t kFilesPort = 8009;       // of the sidecar in the bucket's pod
+inline constexpr int64_t kFileServerPort = 8000;  // of a backup pod with a volume
+inline constexpr const char* kFilesRequestModule = "scalableapp.backup.files.request";
+
+// Of their CronJob, the sidecar's Service, and the Secret with the password of both servers.
+inline std::string filesName(const std::string& app) {
+    return app + "-files";
+}
 
 inline std::string repositoryName(const Cluster& db) {
     return backupName(db.app.name) + numberInNames(db);
@@ -32,6 +44,19 @@ std::string repositoryPath(const Cluster& db, const api::Bucket& bucket);
 
 // False in a region that follows.
 bool takesBackups(const api::ScalableApp& app);
+
+inline bool copiesFiles(const api::ScalableApp& app) {
+    return hasOwnBucket(app) && takesBackups(app);
+}
+
+// The variable with the password of filesName(app).
+base::Json filesPassword(const std::string& app);
+
+// Empty without `database.restore`.
+std::optional<contract::Restore> restoreSettings(const Cluster& db);
+
+// The Secrets with which a pod reads the bucket of `database.restore`; none for an application.
+std::vector<SecretMount> restoreMounts(const api::Restore& restore);
 
 // The rest requires `database.backup`.
 

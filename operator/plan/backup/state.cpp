@@ -5,8 +5,10 @@
 
 #include "api/condition.h"
 #include "base/text.h"
+#include "plan/backup/files.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/rehearsal.h"
+#include "plan/backup/report.h"
 #include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/requeue.h"
@@ -18,42 +20,13 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 using base::textAt;
+using namespace backups;
 using namespace std::chrono_literals;
 
-constexpr size_t kLongestMessage = 400;
-constexpr size_t kLongestValue = 64;
 constexpr size_t kMostGaps = 8;
 constexpr size_t kMostDatabases = 8;
-constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
-constexpr auto kClockSkew = 1min;
 // A gap stays reported after a new backup has closed it, so that its alert is not missed.
 constexpr auto kReportGapFor = 24h;
-
-std::string messageAt(const Json& object, const char* pointer) {
-    return base::oneLine(textAt(object, pointer).substr(0, kLongestMessage));
-}
-
-std::optional<base::WallTime> timeAt(const Json& object, const char* pointer) {
-    base::WallTime out;
-    return base::parseTime(textAt(object, pointer), out) ? std::optional(out) : std::nullopt;
-}
-
-// A pod's answer enters the status only within the bounds of the schema.
-Json bounded(const Json& from, std::initializer_list<const char*> texts,
-             std::initializer_list<const char*> counts) {
-    Json out = Json::object();
-    for (const std::string name : texts) {
-        if (auto value = textAt(from, "/" + name); !value.empty()) {
-            out[name] = value.substr(0, kLongestValue);
-        }
-    }
-    for (const std::string name : counts) {
-        if (auto value = base::intAt(from, "/" + name)) {
-            out[name] = std::max<int64_t>(*value, 0);
-        }
-    }
-    return out;
-}
 
 Json catalogIn(const Json& from) {
     Json out = bounded(from, {"earliest", "latest"}, {"count"});
@@ -124,49 +97,6 @@ Json summaryOf(const Cluster& db, const std::optional<Json>& report) {
         out["running"] = true;
     }
     return out;
-}
-
-std::optional<Cause> reportedProblem(const Json& report) {
-    if (!report.contains("problem")) {
-        return std::nullopt;
-    }
-    Cause out{.reason = "BackupFailed",
-              .subject = "",
-              .detail = messageAt(report, "/problem/message"),
-              .since = ""};
-    for (const char* known : {"RepositoryUnavailable", "SecretMissing", "WrongPassphrase"}) {
-        out.reason = textAt(report, "/problem/reason") == known ? known : out.reason;
-    }
-    return out;
-}
-
-std::optional<Cause> overdue(const Cluster& db, const Observed& observed, TierState& out) {
-    const auto started = timeAt(out.summary, "/last/startedAt");
-    if (!started || out.summary.contains("running")) {
-        return std::nullopt;
-    }
-    // An hour more, for a daily backup with a retention of one day.
-    auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
-    std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
-    const auto* cronJob = findChild(observed, "CronJob", repositoryName(db));
-    const auto scheduled =
-        cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
-    if (scheduled && *scheduled > *started + kClockSkew) {
-        // From the first run that was missed, or a frequent schedule would never be overdue.
-        const auto& before = db.remembered.backup.missedSince;
-        const auto missed = before && *before > *started ? *before : *scheduled;
-        out.summary["missedSince"] = base::formatTime(missed);
-        due = missed + kStartGrace;
-        why = "is from before the scheduled run of " + base::formatTime(missed);
-    }
-    if (observed.now < due) {
-        sooner(out.requeueAfter, untilAfter(due, observed.now));
-        return std::nullopt;
-    }
-    return Cause{.reason = "BackupOverdue",
-                 .subject = "",
-                 .detail = "the last backup, of " + base::formatTime(*started) + ", " + why,
-                 .since = ""};
 }
 
 std::optional<ExtraCondition> recentGap(base::WallTime now, TierState& out) {
@@ -283,7 +213,11 @@ void warnOnce(const ScalableApp& app, const char* type, const std::string& reaso
 std::optional<Cause> causeOf(const Cluster& db, const Observed& observed,
                              const std::optional<Json>& report, TierState& out) {
     const auto set = backupSet(db);
-    const auto late = overdue(db, observed, out);
+    const auto late = overdue(db, observed,
+                              {.what = "backup",
+                               .cronJob = repositoryName(db),
+                               .missedSince = db.remembered.backup.missedSince},
+                              out.summary, out.requeueAfter);
     auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, backupTierOf(db))));
     if (ofPod && !ofPod->starting) {
         return ofPod;
@@ -323,9 +257,11 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     if (!out.summary.contains("last")) {
         out.doing = "WaitingForFirstBackup";
     }
+    reportFiles(db, observed, out);
     if (out.cause) {
         warnOnce(db.app, kBackupCondition, out.cause->reason, out.cause->text(kBackupTier), out);
-    } else if (!out.serving || out.summary.contains("running")) {
+    } else if (!out.serving || out.summary.contains("running") ||
+               base::at(out.summary, "/files/running") != nullptr) {
         out.pollEvery = 2s;
     }
     out.conditions.push_back(archiveOf(db, observed, out));

@@ -1,0 +1,69 @@
+"""The copies in a repository: which one restores a moment, and which ones have expired. A copy is a snapshot of restic."""
+import dataclasses
+import datetime
+import json
+from typing import Any
+
+from ..catalog import text_of
+from ..pgbackrest import Problem
+from .restic import NO_REPOSITORY, Restic
+
+
+@dataclasses.dataclass(frozen=True)
+class Copy:
+    id: str
+    volume: str  # the ID of the volume that it was taken from
+    started: int  # rounded down, so that it has every file of that second's beginning
+    finished: int = 0
+    files: int = 0
+    bytes: int = 0
+    stored_bytes: int = 0
+
+
+def seconds_of(text: str) -> float:
+    return datetime.datetime.fromisoformat(text).timestamp()
+
+
+def copy_of(snapshot: dict[str, Any]) -> Copy:
+    summary = snapshot.get("summary", {})
+    return Copy(snapshot["id"], snapshot.get("hostname", ""), int(seconds_of(snapshot["time"])),
+                int(seconds_of(summary.get("backup_end", snapshot["time"]))), summary.get("total_files_processed", 0),
+                summary.get("total_bytes_processed", 0), summary.get("data_added_packed", 0))
+
+
+def read(restic: Restic) -> list[Copy] | None:
+    """Oldest first. None: there is no repository. It writes nothing."""
+    try:
+        snapshots = json.loads(restic.run("snapshots", "--json", "--no-lock"))
+    except Problem as problem:
+        if problem.code == NO_REPOSITORY:
+            return None
+        raise
+    return [copy_of(one) for one in sorted(snapshots, key=lambda one: seconds_of(one["time"]))]
+
+
+def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
+    """The first copy after the target, or else the newest, of the volume that the bucket had then. The next copy of another volume
+    would be that of an empty bucket."""
+    if not copies or target is None:
+        return copies[-1] if copies else None
+    volume = next((one for one in reversed(copies) if one.started <= target), copies[0]).volume
+    own = [one for one in copies if one.volume == volume]
+    return next((one for one in own if one.started >= target), own[-1])
+
+
+def expired(own: list[Copy], oldest_needed: float) -> list[Copy]:
+    """A file may have been deleted just before the next copy, so the age of that one counts."""
+    return [one for one, following in zip(own, own[1:]) if following.started <= oldest_needed]
+
+
+def describe(copy: Copy) -> dict[str, Any]:
+    return {"name": copy.id[:8], "startedAt": text_of(copy.started), "finishedAt": text_of(copy.finished), "files": copy.files,
+            "bytes": copy.bytes, "storedBytes": copy.stored_bytes}
+
+
+def summary_of(copies: list[Copy], volume: str) -> dict[str, Any]:
+    own = [one for one in copies if one.volume == volume]
+    earlier = [one for one in copies if one.volume != volume]
+    return {"count": len(own), **({"earliest": text_of(own[0].started), "last": describe(own[-1])} if own else {}),
+            **({"earlierUntil": text_of(earlier[-1].started)} if earlier else {})}

@@ -1,0 +1,9 @@
+"""python3 -m scalableapp.backup.files.request HOST now|full|discard|list [TIME]: asks the sidecar of the bucket's pod, for the
+scheduled Job and the kubectl plugin. Prints JSON."""
+import sys
+
+from .. import request
+from .copier import PORT
+
+if __name__ == "__main__":
+    request.ask(sys.argv[1], PORT, sys.argv[2], {"time": "".join(sys.argv[3:])})

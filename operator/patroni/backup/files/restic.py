@@ -1,0 +1,137 @@
+"""Configures and runs restic. Secrets go into its environment, never into arguments, and are removed from its messages."""
+import dataclasses
+import json
+import os
+import re
+import socket
+import ssl
+import subprocess
+import tempfile
+
+from ... import contract, paths
+from .. import pgbackrest, stores
+from ..pgbackrest import Problem
+
+BUNDLE = os.path.dirname(paths.BIN)
+FOLDER = "files"  # of the repository, beside pgBackRest's folders
+SERVER_PORT = 8000
+AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # of the server's certificate
+USER = "files"
+NO_REPOSITORY, LOCKED, WRONG_PASSWORD = 10, 11, 12
+SECRET_VARIABLES = ("RESTIC_PASSWORD", "RESTIC_REST_PASSWORD", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
+                    "AZURE_ACCOUNT_KEY", "AZURE_ACCOUNT_SAS")
+TEST_OPTIONS = os.environ.get("SCALABLEAPP_RESTIC_OPTIONS", "").split()  # for emulators
+READ_OF_ERRORS = 65536  # bytes; restic prints a line for each file that fails
+
+
+def command_of(program: str) -> list[str]:
+    """The image has no loader in the usual place."""
+    tools = os.path.join(BUNDLE, "lib", "tools")
+    return [os.path.join(tools, "ld.so"), "--inhibit-cache", "--library-path", tools,
+            os.path.join(os.path.dirname(BUNDLE), "bucket", "bin", program)]
+
+
+def one_line(text: str, secrets: list[str]) -> str:
+    lines = [line.strip() for line in text.split("\n") if line.strip()] or ["it printed no reason"]
+    # The last line of a failed restore only counts the errors.
+    line = next((one for one in lines if one.startswith("Fatal: ") and "There were" not in one), lines[0]).replace("Fatal: ", "")
+    line = re.sub(r"(create|unable to open) repository at \S+( failed)?: ", "", line)
+    line = " ".join([line, *re.findall(r"^(?:RESPONSE|ERROR CODE:) (.*)", text, re.MULTILINE)[:2]])  # Azure's further lines
+    line = re.sub(r"\?\w+=[^\s\"]+", "", line)  # a SAS token, which may be encoded in another way
+    for secret in secrets:
+        line = line.replace(secret, "***")
+    return re.sub(r"[^ -~]", "?", line)[:pgbackrest.LONGEST_MESSAGE]
+
+
+@dataclasses.dataclass(frozen=True)
+class Restic:
+    environment: dict[str, str]
+    options: tuple[str, ...] = ()
+
+    def run(self, *arguments: str, timeout: float | None = 120, cwd: str | None = None) -> str:
+        # Its memory grows with the number of threads, and with the garbage that Go keeps.
+        environment = {**os.environ, "GOMAXPROCS": "2", "GOGC": "25", "RESTIC_CACHE_DIR": os.path.join(tempfile.gettempdir(), "restic"),
+                       **self.environment}
+        command = [*command_of("restic"), "--quiet", *TEST_OPTIONS, *self.options, *arguments]
+        with tempfile.TemporaryFile() as errors:
+            try:
+                result = subprocess.run(command, env=environment, cwd=cwd,
+                                        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors, timeout=timeout, check=False)
+                if result.returncode == 0:
+                    return result.stdout.decode(errors="replace")
+                code, what = result.returncode, "failed"
+            except subprocess.TimeoutExpired:
+                code, what = 0, f"did not finish in {timeout} s"
+            errors.seek(0)
+            text = errors.read(READ_OF_ERRORS).decode(errors="surrogateescape")
+        if code == WRONG_PASSWORD:
+            raise Problem("WrongPassphrase", "the passphrase does not decrypt the copies of the files", code)
+        if text.startswith('{"message_type":"exit_error"'):  # with --json
+            text = json.JSONDecoder().raw_decode(text)[0]["message"]
+        secrets = [self.environment[name] for name in SECRET_VARIABLES if name in self.environment]
+        raise Problem("RepositoryUnavailable", f"restic {arguments[0]} {what}: {one_line(text, secrets)}", code)
+
+
+def with_scheme(endpoint: str) -> str:
+    return endpoint if "://" in endpoint else "https://" + endpoint
+
+
+def renamed(options: pgbackrest.Options, names: dict[str, str]) -> dict[str, str]:
+    return {variable: options[option] for variable, option in names.items() if option in options}
+
+
+def in_s3(options: pgbackrest.Options, path: str) -> Restic:
+    """Without keys, restic finds the pod's identity by the same variables as pgBackRest."""
+    keys = renamed(options, {"AWS_ACCESS_KEY_ID": "repo1-s3-key", "AWS_SECRET_ACCESS_KEY": "repo1-s3-key-secret",
+                             "AWS_SESSION_TOKEN": "repo1-s3-token"})
+    region = options["repo1-s3-region"]
+    return Restic({"RESTIC_REPOSITORY": f"s3:{with_scheme(options['repo1-s3-endpoint'])}/{options['repo1-s3-bucket']}/{path}",
+                   "AWS_REGION": os.environ.get("AWS_REGION") or region, **keys},
+                  ("--option=s3.region=" + region,
+                   "--option=s3.bucket-lookup=" + ("path" if options["repo1-s3-uri-style"] == "path" else "dns")))
+
+
+def in_gcs(options: pgbackrest.Options, path: str) -> Restic:
+    environment = {"RESTIC_REPOSITORY": f"gs:{options['repo1-gcs-bucket']}:/{path}"}
+    if "repo1-gcs-key" in options:
+        with open(options["repo1-gcs-key"], encoding="utf-8") as file:
+            paths.write_private("restic-key.json", json.dumps({"type": "service_account", **json.load(file)}))
+        environment["GOOGLE_APPLICATION_CREDENTIALS"] = os.path.join(paths.WORK, "restic-key.json")
+    if "repo1-gcs-endpoint" in options:
+        environment["STORAGE_EMULATOR_HOST"] = with_scheme(options["repo1-gcs-endpoint"])  # the client's only setting for it
+    return Restic(environment)
+
+
+def in_azure(options: pgbackrest.Options, path: str) -> Restic:
+    key = "AZURE_ACCOUNT_SAS" if options["repo1-azure-key-type"] == "sas" else "AZURE_ACCOUNT_KEY"
+    environment = {"RESTIC_REPOSITORY": f"azure:{options['repo1-azure-container']}:/{path}",
+                   **renamed(options, {"AZURE_ACCOUNT_NAME": "repo1-azure-account", key: "repo1-azure-key"})}
+    if "repo1-azure-endpoint" in options:
+        endpoint = with_scheme(options["repo1-azure-endpoint"])
+        if not endpoint.startswith("https://blob."):
+            raise Problem("RepositoryUnavailable", f'restic cannot use the `azure.endpoint` "{endpoint}": write it as https://blob.DOMAIN')
+        environment["AZURE_ENDPOINT_SUFFIX"] = endpoint.removeprefix("https://blob.")
+    return Restic(environment)
+
+
+def in_bucket(options: pgbackrest.Options, path: str) -> Restic:
+    """options: pgBackRest's for the same bucket. path: the folder of the database's backups."""
+    store = {"s3": in_s3, "gcs": in_gcs, "azure": in_azure}[options["repo1-type"]](options, f"{path}/{FOLDER}")
+    return Restic({**store.environment, **renamed(options, {"RESTIC_PASSWORD": "repo1-cipher-pass",
+                                                            "SSL_CERT_FILE": "repo1-storage-ca-file"})}, store.options)
+
+
+def unreachable(host: str) -> str:
+    """Why the server of a backup pod does not answer; empty if it does. restic would retry for a quarter of an hour."""
+    try:
+        with socket.create_connection((host, SERVER_PORT), timeout=5) as connection:
+            ssl.create_default_context(cafile=AUTHORITY).wrap_socket(connection, server_hostname=host).close()
+        return ""
+    except OSError as error:
+        return f"{host}:{SERVER_PORT} does not answer ({error.strerror or error})"
+
+
+def on_volume(location: contract.Location, prefix: str = "") -> Restic:
+    return Restic({"RESTIC_REPOSITORY": f"rest:https://{location.host}:{SERVER_PORT}/", "RESTIC_REST_USERNAME": USER,
+                   "RESTIC_REST_PASSWORD": os.environ["AGENT_PASSWORD"], "SSL_CERT_FILE": AUTHORITY,
+                   "RESTIC_PASSWORD": stores.encryption(location, prefix)["repo1-cipher-pass"]})

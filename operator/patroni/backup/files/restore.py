@@ -1,0 +1,107 @@
+"""python3 -m scalableapp.backup.files.restore RESTORE VOLUME: the init container of a bucket with `database.restore`. Once for each
+volume it adds the files of a copy that the volume lacks. It only reads the repository. RESTORE is the JSON of contract.Restore.
+
+Its termination message is the JSON of the result, or FAILED and the reason."""
+import json
+import os
+import shutil
+import sys
+from typing import Any
+
+from ... import contract, network, paths
+from .. import pgbackrest, stores
+from ..pgbackrest import Problem
+from ..restore import FAILED, PREFIX, repository_below
+from . import copies, restic, volume
+
+
+def connect(source: contract.RestoreSource) -> restic.Restic | None:
+    """None: the source never copied files. A source that merely does not answer must not pass for that."""
+    if kind := stores.kind_of(source):
+        options = stores.bucket_options(source, PREFIX)
+        configuration = pgbackrest.Configuration("files")
+        configuration.write(options)
+        return restic.in_bucket(options, repository_below(configuration, kind, stores.bucket_of(source).path, source.own_uid))
+    if paths.secret("authority", "ca.crt") is None:
+        raise Problem("SecretMissing", f'the Secret "{source.ca_secret_name}" does not exist: `from.application` must name a '
+                                       "ScalableApp in this namespace that has its backups on a PVC")
+    if "AGENT_PASSWORD" not in os.environ:  # its Secret is created before the first copy, and never deleted
+        return None
+    if paths.secret(PREFIX + "encryption", "passphrase") is None:
+        raise Problem("SecretMissing", f'the Secret "{source.encryption_secret_name}" has no `passphrase`: set '
+                                       "`from.encryptionSecretName` to the `backup.encryptionSecretName` of the source")
+    network.await_server(source.host, restic.SERVER_PORT)
+    if why := restic.unreachable(source.host):
+        raise Problem("RepositoryUnavailable", why + ": the source needs its `bucket` and its `database.backup` to serve the files")
+    return restic.on_volume(source, PREFIX)
+
+
+def reserve_existing(objects: str, staging: str) -> None:
+    """restic skips a file for which it finds this empty one, so the volume needs no room for a second version."""
+    os.makedirs(staging, exist_ok=True)
+    with os.scandir(objects) as entries:
+        for entry in entries:
+            if not entry.is_dir(follow_symlinks=False):
+                os.close(os.open(os.path.join(staging, entry.name), os.O_CREAT | os.O_WRONLY, 0o600))
+            elif not entry.path.endswith(os.sep + volume.UNFINISHED):
+                reserve_existing(entry.path, os.path.join(staging, entry.name))
+
+
+def move_missing(staging: str, objects: str) -> None:
+    for name in os.listdir(staging):
+        source, target = os.path.join(staging, name), os.path.join(objects, name)
+        if not os.path.lexists(target):
+            os.rename(source, target)
+        elif all(os.path.isdir(path) and not os.path.islink(path) for path in (source, target)):
+            move_missing(source, target)
+
+
+def add_files(tool: restic.Restic, copy: copies.Copy, path: str) -> None:
+    """Only complete files reach the bucket. A partial one would count as existing in the next attempt."""
+    objects, staging = os.path.join(path, volume.OBJECTS), os.path.join(path, volume.STAGING)
+    shutil.rmtree(staging, ignore_errors=True)
+    try:
+        os.makedirs(objects, exist_ok=True)
+        reserve_existing(objects, staging)
+        tool.run("restore", f"{copy.id}:/{volume.OBJECTS}", "--target=" + staging, "--overwrite=never", "--include-xattr=user.*",
+                 "--no-lock", timeout=None)
+        os.sync()
+        move_missing(staging, objects)
+        os.sync()
+    finally:
+        shutil.rmtree(staging, ignore_errors=True)
+
+
+def restore(settings: contract.Restore, path: str) -> dict[str, Any]:
+    try:
+        target = copies.seconds_of(settings.target_time) if settings.target_time else None
+    except ValueError:
+        raise Problem("RestoreFailed", f'`targetTime` "{settings.target_time}" is not a valid date: write it as '
+                                       "2027-01-31T09:30:00Z") from None
+    tool = connect(settings.source)
+    copy = copies.for_moment(copies.read(tool) or [], target) if tool else None
+    if tool is None or copy is None:
+        return {"files": 0}
+    print(f"Restoring {copy.files} files of the copy {copy.id[:8]}", flush=True)
+    add_files(tool, copy, path)
+    return {"copy": copy.id[:8], "takenAt": copies.describe(copy)["startedAt"], "files": copy.files,
+            **({"gapSeconds": round(copy.started - target)} if target else {})}
+
+
+def main(settings: str, path: str) -> None:
+    try:
+        record = volume.read(path, volume.RESTORED)
+        if record is None:
+            record = json.dumps(restore(contract.parse(contract.Restore, json.loads(settings)), path))
+            volume.write(path, volume.RESTORED, record)
+    except (Problem, OSError) as problem:
+        is_full = "no space left" in str(problem).lower()
+        message = FAILED + ("the files do not fit on the volume: raise `bucket.storage.sizeGiB`" if is_full else str(problem))
+        paths.report_at_exit(message)
+        sys.exit(message)
+    print(record)
+    paths.report_at_exit(record)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

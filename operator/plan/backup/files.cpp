@@ -1,0 +1,173 @@
+#include "plan/backup/files.h"
+
+#include <string>
+#include <utility>
+
+#include "plan/backup/pods.h"
+#include "plan/backup/report.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/network_policy.h"
+#include "plan/common/polls.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/secrets.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+bool hasFiles(const Cluster& db) {
+    return db.number == 0 && copiesFiles(db.app);
+}
+
+Json copierService(const api::ScalableApp& app) {
+    Json out = childOf(app, "v1", "Service", filesName(app.name), kBackupTier);
+    out["spec"] = {{"selector", selectorFor(app, kBucketTier)},
+                   {"ports", Json::array({{{"name", "admin"},
+                                           {"port", kFilesPort},
+                                           {"targetPort", kFilesPort},
+                                           {"protocol", "TCP"}}})}};
+    return out;
+}
+
+// It belongs to this tier, and opens one more port of the bucket's pod.
+Json copierPolicy(const api::ScalableApp& app, const Observed& observed) {
+    Json out = openOnly(
+        app, filesName(app.name), kBackupTier,
+        {{.ports = {kFilesPort}, .from = podsWith(selectorFor(app, kBackupTier))},
+         {.ports = {kFilesPort}, .from = operatorPods(observed.environment.operatorNamespace)}});
+    out["spec"]["podSelector"]["matchLabels"] = selectorFor(app, kBucketTier);
+    return out;
+}
+
+Json copiesIn(const Json& from) {
+    Json out = backups::bounded(from, {"earliest", "earlierUntil"}, {"count"});
+    if (const auto* last = base::at(from, "/last")) {
+        out["last"] = backups::bounded(*last, {"name", "startedAt", "finishedAt"},
+                                       {"files", "bytes", "storedBytes"});
+    }
+    return out;
+}
+
+// While the sidecar cannot list the repository, the status keeps what it listed last.
+Json filesSummary(const Cluster& db, const std::optional<Json>& report,
+                  const std::string& location) {
+    const auto* before = base::at(db.remembered.backup.summary, "/files");
+    Json out = Json::object();
+    if (report && report->contains("count")) {
+        out = copiesIn(*report);
+    } else if (before != nullptr && db.remembered.backup.location == location) {
+        out = copiesIn(*before);
+    }
+    if (report && base::boolAt(*report, "/running").value_or(false)) {
+        out["running"] = true;
+    }
+    return out;
+}
+
+std::optional<Cause> filesProblem(const Cluster& db, const std::optional<Json>& report) {
+    auto out = report ? backups::reportedProblem(*report) : std::nullopt;
+    if (out) {
+        out->detail = "the bucket's files: " + out->detail;
+        if (out->reason == "BackupFailed") {
+            out->fix = "see why: kubectl -n " + db.app.namespace_ + " logs " +
+                       bucketPodName(db.app) + " -c " + kBackupContainer;
+        }
+    }
+    return out;
+}
+
+std::string filesProgress(const Json& summary, const std::optional<Json>& report) {
+    if (summary.contains("last")) {
+        return "last copy of the files " + base::textAt(summary, "/last/finishedAt");
+    }
+    const auto waiting =
+        report ? backups::messageAt(*report, "/waiting") : "waiting for the bucket's pod";
+    return "no copy of the files yet, " + (waiting.empty() ? "taking the first one" : waiting);
+}
+
+// `restore` needs a backup of the database from that time too.
+Warning earlierFiles(const api::ScalableApp& app, const std::string& until, const Json& database) {
+    const auto target = app.name + " -n " + app.namespace_;
+    const auto toRestore = until < base::textAt(database, "/earliest")
+                               ? "read it with restic, as docs/backup.md shows"
+                               : "kubectl scalableapp restore " + target + " --time " + until;
+    return {.reason = "EarlierFiles",
+            .message =
+                "the repository has copies of an earlier volume of the bucket, which do not "
+                "expire. To restore the last one: " +
+                toRestore + ". To delete them: kubectl scalableapp backup discard " + target};
+}
+
+}  // namespace
+
+void addFileIntents(const Cluster& db, const Observed& observed, TierIntents& out) {
+    if (!hasFiles(db)) {
+        return;
+    }
+    auto schedule = filesCronJob(db, observed);
+    if (!schedule) {
+        out.problem = invalidPatch(schedule.error().message);
+        return;
+    }
+    const auto name = filesName(db.app.name);
+    if (secretMayBeMissing(observed, "CronJob", name, name)) {
+        out.secrets.push_back(
+            secretOf(db.app, name, kBackupTier, {{"password", "${password:backup-files}"}}));
+    }
+    out.objects.push_back(copierService(db.app));
+    out.objects.push_back(copierPolicy(db.app, observed));
+    out.objects.push_back(std::move(*schedule));
+}
+
+void addFilePolls(const Cluster& db, const Observed& observed, std::chrono::seconds every,
+                  std::vector<PodRequest>& out) {
+    const auto* pod = hasFiles(db) ? findChild(observed, "Pod", bucketPodName(db.app)) : nullptr;
+    if (pod == nullptr || base::viewAt(*pod, "/status/phase") != "Running") {
+        return;
+    }
+    for (auto& poll : pollEach(
+             {pod}, {.id = kFilesPoll, .port = kFilesPort, .path = "/status", .every = every})) {
+        out.push_back(std::move(poll));
+    }
+}
+
+std::optional<Json> filesReport(const Cluster& db, const Observed& observed) {
+    for (const auto& [pod, answer] : answersTo(observed, kFilesPoll)) {
+        auto report = base::parseJson(answer->body);
+        if (report && base::textAt(*report, "/id") == repositorySettings(db).id) {
+            return std::make_optional<Json>(std::move(report).value());
+        }
+    }
+    return std::nullopt;
+}
+
+void reportFiles(const Cluster& db, const Observed& observed, TierState& out) {
+    if (!hasFiles(db)) {
+        return;
+    }
+    const auto report = filesReport(db, observed);
+    Json summary = filesSummary(db, report, base::textAt(out.summary, "/location"));
+    auto late = backups::overdue(
+        db, observed,
+        {.what = "copy of the files",
+         .cronJob = filesName(db.app.name),
+         .missedSince = backups::timeAt(db.remembered.backup.summary, "/files/missedSince")},
+        summary, out.requeueAfter);
+    if (!out.cause) {
+        auto problem = filesProblem(db, report);
+        out.cause = problem ? std::move(problem) : std::move(late);
+    }
+    out.progress += "; " + filesProgress(summary, report);
+    out.serving = out.serving && summary.contains("last") && !out.cause;
+    if (!summary.contains("last")) {
+        out.doing = "WaitingForFirstBackup";
+    }
+    if (const auto until = base::textAt(summary, "/earlierUntil"); !until.empty()) {
+        out.warnings.push_back(earlierFiles(db.app, until, out.summary));
+    }
+    out.summary["files"] = std::move(summary);
+}
+
+}  // namespace plan

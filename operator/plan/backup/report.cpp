@@ -1,0 +1,92 @@
+#include "plan/backup/report.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "plan/common/children.h"
+#include "plan/common/requeue.h"
+
+namespace plan::backups {
+namespace {
+
+using base::Json;
+using base::textAt;
+using namespace std::chrono_literals;
+
+constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
+constexpr auto kClockSkew = 1min;
+
+}  // namespace
+
+std::string messageAt(const Json& object, const char* pointer) {
+    return base::oneLine(textAt(object, pointer).substr(0, kLongestMessage));
+}
+
+std::optional<base::WallTime> timeAt(const Json& object, const char* pointer) {
+    base::WallTime out;
+    return base::parseTime(textAt(object, pointer), out) ? std::optional(out) : std::nullopt;
+}
+
+Json bounded(const Json& from, std::initializer_list<const char*> texts,
+             std::initializer_list<const char*> counts) {
+    Json out = Json::object();
+    for (const std::string name : texts) {
+        if (auto value = textAt(from, "/" + name); !value.empty()) {
+            out[name] = value.substr(0, kLongestValue);
+        }
+    }
+    for (const std::string name : counts) {
+        if (auto value = base::intAt(from, "/" + name)) {
+            out[name] = std::max<int64_t>(*value, 0);
+        }
+    }
+    return out;
+}
+
+std::optional<Cause> reportedProblem(const Json& report) {
+    if (!report.contains("problem")) {
+        return std::nullopt;
+    }
+    Cause out{.reason = "BackupFailed",
+              .subject = "",
+              .detail = messageAt(report, "/problem/message"),
+              .since = ""};
+    for (const char* known : {"RepositoryUnavailable", "SecretMissing", "WrongPassphrase"}) {
+        out.reason = textAt(report, "/problem/reason") == known ? known : out.reason;
+    }
+    return out;
+}
+
+std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const Schedule& schedule,
+                             Json& summary,
+                             std::optional<std::chrono::milliseconds>& requeueAfter) {
+    const auto started = timeAt(summary, "/last/startedAt");
+    if (!started || summary.contains("running")) {
+        return std::nullopt;
+    }
+    // An hour more, for a daily backup with a retention of one day.
+    auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
+    std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
+    const auto* cronJob = findChild(observed, "CronJob", schedule.cronJob);
+    const auto scheduled =
+        cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
+    if (scheduled && *scheduled > *started + kClockSkew) {
+        // From the first run that was missed, or a frequent schedule would never be overdue.
+        const auto& before = schedule.missedSince;
+        const auto missed = before && *before > *started ? *before : *scheduled;
+        summary["missedSince"] = base::formatTime(missed);
+        due = missed + kStartGrace;
+        why = "is from before the scheduled run of " + base::formatTime(missed);
+    }
+    if (observed.now < due) {
+        sooner(requeueAfter, untilAfter(due, observed.now));
+        return std::nullopt;
+    }
+    return Cause{
+        .reason = "BackupOverdue",
+        .subject = "",
+        .detail = "the last " + schedule.what + ", of " + base::formatTime(*started) + ", " + why,
+        .since = ""};
+}
+
+}  // namespace plan::backups

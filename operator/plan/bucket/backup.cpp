@@ -1,0 +1,175 @@
+#include "plan/bucket/backup.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "plan/backup/repository.h"
+#include "plan/bucket/address.h"
+#include "plan/bucket/restore.h"
+#include "plan/common/polls.h"
+#include "plan/database/bundle.h"
+#include "plan/pod/pod_template.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+// A container that runs a program of operator/patroni/backup/files on the bucket's volume.
+struct FileProgram {
+    std::string container;
+    std::string module;
+    std::vector<std::string> arguments;  // before the volume's path
+    std::vector<SecretMount> secrets;
+    std::optional<Json> password = {};
+    bool needsIdentity = false;  // it logs in to a cloud as the pod
+};
+
+SecretMount authorityMount(const std::string& secret) {
+    return {.name = "authority", .secret = secret, .optional = true, .onlyKey = "ca.crt"};
+}
+
+// The mounts are optional: uploads have to work while a Secret of the backups is missing.
+FileProgram copierOf(const api::ScalableApp& app) {
+    const auto db = clusterOf(app);
+    const auto& backup = *db.spec.backup;
+    auto secrets = bucketMounts(db);
+    if (!backup.bucket) {
+        secrets = {{.name = "encryption", .secret = encryptionSecretName(app), .optional = true},
+                   authorityMount(databaseCaName(app))};
+    }
+    return {.container = kBackupContainer,
+            .module = "scalableapp.backup.files.copier",
+            .arguments = {base::dumpJson(contract::toJson(repositorySettings(db))),
+                          std::to_string(backup.retentionDays)},
+            .secrets = std::move(secrets),
+            .password = std::make_optional<Json>(filesPassword(app.name)),
+            .needsIdentity = backup.bucket && backup.bucket->secretName.empty()};
+}
+
+FileProgram restorerOf(const api::ScalableApp& app) {
+    const auto& restore = *app.database->restore;
+    auto settings = *restoreSettings(clusterOf(app));
+    FileProgram out{.container = kRestoreContainer,
+                    .module = "scalableapp.backup.files.restore",
+                    .arguments = {},
+                    .secrets = restoreMounts(restore),
+                    .needsIdentity = restore.bucket && restore.bucket->secretName.empty()};
+    if (restore.bucket) {
+        settings.source.ownUid = app.uid;
+    } else {
+        const auto passphrase = restore.encryptionSecretName.empty()
+                                    ? backupName(restore.application)
+                                    : restore.encryptionSecretName;
+        settings.source.encryptionSecretName = passphrase;
+        out.secrets = {{.name = "restore-encryption", .secret = passphrase, .optional = true},
+                       authorityMount(*settings.source.caSecretName)};
+        // A source without that Secret has never copied files.
+        out.password.emplace(filesPassword(restore.application));
+        (*out.password)["valueFrom"]["secretKeyRef"]["optional"] = true;
+    }
+    out.arguments = {base::dumpJson(contract::toJson(settings))};
+    return out;
+}
+
+Json fileProgramResources(const api::ScalableApp& app) {
+    return proxyResources(app.database->backup ? app.database->backup->resources
+                                               : api::Resources{});
+}
+
+// The account that the cloud already trusts for the database's backups.
+std::string identityAccount(const api::ScalableApp& app) {
+    const auto& backup = app.database->backup;
+    return backup && !backup->overrides.serviceAccountName.empty()
+               ? backup->overrides.serviceAccountName
+               : databaseName(app);
+}
+
+// Its volumes are its own, so that the gateway sees none of its keys.
+void addFileProgram(const api::ScalableApp& app, const Observed& observed, FileProgram program,
+                    const char* list, Json& pod) {
+    Json environment = Json::array({{{"name", "TMPDIR"}, {"value", "/cache"}}});
+    if (program.password) {
+        environment.push_back(*program.password);
+    }
+    program.arguments.emplace_back(kBucketVolumePath);
+    const Json cache{{"name", "cache"}, {"emptyDir", Json::object()}};
+    const Json cacheMount{{"name", "cache"}, {"mountPath", "/cache"}};
+    // It has no patch, so it cannot fail.
+    Json alone = bundlePod(app, {.labels = Json::object(),
+                                 .image = bucketImage(observed),
+                                 .container = program.container,
+                                 .module = program.module,
+                                 .arguments = program.arguments,
+                                 .resources = fileProgramResources(app),
+                                 .secrets = program.secrets,
+                                 .containerFields = {{"env", std::move(environment)},
+                                                     {"volumeMounts", Json::array({cacheMount})}},
+                                 .podFields = {{"volumes", Json::array({cache})}}})
+                     .value();
+    const auto prefixed = [&](Json named) {
+        named["name"] = program.container + "-" + base::textAt(named, "/name");
+        return named;
+    };
+    for (const auto& volume : alone["spec"]["volumes"]) {
+        pod["spec"]["volumes"].push_back(prefixed(volume));
+    }
+    Json& container = alone["spec"]["containers"][0];
+    for (auto& mount : container["volumeMounts"]) {
+        mount = prefixed(mount);
+    }
+    container["volumeMounts"].push_back({{"name", "data"}, {"mountPath", kBucketVolumePath}});
+    pod["spec"][list].push_back(std::move(container));
+    if (program.needsIdentity) {
+        pod["spec"]["serviceAccountName"] = identityAccount(app);
+        pod["metadata"]["annotations"]["eks.amazonaws.com/skip-containers"] = kBucketContainer;
+        followServiceAccount(app, pod);
+    }
+}
+
+Json inputsOfProgram(const api::ScalableApp& app, const FileProgram& program) {
+    Json out{{"arguments", program.arguments}};
+    if (const auto& backup = app.database->backup) {
+        out["requests"] = backup->resources.requests;
+        out["limits"] = backup->resources.limits;
+    }
+    if (program.needsIdentity) {
+        out["account"] = identityAccount(app);
+        followServiceAccount(app, out);
+    }
+    return out;
+}
+
+}  // namespace
+
+void addFileBackup(const api::ScalableApp& app, const Observed& observed, Json& pod) {
+    if (restoresFiles(app)) {
+        addFileProgram(app, observed, restorerOf(app), "initContainers", pod);
+    }
+    if (copiesFiles(app)) {
+        addFileProgram(app, observed, copierOf(app), "containers", pod);
+    }
+}
+
+Json fileBackupInputs(const api::ScalableApp& app) {
+    Json out;
+    if (restoresFiles(app)) {
+        out["restore"] = inputsOfProgram(app, restorerOf(app));
+    }
+    if (copiesFiles(app)) {
+        out["copier"] = inputsOfProgram(app, copierOf(app));
+    }
+    return out;
+}
+
+bool fileBackupIsRunning(const Observed& observed) {
+    return std::ranges::any_of(answersTo(observed, kFilesPoll), [](const auto& one) {
+        const auto report = base::parseJson(one.second->body);
+        return report && base::boolAt(*report, "/running").value_or(false);
+    });
+}
+
+}  // namespace plan

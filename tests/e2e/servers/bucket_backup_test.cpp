@@ -1,0 +1,64 @@
+// The files of the application's own bucket go to the backup pod's PVC, and come back in a restore.
+#include <gmock/gmock.h>
+
+#include "e2e/servers/writer.h"
+
+namespace {
+
+using namespace e2e;
+using testing::HasSubstr;
+
+class BucketBackup : public DatabaseTest {
+  protected:
+    // In the bucket's container, which has no shell. `path` is the file of one object.
+    RunResult onObject(const std::string& app, const std::string& code) const {
+        return kubectl({"exec", app + "-bucket-0", "-c", "bucket", "--", "/patroni/bin/python3",
+                        "-I", "-c", "import os; path = '/data/files/picture.png'; " + code});
+    }
+};
+
+TEST_F(BucketBackup, ADeletedFileComesBackFromThePvc) {
+    apply(withDatabase("resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, "
+                       "replicas: 0, backup: {storage: {sizeGiB: 1}}") +
+          "  bucket: {storage: {sizeGiB: 1}}\n");
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    ASSERT_TRUE(eventually(180s, "the database and the files have a backup", [&] {
+        return conditionIs("shop", "BackupReady", "True");
+    })) << condition("shop", "BackupReady");
+    EXPECT_NE(field("scalableapp", "shop", "/status/backup/files/last/finishedAt"), "");
+
+    const auto written =
+        onObject("shop",
+                 "os.write(os.open(path, os.O_CREAT | os.O_WRONLY, 0o644), b'pixels'); "
+                 "os.setxattr(path, 'user.content-type', b'image/png')");
+    ASSERT_TRUE(written.ok()) << written.err;
+    // A whole second after the first backups. The commit lets a recovery reach it.
+    const auto time = ask(primary(),
+                          "select to_char(clock_timestamp() at time zone 'UTC', "
+                          "'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"') from pg_sleep(2)")
+                          .substr(0, 20);
+    ask(primary(), "create table written as select 7 as number");
+    ASSERT_TRUE(kubectl({"create", "job", "scheduled", "--from=cronjob/shop-files"}).ok());
+    ASSERT_TRUE(
+        kubectl({"wait", "--for=condition=Complete", "job/scheduled", "--timeout=120s"}, "", 130s)
+            .ok());
+    ASSERT_TRUE(onObject("shop", "os.remove(path)").ok());
+    const auto taken = plugin({"backup", "now", "shop"}, 120s);
+    EXPECT_THAT(taken.out, HasSubstr("stored for 0 files")) << taken.err;
+    EXPECT_THAT(plugin({"backup", "list", "shop"}).out, HasSubstr("COPY-OF-FILES"));
+
+    const auto restore = plugin({"restore", "shop", "--time", time, "--name", "back"});
+    ASSERT_TRUE(restore.ok()) << restore.err;
+    EXPECT_THAT(restore.out, HasSubstr("s after that time."));
+    apply(restore.out);
+    ASSERT_TRUE(eventually(180s, "the restored bucket is ready", [&] {
+        return conditionIs("back", "BucketReady", "True");
+    })) << condition("back", "BucketReady");
+    EXPECT_EQ(
+        onObject("back", "print(open(path).read(), os.getxattr(path, 'user.content-type'))").out,
+        "pixels b'image/png'\n");
+    EXPECT_NE(field("scalableapp", "back", "/status/bucket/restored/copy"), "");
+    EXPECT_TRUE(becomesReady("back", 240s));
+}
+
+}  // namespace
