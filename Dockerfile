@@ -3,6 +3,7 @@
 #   docker build -t scalableapp-operator:0.3.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
 #   docker build -t scalableapp-patroni:0.3.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
+#   docker build -t scalableapp-bucket:0.3.0 --target bucket .      the same with versitygw and restic, for `bucket`
 # Options, each as --build-arg NAME=VALUE:
 #   DEBIAN    a newer Debian 12, or one from a registry of yours
 #   SNAPSHOT  URL of a dated snapshot of Debian's archive: every package comes from it, so the build is repeatable
@@ -32,7 +33,7 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
     }; \
     bundle /image build/release/operator/scalableapp-operator build/release/chaos/scalableapp-chaos \
         build/release/chaos/scalableapp-probe build/release/chaos/scalableapp-ledger && \
-    bundle /shop build/release/examples/shop/shop
+    bundle /shop build/release/examples/shop/shop && cp --parents /etc/ssl/certs/ca-certificates.crt /shop
 
 FROM base AS patroni-build
 RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates gcc libc6-dev python3-pip
@@ -45,6 +46,17 @@ FROM scratch AS patroni
 COPY --from=patroni-build /image /
 USER 65532:65532
 ENTRYPOINT ["/patroni/bin/python3", "-I", "/patroni/lib/install.py"]
+
+FROM base AS bucket-build
+RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates golang-go
+COPY tests/bundle/store-server /source/tests/bundle/
+COPY tests/cluster/lib /source/tests/cluster/lib
+COPY tests/cluster/images/bucket-tools tests/cluster/images/debian.sh /source/tests/cluster/images/
+RUN /source/tests/cluster/images/bucket-tools /image
+
+FROM patroni AS bucket
+COPY --from=bucket-build /image /
+ENTRYPOINT ["/bucket/bin/versitygw"]
 
 FROM scratch AS shop
 COPY --from=build /shop /

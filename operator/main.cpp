@@ -70,6 +70,10 @@ void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
                    "image that databases get Patroni from; default: scalableapp-patroni, of the "
                    "operator's version")
         ->type_name("IMAGE");
+    app.add_option("--bucket-image", exposure.bucketImage,
+                   "image of the pods of `bucket`; default: scalableapp-bucket, of the operator's "
+                   "version")
+        ->type_name("IMAGE");
     app.add_option("--image-registry", exposure.imageRegistry,
                    "registry of the default images (proxies, databases, ...); default: the nodes' "
                    "default registry")

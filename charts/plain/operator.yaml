@@ -601,6 +601,7 @@ spec:
             - --gateway-http-port=80
             - --gateway-https-port=443
             - --patroni-image=scalableapp-patroni:0.3.0
+            - --bucket-image=scalableapp-bucket:0.3.0
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json

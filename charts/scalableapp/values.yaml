@@ -47,6 +47,9 @@ exposure:              # settings for the Ingresses and Gateways of `loadBalance
 database:
   patroniImage: ""     # image that provides Patroni; empty: scalableapp-patroni, with the registry path and tag of `image`
 
+bucket:
+  image: ""            # image of the pods of `bucket`; empty: scalableapp-bucket, with the registry path and tag of `image`
+
 chaos:
   enabled: true        # acts only on applications labelled scalableapp.dev/chaos: allowed
   replicas: 1

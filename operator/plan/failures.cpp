@@ -417,6 +417,9 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
     fillIn(out, "`$ENV`",
            application ? "`$TIER.env`" + std::string(task ? ", `web.env`" : "") + " or `spec.env`"
                        : "`$TIER.overrides.podTemplatePatch`");
+    if (tier == "bucket") {
+        fillIn(out, "`$TIER.image`", "the chart value bucket.image");
+    }
     fillIn(out, "`$TIER.image`",
            of.starts_with("database.") && tier != "database" && tier != "sharding"
                ? "the chart value database.patroniImage"

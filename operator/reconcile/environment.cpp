@@ -70,6 +70,7 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
     out.operatorReplicas = settings_.operatorReplicas;
     out.operatorNamespace = settings_.operatorNamespace;
     out.patroniImage = settings_.patroniImage;
+    out.bucketImage = settings_.bucketImage;
     out.metricsReaders = settings_.metricsReaders;
     out.scrapers = settings_.scrapers;
     out.ingressClass = settings_.ingressClass;

@@ -34,6 +34,7 @@ struct ExposureSettings {
     int64_t operatorReplicas = 0;
     std::string operatorNamespace = {};
     std::string patroniImage = {};
+    std::string bucketImage = {};
     std::string imageRegistry = {};  // of images that nobody named; empty: the nodes know
     std::map<std::string, std::string> defaultImages = {};  // by tier: instead of the built-in ones
     base::Json metricsReaders = nullptr;                    // as in plan::Environment

@@ -37,6 +37,16 @@ tests:
       - expr: 'count by (alertname, name) (ALERTS{alertstate="firing"})'
         eval_time: 20m
         exp_samples: [{labels: '{alertname="ScalableAppReleaseWithdrawn", name="bad"}', value: 1}]
+  - name: a bucket fires before it is full
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x30'}
+      - {series: 'scalableapp_bucket_used_percent{namespace="ns", name="roomy"}', values: '75x30'}
+      - {series: 'scalableapp_bucket_used_percent{namespace="ns", name="tight"}', values: '80x30'}
+    promql_expr_test:
+      - expr: 'count by (alertname, name) (ALERTS{alertstate="firing"})'
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="ScalableAppBucketAlmostFull", name="tight"}', value: 1}]
   - name: an operator that waits for the lease is not at work
     interval: 1m
     input_series:

@@ -12,6 +12,7 @@ compiledKubernetes=$(sed -n 's/^COMPILED_KUBERNETES=//p' tests/cluster/lib/plan.
 operatorImage=${OPERATOR_IMAGE:-scalableapp-operator:$version}
 shopImage=${SHOP_IMAGE:-shop:1}
 patroniImage=scalableapp-patroni:$version
+bucketImage=scalableapp-bucket:$version
 binaries=(scalableapp-operator scalableapp-chaos scalableapp-probe scalableapp-ledger)
 
 # The words that start kubectl and helm: a path of the local cluster's command, or of what people have. The file goes by the
@@ -58,7 +59,7 @@ buildId() {
     done | sha256sum | cut -c1-12
 }
 
-# makeImages BUILD: the operator's image, the shop's and Patroni's, as archives in BUILD/images.
+# makeImages BUILD: the operator's image, the shop's, Patroni's and the bucket's, as archives in BUILD/images.
 makeImages() {
     local name paths=()
     mkdir -p "$1/images"
@@ -69,13 +70,14 @@ makeImages() {
         --out "$1/images/operator.tar" "${paths[@]}" &&
         tests/cluster/image --strip --name "$shopImage" --entrypoint /usr/bin/shop \
             --out "$1/images/shop.tar" "$(built shop "$1")" &&
-        tests/cluster/images/patroni "$patroniImage" "$1/images/patroni.tar"
+        tests/cluster/images/patroni "$patroniImage" "$1/images/patroni.tar" &&
+        tests/cluster/images/bucket "$bucketImage" "$1/images/bucket.tar"
 }
 
 # loadImages BUILD: what makeImages made, into every node.
 loadImages() {
     local name
-    for name in operator shop patroni; do
+    for name in operator shop patroni bucket; do
         "$cluster" load-image "$1/images/$name.tar" || return
     done
 }

@@ -53,6 +53,15 @@ app.kubernetes.io/component: {{ .component }}
 {{- end -}}
 {{- end }}
 
+{{/* The image of the pods of `bucket`, likewise. */}}
+{{- define "scalableapp.bucketImage" -}}
+{{- with (.Values.bucket).image -}}
+{{ . }}
+{{- else -}}
+{{ regexReplaceAll "[^/]*$" (include "scalableapp.repository" .) "scalableapp-bucket" }}:{{ default .Chart.AppVersion .Values.image.tag }}
+{{- end -}}
+{{- end }}
+
 {{/*
 Binds a component's rights: one ClusterRole, or a Role in each watched namespace.
 Arguments: dict "root" $ "component" "operator" "rules" "<name of a template with the rules>"

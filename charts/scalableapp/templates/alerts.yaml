@@ -53,6 +53,14 @@ spec:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not scale'
             description: "The autoscaler has no CPU metrics, so the number of pods does not follow the load."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
+        - alert: ScalableAppBucketAlmostFull
+          expr: max by (namespace, name) (scalableapp_bucket_used_percent) >= 80
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: The bucket of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is almost full
+            description: "Uploads fail once it is full. Raise bucket.storage.sizeGiB, or delete files."
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/bucket.md" "alert" "ScalableAppBucketAlmostFull") | nindent 12 }}
         - alert: ScalableAppBackupOld
           expr: max by (namespace, name) (scalableapp_backup_current) == 0
           for: 1h

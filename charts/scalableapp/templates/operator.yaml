@@ -5,6 +5,7 @@
 {{- range $protocol, $port := (.Values.exposure).gatewayPorts }}{{ $args = append $args (printf "--gateway-%s-port=%d" $protocol (int $port)) }}{{ end -}}
 {{- if (.Values.exposure).routeTimeouts }}{{ $args = append $args "--route-timeouts" }}{{ end -}}
 {{- $args = append $args (printf "--patroni-image=%s" (include "scalableapp.patroniImage" .)) -}}
+{{- $args = append $args (printf "--bucket-image=%s" (include "scalableapp.bucketImage" .)) -}}
 {{- with .Values.imageRegistry }}{{ $args = append $args (printf "--image-registry=%s" (trimSuffix "/" .)) }}{{ end -}}
 {{- range $server, $image := .Values.defaultImages }}{{ if $image }}{{ $args = append $args (printf "--%s-image=%s" $server $image) }}{{ end }}{{ end -}}
 {{- $policy := .Values.networkPolicy | default dict -}}

@@ -13,6 +13,8 @@
 #include "cli/plan/changes.h"
 #include "cli/plan/steps.h"
 #include "plan/adoption.h"
+#include "plan/bucket/address.h"
+#include "plan/common/children.h"
 #include "plan/common/exporter.h"
 #include "plan/common/network_policy.h"
 #include "plan/database/names.h"
@@ -94,6 +96,8 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
                                                                 : out.gateway.httpPort) =
                     base::intAt(listener, "/port").value_or(0);
             }
+        } else if (kind == "StatefulSet" && plan::tierOf(child) == plan::kBucketTier) {
+            out.bucketImage = text("/spec/template/spec/containers/0/image");
         } else if (kind == "StatefulSet" && !patroniImageIn(child).empty()) {
             out.patroniImage = patroniImageIn(child);
         } else if (kind == "NetworkPolicy" && !plan::operatorNamespaceIn(child).empty()) {

@@ -33,7 +33,7 @@ class BuiltImages : public FaultTest {
 TEST_F(BuiltImages, RunTheStepsOfTheReadme) {
     const auto built = run({E2E_BUILD_IMAGES, "product"}, "", 3000s);
     ASSERT_TRUE(built.ok()) << endOf(built.err);
-    for (const char* archive : {"/operator.tar", "/patroni.tar", "/shop.tar"}) {
+    for (const char* archive : {"/operator.tar", "/patroni.tar", "/bucket.tar", "/shop.tar"}) {
         const auto loaded =
             power({"load-image", built.out.substr(0, built.out.find('\n')) + archive}, 180s);
         ASSERT_TRUE(loaded.ok()) << loaded.err;
@@ -54,7 +54,7 @@ TEST_F(BuiltImages, RunTheStepsOfTheReadme) {
               base::version());
 
     // The bundle's other programs, and the chaos controller with its probe.
-    becomes(R"({"spec": {"monitoring": {"exporters": true},
+    becomes(R"({"spec": {"monitoring": {"exporters": true}, "bucket": {"storage": {"sizeGiB": 1}},
                          "database": {"pooler": {}, "backup": {"storage": {"sizeGiB": 1}}}}})");
     EXPECT_TRUE(eventually(180s, "there is a backup",
                            [&] { return conditionIs("shop", "BackupReady", "True"); }));

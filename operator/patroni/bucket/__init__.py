@@ -1,0 +1,1 @@
+"""The bucket for uploads: versitygw on a volume."""
