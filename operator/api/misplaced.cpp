@@ -64,7 +64,7 @@ std::string whereItBelongs(const std::string& path) {
         }
     }
     for (const std::string tier :
-         {"web", "loadBalancer", "cdn", "database", "cache", "queue", "migration"}) {
+         {"web", "loadBalancer", "cdn", "database", "cache", "queue", "bucket", "migration"}) {
         std::string prefix = "spec." + tier + ".";
         if (path.starts_with(prefix)) {
             return inOverrides(tier, path.substr(prefix.size()));

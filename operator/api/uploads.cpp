@@ -1,8 +1,82 @@
 #include "api/uploads.h"
 
-namespace api {
+#include <algorithm>
 
-void readUploads(Fields&, std::optional<Uploads>&) {}
-void checkUploads(Fields&, const ScalableApp&) {}
+#include "api/pattern.h"
+#include "api/scalable_app.h"
+
+namespace api {
+namespace {
+
+void readExternalBucket(Fields& from, Uploads& out) {
+    from.require("secretName", "name the Secret with the bucket's address and keys");
+    readSecretName(from, "secretName", out.externalSecretName,
+                   "Secret with the keys `endpoint`, `name`, `region`, `access-key-id`, "
+                   "`secret-access-key` and `url`.");
+}
+
+void readOwnBucket(Fields& from, Uploads& out) {
+    from.text("path", out.path, {1, 64},
+              "Path under which the load balancer serves the bucket. Without the `/`, it is the "
+              "bucket's name. Changing it keeps the files.");
+    requirePattern(from, "path", out.path, "^/[a-z0-9][-a-z0-9]+[a-z0-9]$",
+                   "must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', "
+                   "such as /uploads");
+    readStorage(from, out.storage, "The PVC with the files.");
+    readResources(from, out.resources, "Resources of the bucket's pod.");
+    readOverrides(from, out.overrides, "Further settings of the bucket's pod.");
+}
+
+// A broader rule such as `/*` is no mistake: edges exempt the bucket from it.
+bool cachesBelow(const CdnPath& rule, const std::string& path) {
+    return rule.ttlSeconds > 0 && (rule.match == path || rule.match.starts_with(path + "/") ||
+                                   rule.match.starts_with(path + "*"));
+}
+
+}  // namespace
+
+void readUploads(Fields& spec, std::optional<Uploads>& out) {
+    spec.object(
+        "bucket",
+        "An S3 bucket for the application's files. Unless it is `external`, the operator runs it "
+        "in one pod on a PVC.",
+        [&](Fields& from) {
+            auto& bucket = out.emplace();
+            from.object(
+                "external",
+                "Binds an existing bucket instead. `path` and `storage` then have no effect.",
+                [&](Fields& external) { readExternalBucket(external, bucket); });
+            readOwnBucket(from, bucket);
+            from.rule(bucket.isOwn() ||
+                          (from.find("resources") == nullptr && from.find("overrides") == nullptr),
+                      "an `external` bucket has no pod: remove `resources` and `overrides`",
+                      {"!has(self.external) || !(has(self.resources) || has(self.overrides))"});
+        });
+}
+
+void checkUploads(Fields& spec, const ScalableApp& app) {
+    const bool own = app.bucket && app.bucket->isOwn();
+    spec.rule(!own || !hasRegions(app.geo),
+              "`geo.regions` needs `bucket.external`: the operator's bucket is not copied to the "
+              "other region",
+              {"!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || "
+               "!has(self.geo.regions)"});
+    spec.rule(
+        !own || !app.cdn ||
+            std::ranges::none_of(
+                app.cdn->paths,
+                [&](const CdnPath& rule) { return cachesBelow(rule, app.bucket->path); }),
+        "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that "
+        "rule, or choose another `bucket.path`",
+        {"!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || "
+         "!self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || "
+         "one.match.startsWith(self.bucket.path + '/') || "
+         "one.match.startsWith(self.bucket.path + '*')))"});
+    spec.rule(!own || !(app.loadBalancer.healthPath + "/").starts_with(app.bucket->path + "/"),
+              "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them",
+              {"!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || "
+               "!has(self.loadBalancer.healthPath) || !(self.loadBalancer.healthPath + "
+               "'/').startsWith(self.bucket.path + '/')"});
+}
 
 }  // namespace api

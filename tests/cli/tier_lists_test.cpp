@@ -44,11 +44,12 @@ std::vector<std::string> pageRows(const std::string& status,
 }
 
 TEST(TierLists, KeepTheOrderOfHelp) {
-    EXPECT_THAT(cli::tiersWithLogs(),
-                ElementsAre("web", "canary", "workers", "migration", "jobs", "database", "cache",
-                            "queue", "loadBalancer", "cdn", "pooler", "backup", "sharding"));
-    EXPECT_THAT(cli::restartableTiers(), ElementsAre("web", "canary", "workers", "database",
-                                                     "sharding", "pooler", "cache", "queue"));
+    EXPECT_THAT(cli::tiersWithLogs(), ElementsAre("web", "canary", "workers", "migration", "jobs",
+                                                  "database", "cache", "queue", "loadBalancer",
+                                                  "cdn", "pooler", "backup", "sharding", "bucket"));
+    EXPECT_THAT(cli::restartableTiers(),
+                ElementsAre("web", "canary", "workers", "database", "sharding", "pooler", "cache",
+                            "queue", "bucket"));
 }
 
 TEST(TierLists, GiveTheDefaultsOfLogsAndRestart) {
@@ -60,7 +61,7 @@ TEST(TierLists, GiveTheDefaultsOfLogsAndRestart) {
 }
 
 TEST(TierLists, SayHowServersAreRestarted) {
-    for (const std::string tier : {"database", "sharding", "pooler", "cache", "queue"}) {
+    for (const std::string tier : {"database", "sharding", "pooler", "cache", "queue", "bucket"}) {
         EXPECT_EQ(cli::podsOfTier(tier).role, plan::PodRole::Server) << tier;
         EXPECT_EQ(cli::podsOfTier(tier).statefulSets, tier != "pooler") << tier;
     }

@@ -54,6 +54,7 @@ set_source_files_properties(
   servers/backup_test.cpp servers/sharding_test.cpp PROPERTIES COMPILE_DEFINITIONS
   "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/store-server\"")
 target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                                               E2E_UPLOADS="${CMAKE_CURRENT_SOURCE_DIR}/support/uploads.py"
                                                E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
 # The tests of one program share an application (ClusterTest::useSharedApplication). ctest runs them in a row and removes it

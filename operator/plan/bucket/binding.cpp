@@ -1,0 +1,95 @@
+#include "plan/bucket/binding.h"
+
+#include <map>
+
+#include "plan/bucket/address.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/diff.h"
+#include "plan/stateful/secrets.h"
+
+namespace plan {
+namespace {
+
+// Maintenance adds a load balancer for a while, and must not roll the application's pods.
+bool alwaysHasBalancer(const api::ScalableApp& app) {
+    if (!app.maintenance.enabled) {
+        return app.hasLoadBalancerTier();
+    }
+    auto afterwards = app;
+    afterwards.maintenance.enabled = false;
+    return afterwards.hasLoadBalancerTier();
+}
+
+std::string bucketAddress(const api::ScalableApp& app) {
+    return bucketHost(app) + ":" + std::to_string(kBucketPort);
+}
+
+}  // namespace
+
+bool bucketLacksBalancer(const api::ScalableApp& app) {
+    return !app.loadBalancer.host.empty() && !alwaysHasBalancer(app);
+}
+
+std::string bucketEndpoint(const api::ScalableApp& app) {
+    return "http://" + bucketAddress(app);
+}
+
+std::string bucketUrl(const api::ScalableApp& app) {
+    const auto& balancer = app.loadBalancer;
+    if (balancer.host.empty() || bucketLacksBalancer(app)) {
+        return bucketEndpoint(app) + app.bucket->path;
+    }
+    return (balancer.tlsSecretName.empty() ? "http://" : "https://") + balancer.host +
+           app.bucket->path;
+}
+
+std::string bucketBindingName(const api::ScalableApp& app) {
+    constexpr size_t kDigits = 8;
+    if (!hasOwnBucket(app)) {
+        return app.bucket->externalSecretName;
+    }
+    return bucketServiceName(app) + "-" +
+           intentHash(base::Json{{"url", bucketUrl(app)}}).substr(0, kDigits);
+}
+
+std::vector<Binding> bucketBindings(const api::ScalableApp& app) {
+    Binding out{.type = kBucketTier,
+                .secret = bucketBindingName(app),
+                .environment = {{"BUCKET_ENDPOINT", "endpoint"},
+                                {"BUCKET_NAME", "name"},
+                                {"BUCKET_REGION", "region"},
+                                {"BUCKET_ACCESS_KEY_ID", "access-key-id"},
+                                {"BUCKET_SECRET_ACCESS_KEY", "secret-access-key"},
+                                {"BUCKET_URL", "url"}}};
+    if (hasOwnBucket(app)) {
+        out.addresses = {bucketAddress(app)};
+    }
+    return {out};
+}
+
+std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed) {
+    const auto server = bucketServiceName(app);
+    const auto binding = bucketBindingName(app);
+    std::map<std::string, std::string> values{{"access-key-id", "application"},
+                                              {"secret-access-key", "${password:bucket}"}};
+    std::vector<SecretIntent> out;
+    // The gateway has a Secret of its own, so that a new host name does not restart it.
+    if (secretMayBeMissing(observed, "StatefulSet", server, server)) {
+        out.push_back(secretOf(app, server, kBucketTier, values));
+    }
+    const auto* service = findChild(observed, "Service", server);
+    if (service == nullptr || annotationOf(*service, kBucketBindingAnnotation) != binding ||
+        secretMayBeMissing(observed, "StatefulSet", server, binding)) {
+        values.insert({{"type", "s3"},
+                       {"provider", "scalableapp"},
+                       {"endpoint", bucketEndpoint(app)},
+                       {"name", app.bucket->bucketName()},
+                       {"region", kBucketRegion},
+                       {"url", bucketUrl(app)}});
+        out.push_back(secretOf(app, binding, kBucketTier, values));
+    }
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,115 @@
+#include "plan/bucket/pods.h"
+
+#include <utility>
+
+#include "plan/bucket/address.h"
+#include "plan/bucket/backup.h"
+#include "plan/bucket/binding.h"
+#include "plan/common/names.h"
+#include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
+#include "plan/pod/pod_template.h"
+#include "plan/stateful/stateful_set.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr int64_t kBucketUser = 999;
+constexpr int64_t kBucketGraceSeconds = 20;  // versitygw gives running requests ten
+
+Json gatewayCommand(const api::ScalableApp& app) {
+    return Json::array({kBundlePython, "-I", "-m", "scalableapp.bucket.server", kBucketVolumePath,
+                        app.bucket->bucketName(), "/bucket/bin/versitygw", "--port",
+                        ":" + std::to_string(kBucketPort), "--region", kBucketRegion, "--health",
+                        kBucketHealthPath, "--max-requests", std::to_string(kBucketMostRequests)});
+}
+
+// Each request may hold a buffer of 1 MiB.
+Json gatewayResources(api::Resources given) {
+    if (!given.limits.contains("memory") && !given.requests.contains("memory")) {
+        given.requests["memory"] = "128Mi";
+        given.limits["memory"] = "1Gi";
+    }
+    return proxyResources(given);
+}
+
+// No liveness probe: a slow disk would restart it, and it exits when versitygw does.
+Json gatewayContainer(const api::ScalableApp& app, const Observed& observed) {
+    const auto port = [](const char* name, int64_t number) {
+        return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
+    };
+    return {{"name", kBucketContainer},
+            {"image", bucketImage(observed)},
+            {"command", gatewayCommand(app)},
+            {"ports", Json::array({port("s3", kBucketPort), port("status", kBucketStatusPort)})},
+            {"resources", gatewayResources(app.bucket->resources)},
+            {"readinessProbe",
+             {{"tcpSocket", {{"port", "s3"}}},
+              {"periodSeconds", 2},
+              {"timeoutSeconds", 2},
+              {"failureThreshold", 3}}},
+            {"volumeMounts", Json::array({{{"name", "data"}, {"mountPath", kBucketVolumePath}},
+                                          {{"name", "tmp"}, {"mountPath", "/tmp"}}})},
+            {"securityContext", lockedContainer()}};
+}
+
+base::Result<Json> gatewayPod(const api::ScalableApp& app, const Observed& observed) {
+    const Json labels = labelsFor(app, kBucketTier);
+    // `tmp` is in memory, because the key is written there.
+    Json out{
+        {"metadata", {{"labels", labels}}},
+        {"spec",
+         {{"automountServiceAccountToken", false},
+          {"enableServiceLinks", false},
+          {"terminationGracePeriodSeconds", kBucketGraceSeconds},
+          {"securityContext",
+           {{"runAsNonRoot", true},
+            {"runAsUser", kBucketUser},
+            {"runAsGroup", kBucketUser},
+            {"fsGroup", kBucketUser},
+            {"fsGroupChangePolicy", "OnRootMismatch"},
+            {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
+          {"containers", Json::array({gatewayContainer(app, observed)})},
+          {"volumes", Json::array({{{"name", "tmp"}, {"emptyDir", {{"medium", "Memory"}}}}})}}}};
+    mountSecrets({{.name = "bucket", .secret = bucketServiceName(app)}}, out);
+    addFileBackup(app, observed, out);
+    return withOverrides(std::move(out), app.bucket->overrides, labels);
+}
+
+}  // namespace
+
+MemberSet bucketSet(const api::ScalableApp& app) {
+    return {.tier = kBucketTier,
+            .id = "main",
+            .name = bucketServiceName(app),
+            .binding = bucketBindingName(app),
+            .size = 1,
+            .storageGiB = app.bucket->storage.sizeGiB,
+            .storageClass = app.bucket->storage.storageClassName};
+}
+
+base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView& view,
+                                     const Observed& observed) {
+    auto pod = gatewayPod(app, observed);
+    if (!pod) {
+        return pod;
+    }
+    // Without the image, which changes with every release of the operator.
+    Json inputs = templateInputs("", app.bucket->resources, app.bucket->overrides);
+    inputs["path"] = app.bucket->path;
+    if (Json backup = fileBackupInputs(app); !backup.is_null()) {
+        inputs["backup"] = std::move(backup);
+    }
+    // A pod that never ran may be waiting for a corrected image.
+    const bool hasRun = countAt(view.statefulSet, "/status/readyReplicas") > 0 ||
+                        app.remembered.bucket.contains("usedPercent");
+    return statefulSet(app, bucketSet(app), view,
+                       {.replicas = 1,
+                        .pod = std::move(*pod),
+                        .keepsTemplate = hasRun,
+                        .inputs = std::move(inputs)});
+}
+
+}  // namespace plan

@@ -1,0 +1,226 @@
+#include "plan/bucket/state.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "base/text.h"
+#include "plan/bucket/address.h"
+#include "plan/bucket/backup.h"
+#include "plan/bucket/binding.h"
+#include "plan/bucket/pods.h"
+#include "plan/common/children.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kVolumePoll = "bucket/status";
+constexpr int64_t kAlmostFullPercent = 80;
+constexpr int64_t kFullPercent = 100;
+constexpr const char* kMakeRoom = "raise `bucket.storage.sizeGiB`, or delete files";
+
+Cause bucketCause(const char* reason, std::string subject, std::string detail, std::string fix) {
+    return {.reason = reason,
+            .subject = std::move(subject),
+            .detail = std::move(detail),
+            .since = "",
+            .needsHelp = true,
+            .fix = std::move(fix)};
+}
+
+// A missing volume is named in an event, a missing key in the container's state.
+std::string whyPending(const Json& pod) {
+    std::string out;
+    if (base::viewAt(pod, "/status/phase") != "Pending" ||
+        base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+        return out;
+    }
+    for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
+        for (const auto& container : base::arrayAt(pod, list)) {
+            out += base::textAt(container, "/state/waiting/message") + "\n";
+        }
+    }
+    for (const auto& event : base::arrayAt(pod, "/events")) {
+        if (base::viewAt(event, "/reason") == "FailedMount") {
+            out += base::textAt(event, "/message") + "\n";
+        }
+    }
+    return out;
+}
+
+// The operator cannot read the Secret, so it learns this from the pods that wait for it.
+std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Observed& observed) {
+    std::string messages;
+    for (const auto& child : observed.children) {
+        messages += whyPending(child);
+    }
+    if (messages.empty()) {
+        return std::nullopt;
+    }
+    const auto binding = bucketBindings(app).front();
+    const auto inSecret = " in Secret " + app.namespace_ + "/" + binding.secret + "\n";
+    std::string keys;
+    std::string lacking;
+    for (const auto& variable : binding.environment) {
+        const auto& key = variable.second;
+        keys.append(keys.empty() ? "`" : ", `").append(key).append("`");
+        if (messages.find(("find key " + key).append(inSecret)) != std::string::npos) {
+            lacking = key;
+        }
+    }
+    if (!lacking.empty()) {
+        return bucketCause("SecretKeyMissing", binding.secret, "it has no key `" + lacking + "`",
+                           "give the Secret the keys " + keys);
+    }
+    if (messages.find("secret \"" + binding.secret + "\" not found") != std::string::npos) {
+        return bucketCause(
+            "SecretMissing", binding.secret, "",
+            "create it with the keys " + keys + ", or correct `bucket.external.secretName`");
+    }
+    return std::nullopt;
+}
+
+TierState externalBucketState(const api::ScalableApp& app, const Observed& observed) {
+    const auto& secret = app.bucket->externalSecretName;
+    TierState out;
+    out.cause = externalSecretProblem(app, observed);
+    out.serving = !out.cause;
+    out.settled = !out.cause;
+    // The migration's pod may be the one that shows the problem, so it has to start.
+    out.backpressure = out.cause.has_value();
+    out.progress = "bound to the Secret " + secret + ", whose keys are not checked";
+    out.summary = {{"summary", "external"}, {"secretName", secret}};
+    return out;
+}
+
+Json volumeReport(const api::ScalableApp& app, const Observed& observed) {
+    const auto answers = answersTo(observed, kVolumePoll);
+    const auto answer = answers.find(bucketPodName(app));
+    if (answer == answers.end()) {
+        return Json::object();
+    }
+    auto report = base::parseJson(answer->second->body);
+    return report ? *report : Json::object();
+}
+
+// Not the pod's readiness: a failing backup sidecar does not stop uploads.
+bool gatewayIsReady(const Json* pod) {
+    const auto& containers = base::arrayAt(*pod, "/status/containerStatuses");
+    const auto isReady = [](const Json& one) {
+        return base::boolAt(one, "/ready").value_or(false);
+    };
+    // All containers are ready in a pod that is not: its node is lost.
+    const bool lost =
+        !isReadyPod(*pod) && std::all_of(containers.begin(), containers.end(), isReady);
+    return !lost && base::at(*pod, "/metadata/deletionTimestamp") == nullptr &&
+           std::any_of(containers.begin(), containers.end(), [&](const Json& one) {
+               return base::viewAt(one, "/name") == kBucketContainer && isReady(one);
+           });
+}
+
+// While the pod does not answer, the last figure stands.
+void reportUsage(const api::ScalableApp& app, const Json& report, TierState& out) {
+    const auto before = base::intAt(app.remembered.bucket, "/usedPercent");
+    const auto reported = base::intAt(report, "/usedPercent");
+    if (!before && !reported) {
+        return;
+    }
+    const int64_t used = std::clamp<int64_t>(reported ? *reported : *before, 0, kFullPercent);
+    out.summary["usedPercent"] = used;
+    if (used == kFullPercent && reported && out.serving) {
+        out.serving = false;
+        out.settled = false;
+        out.backpressure = true;
+        out.cause = bucketCause("VolumeFull", bucketClaimName(app),
+                                "uploads fail, and stored files are still served", kMakeRoom);
+    } else if (used >= kAlmostFullPercent) {
+        const auto message = "PVC " + bucketClaimName(app) + " is at least " +
+                             std::to_string(used) + " % full: " + kMakeRoom;
+        out.warnings.push_back({.reason = "VolumeAlmostFull", .message = message});
+        if (used > before.value_or(0)) {
+            out.events.push_back({.warning = true,
+                                  .reason = "VolumeAlmostFull",
+                                  .action = "Reconcile",
+                                  .note = "bucket: " + message});
+        }
+    }
+}
+
+void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState& out) {
+    constexpr size_t kLongestProblem = 300;
+    if (const auto problem = base::textAt(report, "/problem"); !problem.empty()) {
+        out.cause = bucketCause(
+            "VolumeUnusable", bucketClaimName(app),
+            base::oneLine(problem.substr(0, kLongestProblem)),
+            "the bucket needs a writable ext4 or XFS volume with free space, or `bucket.external`");
+    }
+    if (!base::boolAt(report, "/synchronous").value_or(true)) {
+        out.warnings.push_back(
+            {.reason = "UploadsNotSynced",
+             .message = "the file system of PVC " + bucketClaimName(app) +
+                        " cannot be set to write synchronously, so a node that loses power may "
+                        "lose its latest uploads; ext4, XFS or `bucket.external` avoids that"});
+    }
+}
+
+TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) {
+    const auto set = bucketSet(app);
+    const auto view = observeSet(set, observed);
+    const auto workload = workloadOf(set.name, childrenOf(observed, kBucketTier));
+    const int64_t ready = std::ranges::any_of(view.pods, gatewayIsReady) ? 1 : 0;
+
+    TierState out;
+    out.serving = ready == 1;
+    out.progress = countOf(ready, 1);
+    out.doing = unfinished(workload, 1, ready, 1);
+    out.settled = out.doing.empty();
+    out.cause = rootCause(workload);
+    out.summary = {{"summary", std::to_string(ready) + "/1"},
+                   {"secretName", set.binding},
+                   {"url", bucketUrl(app)}};
+    const Json report = volumeReport(app, observed);
+    reportUsage(app, report, out);
+    reportFileSystem(app, report, out);
+    if (auto stuck = growthProblem(set, view, observed); stuck && (ready == 1 || !out.cause)) {
+        out.cause = std::move(stuck);
+    }
+    out.sets.push_back(setStatus(set, view, ready == 1 ? bucketPodName(app) : ""));
+    out.endpoints = {{kBucketTier, bucketEndpoint(app)}};
+    out.singlePoints = {{kBucketTier, "the only pod",
+                         "no file is stored or served while it restarts or moves, and its volume "
+                         "has the only current copy; `bucket.external` removes it"}};
+    if (bucketLacksBalancer(app)) {
+        out.warnings.push_back({.reason = "BucketNotServed",
+                                .message = "browsers cannot reach " + app.loadBalancer.host +
+                                           app.bucket->path + ": set `loadBalancer.algorithm`"});
+    }
+    reportFileRestore(app, observed, out);
+    return out;
+}
+
+}  // namespace
+
+std::vector<PodRequest> bucketPolls(const api::ScalableApp& app, const Observed& observed) {
+    if (!hasOwnBucket(app)) {
+        return {};
+    }
+    auto pods = observeSet(bucketSet(app), observed).pods;
+    std::erase_if(pods,
+                  [](const Json* pod) { return base::viewAt(*pod, "/status/phase") != "Running"; });
+    return pollEach(pods, {.id = kVolumePoll,
+                           .port = kBucketStatusPort,
+                           .path = "/status",
+                           .every = std::chrono::seconds(15),
+                           .reusable = true});
+}
+
+TierState bucketState(const api::ScalableApp& app, const Observed& observed) {
+    return hasOwnBucket(app) ? ownBucketState(app, observed) : externalBucketState(app, observed);
+}
+
+}  // namespace plan

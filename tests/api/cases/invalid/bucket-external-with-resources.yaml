@@ -1,0 +1,7 @@
+# an `external` bucket has no pod
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  bucket: {external: {secretName: files}, resources: {limits: {memory: 1Gi}}}

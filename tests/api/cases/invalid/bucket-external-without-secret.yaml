@@ -1,0 +1,7 @@
+# spec.bucket.external.secretName: Required value
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  bucket: {external: {}}

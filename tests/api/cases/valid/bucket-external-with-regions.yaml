@@ -1,0 +1,13 @@
+# an external bucket serves every region
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  bucket: {external: {secretName: files}}
+  loadBalancer: {algorithm: RoundRobin}
+  database: {}
+  geo:
+    region: east
+    regions: [{name: east, database: "db.east.example:5432", web: "https://east.example"}]
+    primary: {region: east}

@@ -1,0 +1,261 @@
+"""The operator's bucket with the clients that applications use. Run by tests/plan/bucket/run."""
+import hashlib
+import http.client
+import io
+import json
+import os
+import subprocess
+import sys
+import time
+import unittest
+import urllib.parse
+
+import boto3
+import botocore.exceptions
+
+import pod
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+PUBLIC = "https://shop.example"
+LARGE_BYTES = 200 << 20
+os.environ.update(AWS_EC2_METADATA_DISABLED="true", no_proxy="*", NO_PROXY="*")
+
+
+def browse(method, url, body=None, headers=None):
+    """As a load balancer passes it on: to the pod, with the host and path of the link."""
+    parts = urllib.parse.urlsplit(url)
+    connection = http.client.HTTPConnection(pod.ADDRESS, timeout=30)
+    try:
+        connection.request(method, parts._replace(scheme="", netloc="").geturl(), body, {"Host": parts.netloc, **(headers or {})})
+        response = connection.getresponse()
+        return response.status, response.read()
+    finally:
+        connection.close()
+
+
+def form(fields, content):
+    parts = [f'--edge\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{value}\r\n' for name, value in fields.items()]
+    parts.append(f'--edge\r\nContent-Disposition: form-data; name="file"; filename="a.txt"\r\n\r\n{content}\r\n--edge--\r\n')
+    return "".join(parts).encode(), {"Content-Type": "multipart/form-data; boundary=edge"}
+
+
+class GatewayTest(pod.PodTest):
+    def client(self, endpoint="http://" + pod.ADDRESS, secret=None):
+        return boto3.client("s3", endpoint_url=endpoint, region_name=self.binding["region"],
+                            aws_access_key_id=self.binding["access-key-id"],
+                            aws_secret_access_key=secret or self.binding["secret-access-key"])
+
+    def link(self, operation, key, **more):
+        return self.client(PUBLIC).generate_presigned_url(operation, {"Bucket": self.binding["name"], "Key": key}, **more)
+
+    def read(self, key, bucket="uploads"):
+        return self.client().get_object(Bucket=bucket, Key=key)["Body"].read()
+
+    def assertRefused(self, code, call, **arguments):
+        with self.assertRaises(botocore.exceptions.ClientError) as refusal:
+            call(**arguments)
+        self.assertEqual(refusal.exception.response["Error"]["Code"], code)
+
+
+class Access(GatewayTest):
+    def test_boto3_stores_lists_copies_and_deletes(self):
+        self.start()
+        s3 = self.client()
+        key = "pictures/größe 1+1.png"
+        s3.put_object(Bucket="uploads", Key=key, Body=b"picture", ContentType="image/png", Metadata={"owner": "7"})
+        head = s3.head_object(Bucket="uploads", Key=key)
+        self.assertEqual((head["ContentType"], head["Metadata"]), ("image/png", {"owner": "7"}))
+        s3.copy_object(Bucket="uploads", Key="copy", CopySource={"Bucket": "uploads", "Key": key})
+        self.assertEqual([item["Key"] for item in s3.list_objects_v2(Bucket="uploads")["Contents"]], ["copy", key])
+        s3.delete_object(Bucket="uploads", Key=key)
+        self.assertRefused("NoSuchKey", s3.get_object, Bucket="uploads", Key=key)
+        self.assertEqual(self.read("copy"), b"picture")
+        in_parts = os.urandom(9 << 20)
+        s3.upload_fileobj(io.BytesIO(in_parts), "uploads", "parts")
+        self.assertTrue(self.read("parts") == in_parts)
+
+    def test_signed_links_work_under_the_public_host(self):
+        self.start()
+        self.assertEqual(browse("PUT", self.link("put_object", "a b.txt"), b"put")[0], 200)
+        link = self.link("get_object", "a b.txt")
+        self.assertTrue(link.startswith(PUBLIC + "/uploads/"), link)
+        self.assertEqual(browse("GET", link), (200, b"put"))
+        self.assertEqual(browse("GET", link, headers={"Range": "bytes=1-"}), (206, b"ut"))
+        post = self.client(PUBLIC).generate_presigned_post("uploads", "posted", Conditions=[["content-length-range", 1, 10]])
+        self.assertEqual(browse("POST", post["url"], *form(post["fields"], "far too long"))[0], 400)
+        self.assertEqual(browse("POST", post["url"], *form(post["fields"], "form"))[0], 204)
+        self.assertEqual(self.read("posted"), b"form")
+        for secret in (pod.PASSWORD, link.rpartition("=")[2]):
+            self.assertNotIn(secret, self.output())
+
+    def test_files_are_private_unless_signed(self):
+        self.start()
+        self.client().put_object(Bucket="uploads", Key="a", Body=b"private", ACL="public-read")
+        for method, path in (("GET", "/uploads/a"), ("GET", "/uploads"), ("PUT", "/uploads/b"), ("DELETE", "/uploads/a")):
+            self.assertEqual(browse(method, PUBLIC + path)[0], 403, (method, path))
+        link = self.link("get_object", "a")
+        self.assertEqual(browse("GET", link.replace("shop.example", "other.example"))[0], 403)
+        self.assertEqual(browse("DELETE", link)[0], 403)
+        brief = self.link("get_object", "a", ExpiresIn=1)
+        pod.wait_for("the link expires", lambda: browse("GET", brief)[0] == 403, 5)
+        self.assertRefused("SignatureDoesNotMatch", self.client(secret="another").get_object, Bucket="uploads", Key="a")
+
+    def test_the_key_reaches_no_other_bucket(self):
+        with open(os.path.join(self.made("volume/buckets/other"), "a"), "w") as file:
+            file.write("of somebody else")
+        os.setxattr(self.made("volume/buckets/other"), "user.acl", b'{"Owner": "somebody"}')
+        pod.run("chown", "-R", "999:999", self.volume)
+        self.start()
+        s3 = self.client()
+        self.assertRefused("AccessDenied", s3.create_bucket, Bucket="second")
+        self.assertRefused("AccessDenied", s3.get_object, Bucket="other", Key="a")
+        self.assertRefused("AccessDenied", s3.put_object, Bucket="other", Key="b", Body=b"")
+        self.assertRefused("AccessDenied", s3.copy_object, Bucket="uploads", Key="a", CopySource="other/a")
+        self.assertEqual([bucket["Name"] for bucket in s3.list_buckets()["Buckets"]], ["uploads"])
+        admin = subprocess.run(
+            [os.environ["LAYERS"].splitlines()[-1] + "/bucket/bin/versitygw", "admin", "list-users"], capture_output=True, text=True,
+            env={"ADMIN_ACCESS_KEY_ID": self.binding["access-key-id"], "ADMIN_SECRET_ACCESS_KEY": pod.PASSWORD,
+                 "ADMIN_REGION": self.binding["region"], "ADMIN_ENDPOINT_URL": "http://" + pod.ADDRESS})
+        self.assertIn("AdminAccessDenied", admin.stdout + admin.stderr)
+
+
+class Volume(GatewayTest):
+    def use_disk(self, name):
+        """An ext4 file system of its own. What is only in its page cache is not in the returned file."""
+        disk = os.path.join(self.folder, name + ".img")
+        if not os.path.exists(disk):
+            pod.run("mkfs.ext4", "-q", "-m", "0", "-E", "root_owner=999:999", disk, "200M")
+        self.volume = self.made(name)
+        self.mount("-o", "loop,commit=600", disk, self.volume)
+        return disk
+
+    def test_a_new_path_keeps_the_files_and_the_old_name(self):
+        self.start()
+        self.client().put_object(Bucket="uploads", Key="a", Body=b"kept")
+        self.process.terminate()
+        self.assertEqual(self.process.wait(20), 0)
+        self.start(path="/media")
+        self.assertEqual(self.binding["name"], "media")
+        self.assertEqual((self.read("a", "media"), self.read("a", "uploads")), (b"kept", b"kept"))
+
+    def test_acknowledged_uploads_are_on_the_disk(self):
+        disk = self.use_disk("disk")
+        os.chown(self.made("disk/files"), 999, 999)
+        os.chown(self.made("disk/files/restored"), 999, 999)
+        self.start()
+        self.assertTrue(self.status()["synchronous"])
+        s3 = self.client()
+        files = {"parts": os.urandom(9 << 20), "top": b"1", "restored/a": os.urandom(5000), "new/folder/b": os.urandom(70000)}
+        for key, content in files.items():
+            s3.upload_fileobj(io.BytesIO(content), "uploads", key, {"ContentType": "image/png"})
+        pod.run("cp", "--sparse=always", disk, os.path.join(self.folder, "after-power-loss.img"))
+        self.kill()
+        self.use_disk("after-power-loss")
+        self.start()
+        for key, content in files.items():
+            self.assertTrue(self.read(key) == content, key)
+            self.assertEqual(s3.head_object(Bucket="uploads", Key=key)["ContentType"], "image/png")
+
+    def test_usage_is_reported_and_a_full_volume_still_serves(self):
+        self.use_disk("disk")
+        self.start()
+        self.assertEqual(self.status()["usedPercent"], 0)
+        self.client().put_object(Bucket="uploads", Key="a", Body=b"stored")
+        with open(os.path.join(self.volume, "filler"), "wb") as filler:
+            free = os.statvfs(self.volume)
+            os.posix_fallocate(filler.fileno(), 0, free.f_bavail * free.f_frsize * 82 // 100)
+            self.assertEqual(self.status()["usedPercent"], 80)
+            self.assertRaises(OSError, os.posix_fallocate, filler.fileno(), 0, 1 << 30)
+        self.kill()
+        self.start()
+        self.assertEqual(self.status()["usedPercent"], 100)
+        self.assertEqual(browse("PUT", self.link("put_object", "b"), bytes(50000))[0], 507)
+        self.assertEqual(self.read("a"), b"stored")
+        self.client().delete_object(Bucket="uploads", Key="a")
+
+    def test_a_file_system_without_attributes_is_reported(self):
+        self.mount("-t", "ramfs", "-o", "mode=777", "ramfs", self.volume)
+        self.start(port=8008)
+        pod.wait_for("a problem is reported", lambda: "problem" in self.status())
+        self.assertEqual(self.status()["problem"], "its file system has no extended attributes")
+        self.assertFalse(pod.listens(7070))
+
+
+class Kills(GatewayTest):
+    def test_no_acknowledged_upload_is_lost(self):
+        self.start()
+        ledger = os.path.join(self.folder, "ledger")
+        open(ledger, "w").close()
+
+        def more_uploads():
+            before = os.path.getsize(ledger)
+            pod.wait_for("uploads are acknowledged", lambda: os.path.getsize(ledger) > before + 500)
+
+        with subprocess.Popen([sys.executable, HERE + "/../../e2e/support/uploads.py", pod.ADDRESS, ledger],
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as writers:
+            try:
+                with writers.stdin:
+                    json.dump(self.binding, writers.stdin)
+                for _ in range(5):
+                    more_uploads()
+                    self.kill()
+                    self.start()
+                more_uploads()
+            finally:
+                open(ledger + ".stop", "w").close()
+            result = json.load(writers.stdout)
+        print("five kills:", {name: result[name] for name in ("acknowledged", "lost", "failed", "damaged")})
+        self.assertGreater(result["failed"], 0)
+        self.assertEqual((result["lost"], result["damaged"], result["unsignedStatus"]), (0, 0, 403))
+
+
+class LargeUpload(GatewayTest):
+    def test_boto3_uploads_200_mb_in_parts(self):
+        self.start()
+        content = os.urandom(LARGE_BYTES)
+        began = time.monotonic()
+        self.client().upload_fileobj(io.BytesIO(content), "uploads", "large")
+        print(f"boto3: 200 MiB in {time.monotonic() - began:.1f} s")
+        self.assertRegex(self.client().head_object(Bucket="uploads", Key="large")["ETag"], '-25"$')
+        back = io.BytesIO()
+        self.client().download_fileobj("uploads", "large", back)
+        self.assertTrue(back.getvalue() == content)
+
+
+class Django(GatewayTest):
+    def storage(self, endpoint):
+        from storages.backends.s3 import S3Storage
+        return S3Storage(endpoint_url=endpoint, bucket_name=self.binding["name"], region_name=self.binding["region"],
+                         access_key=self.binding["access-key-id"], secret_key=self.binding["secret-access-key"])
+
+    def test_django_storages(self):
+        from django.conf import settings
+        from django.core.files.base import ContentFile
+        settings.configure()
+        self.start()
+        storage = self.storage("http://" + pod.ADDRESS)
+        name = storage.save("avatars/a b.png", ContentFile(b"picture"))
+        self.assertEqual((storage.size(name), storage.listdir("avatars")), (7, ([], ["a b.png"])))
+        self.assertEqual(browse("GET", self.storage(PUBLIC).url(name)), (200, b"picture"))
+        storage.delete(name)
+        self.assertFalse(storage.exists(name))
+        content = os.urandom(LARGE_BYTES)
+        with storage.open(storage.save("large", ContentFile(content))) as stored:
+            self.assertTrue(stored.read() == content)
+
+
+class JavaScript(GatewayTest):
+    def test_the_aws_sdk(self):
+        self.start()
+        given = json.dumps({**self.binding, "endpoint": "http://" + pod.ADDRESS, "public": PUBLIC, "largeBytes": LARGE_BYTES})
+        result = json.loads(subprocess.check_output(["node", HERE + "/sdk.cjs"], input=given, text=True))
+        self.assertEqual((result["text"], result["streamed"]), ("small", "streamed"))
+        self.assertEqual(browse("GET", result["getLink"]), (200, b"small"))
+        self.assertEqual(browse("PUT", result["putLink"], b"by link")[0], 200)
+        self.assertEqual(self.read("direct"), b"by link")
+        self.assertEqual(hashlib.sha256(self.read("large")).hexdigest(), result["largeHash"])
+        self.assertRegex(self.client().head_object(Bucket="uploads", Key="large")["ETag"], '-40"$')
+
+
+if __name__ == "__main__":
+    unittest.main()
