@@ -6,7 +6,9 @@
 
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
+#include "plan/common/copy_gate.h"
 #include "plan/common/load_count.h"
+#include "plan/common/load_minimum.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
@@ -84,7 +86,7 @@ std::string notApplied(const TierIntents& wanted, const Observed& observed,
         if (there == nullptr) {
             return nameOf(object) + " is missing";
         }
-        if (differs(object, *there)) {
+        if (differs(object, *there) && !differsOnlyByLoad(object, *there)) {
             return nameOf(object) + " differs from the spec";
         }
     }
@@ -138,17 +140,22 @@ ScalableApp asPlanned(const ScalableApp& app, const Observed& observed) {
             tier.recover(app, observed, out.remembered);
         }
     }
+    limitToGate(gateOf(app, observed), out);
     auto limited = limitedToRegion(out);
     return limited ? std::move(*limited) : std::move(out);
 }
 
 class Planner {
   public:
-    Planner(const ScalableApp& app, const Observed& observed) : app_(app), observed_(observed) {}
+    Planner(const ScalableApp& app, const Observed& observed, CopyGate gate)
+        : app_(app), observed_(observed), gate_(gate) {}
 
     Plan plan() {
         std::vector<TierReport> reports;
         for (const auto& tier : tiers()) {
+            if (!gateAdmits(gate_, tier)) {
+                continue;
+            }
             if (tier.wanted(app_)) {
                 reports.push_back(planTier(tier));
             } else if (tier.lingering != nullptr) {
@@ -283,7 +290,7 @@ class Planner {
 
     // A release that a canary holds may have dropped a worker, a job or a server from the spec.
     void keepForPreviousRelease() {
-        if (!heldByCanary(app_, observed_)) {
+        if (gate_ != CopyGate::Open || !heldByCanary(app_, observed_)) {
             return;
         }
         keep_.insert(keep_.end(), {kWorkersTier, kJobsTier});
@@ -308,6 +315,7 @@ class Planner {
 
     const ScalableApp& app_;
     const Observed& observed_;
+    CopyGate gate_;
     Plan plan_;
     std::string undone_;  // of what is asked for, where the operator only observes
     std::set<const Json*> staying_;
@@ -318,9 +326,10 @@ class Planner {
 
 std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observed) {
     const auto app = asPlanned(whole, observed);
+    const auto gate = gateOf(whole, observed);
     auto out = reachabilityPolls(app, observed);
     for (const auto& tier : tiers()) {
-        if (tier.polls == nullptr || !tier.wanted(app)) {
+        if (tier.polls == nullptr || !gateAdmits(gate, tier) || !tier.wanted(app)) {
             continue;
         }
         for (auto& poll : tier.polls(app, observed)) {
@@ -333,7 +342,7 @@ std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observ
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
     const auto planned = asPlanned(app, observed);
-    return Planner(planned, observed).plan();
+    return Planner(planned, observed, gateOf(app, observed)).plan();
 }
 
 Objects objectsOf(const ScalableApp& whole) {

@@ -23,3 +23,8 @@ add_test(NAME unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp
          COMMAND unshare --map-root-user --net python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/geo_dns_test.py
                  $<TARGET_FILE:kubectl-scalableapp> ${PROJECT_SOURCE_DIR}/examples/regions)
 set_tests_properties(unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp PROPERTIES LABELS unit TIMEOUT 120)
+sa_test(statements_test SOURCES statements_test.cpp ../chaos/support/postgres.cpp ../e2e/support/process.cpp LINK sa_cli)
+
+sa_test(copy_verb_test SOURCES copy_draft_test.cpp copy_command_test.cpp stub_cluster.cpp ../e2e/support/process.cpp LINK sa_cli http_stub)
+target_compile_definitions(copy_verb_test PRIVATE KUBECTL_SCALABLEAPP="$<TARGET_FILE:kubectl-scalableapp>")
+add_dependencies(copy_verb_test kubectl-scalableapp)

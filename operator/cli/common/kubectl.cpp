@@ -33,7 +33,7 @@ std::vector<char*> pointersTo(Words& words) {
 }
 
 // Runs between fork and exec, so it must not allocate.
-void redirectStreams(Streams streams, int pipe) {
+void redirectStreams(Streams streams, int pipe, Redirection redirection) {
     const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
     if (streams == Streams::OutputOnly || streams == Streams::Captured) {
         dup2(null, STDIN_FILENO);
@@ -41,6 +41,12 @@ void redirectStreams(Streams streams, int pipe) {
     if (streams == Streams::InputOnly || streams == Streams::Captured) {
         dup2(streams == Streams::Captured ? pipe : null, STDOUT_FILENO);
         dup2(STDOUT_FILENO, STDERR_FILENO);
+    }
+    if (redirection.input >= 0) {
+        dup2(redirection.input, STDIN_FILENO);
+    }
+    if (redirection.output >= 0) {
+        dup2(redirection.output, STDOUT_FILENO);
     }
     if (streams == Streams::Captured) {
         setpgid(0, 0);
@@ -76,7 +82,8 @@ std::string kubectlInPath() {
 
 }  // namespace
 
-Child::Child(const std::string& program, const Words& arguments, Streams streams) {
+Child::Child(const std::string& program, const Words& arguments, Streams streams,
+             Redirection redirection) {
     Words words{program};
     words.insert(words.end(), arguments.begin(), arguments.end());
     Words variables;
@@ -92,7 +99,7 @@ Child::Child(const std::string& program, const Words& arguments, Streams streams
     if (pid_ == 0) {
         prctl(PR_SET_PDEATHSIG, SIGTERM);
         std::signal(SIGPIPE, SIG_DFL);
-        redirectStreams(streams, ends[1]);
+        redirectStreams(streams, ends[1], redirection);
         execve(argv[0], argv.data(), envp.data());
         _exit(kCannotExecute);
     }
@@ -163,9 +170,10 @@ base::Result<Kubectl> Kubectl::find(const Globals& globals, const Session& sessi
     return out;
 }
 
-std::unique_ptr<Child> Kubectl::start(Words arguments, Streams streams) const {
+std::unique_ptr<Child> Kubectl::start(Words arguments, Streams streams,
+                                      Redirection redirection) const {
     arguments.insert(arguments.begin() + 1, flags_.begin(), flags_.end());
-    return std::make_unique<Child>(program_, arguments, streams);
+    return std::make_unique<Child>(program_, arguments, streams, redirection);
 }
 
 int Kubectl::exec(const std::string& pod, const std::string& container,

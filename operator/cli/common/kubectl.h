@@ -28,10 +28,17 @@ enum class Streams {
     Captured,    // output and errors go to Child::output(), and Ctrl-C does not reach it
 };
 
+// File descriptors that take the place of a child's standard input and output; -1: as `Streams` says.
+struct Redirection {
+    int input = -1;
+    int output = -1;
+};
+
 // A running program. The destructor ends it.
 class Child {
   public:
-    Child(const std::string& program, const Words& arguments, Streams streams);
+    Child(const std::string& program, const Words& arguments, Streams streams,
+          Redirection redirection = {});
     ~Child();
     Child(const Child&) = delete;
     Child& operator=(const Child&) = delete;
@@ -55,7 +62,8 @@ class Kubectl {
     static base::Result<Kubectl> find(const Globals& globals, const Session& session);
 
     // `arguments` begin with kubectl's verb. The connection flags are added.
-    std::unique_ptr<Child> start(Words arguments, Streams streams) const;
+    std::unique_ptr<Child> start(Words arguments, Streams streams,
+                                 Redirection redirection = {}) const;
     // With standard input, and a terminal if there is one. Returns the command's exit code.
     int exec(const std::string& pod, const std::string& container, const Words& command) const;
     // Without input. Returns the command's output, mixed with kubectl's own messages. Error: the

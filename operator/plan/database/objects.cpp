@@ -5,6 +5,7 @@
 
 #include "api/labels.h"
 #include "plan/common/children.h"
+#include "plan/common/copy_gate.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/database/bundle.h"
@@ -189,7 +190,16 @@ Json databasePolicy(const Cluster& db, const Observed& observed) {
         ports.further.push_back(
             {.ports = {kPatroniPort}, .from = podsWith(selectorFor(db.app, kBalancerTier))});
     }
-    return closedTo(db.app, db.name(), db.tier(), ports, observed.environment);
+    Json out = closedTo(db.app, db.name(), db.tier(), ports, observed.environment);
+    // The operator starts no other pod yet, but `kubectl scalableapp run` could.
+    if (gateOf(db.app, observed) == CopyGate::Closed) {
+        for (auto& rule : out["spec"]["ingress"]) {
+            if (rule.value("from", Json()) == podsWith({{api::kAppLabel, db.app.name}})) {
+                rule["from"] = podsWith(selectorFor(db.app, kCopyTier));
+            }
+        }
+    }
+    return out;
 }
 
 }  // namespace plan

@@ -385,6 +385,10 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
     if (auto zones = zonesOf(db.app, present); !zones.empty()) {
         spec["affinity"] = zoneAffinity(zones);
     }
+    // For operator/patroni/copies/detach.py.
+    if (db.app.copy) {
+        spec["containers"][0]["env"].push_back(variable("SCALABLEAPP_COPY", "true"));
+    }
     if (db.app.monitoring.exporters) {
         spec["containers"].push_back(exporterContainer(
             "postgres", newestBundleImage(observed), {.volume = "run", .path = kSocketDirectory}));

@@ -8,6 +8,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/release.h"
+#include "plan/common/servers_ready.h"
 #include "plan/failures.h"
 #include "plan/migration/guard_record.h"
 
@@ -74,18 +75,8 @@ std::optional<base::WallTime> failureTime(const Json& job, const std::vector<con
 
 }  // namespace
 
-// Backpressure does not hold a migration back: the release may bring the workers that end it.
 bool migrationMayStart(const ScalableApp& app, const Observed& observed) {
-    if (!maintenanceWaitsFor(app, observed).empty()) {
-        return false;
-    }
-    return std::all_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
-        if (tier.bindings == nullptr || !tier.wanted(app)) {
-            return true;
-        }
-        auto state = tier.state(app, observed);
-        return (state.serving || state.backpressure) && !state.preparing;
-    });
+    return maintenanceWaitsFor(app, observed).empty() && serversAreReady(app, observed);
 }
 
 std::optional<int64_t> retriesBefore(const Json& job) {

@@ -1,0 +1,163 @@
+#include "cli/copy/entrance.h"
+
+#include <algorithm>
+#include <regex>
+
+#include "cli/copy/processes.h"
+
+namespace cli::copying {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+std::vector<std::string> hostsIn(const Json& balancer) {
+    std::vector<std::string> out;
+    if (balancer.contains("host")) {
+        out.push_back(textAt(balancer, "/host"));
+    }
+    for (const auto& host : base::arrayAt(balancer, "/hosts")) {
+        out.push_back(host.get<std::string>());
+    }
+    return out;
+}
+
+// The others stay, because they may be what asks visitors to sign in.
+void dropClaimingAnnotations(const std::vector<std::string>& hosts, Json& owner, Draft& out) {
+    static const std::regex kClaims(
+        "external-dns|static-ip|load-?balancer-?(name|ip)|pip-name|eip-|canary|/neg$",
+        std::regex::icase);
+    removeItems(owner, "annotations", [&](const Json& one) {
+        const auto name = textAt(one, "/name");
+        const bool claims = std::regex_search(name, kClaims) ||
+                            std::ranges::any_of(hosts, [&](const std::string& host) {
+                                return textAt(one, "/value").find(host) != std::string::npos;
+                            });
+        if (claims) {
+            out.leaveOut("the annotation " + name +
+                         ", which names an address of the source: add your own to the manifest");
+        }
+        return claims;
+    });
+}
+
+base::Status setHost(const Flags& flags, Json& balancer, Draft& out) {
+    const auto hosts = hostsIn(balancer);
+    if (std::ranges::find(hosts, flags.host) != hosts.end()) {
+        return base::fail("--host " + flags.host +
+                          " would take visitors from the source: choose another name");
+    }
+    const auto exposure = textAt(balancer, "/exposure", "ClusterIP");
+    const bool hadCertificate = balancer.contains("tlsSecretName");
+    for (const char* field : {"host", "hosts", "tlsSecretName", "exposure"}) {
+        balancer.erase(field);
+    }
+    if (flags.host.empty() || hosts.empty()) {
+        balancer.erase("annotations");
+        balancer.erase("service");
+    }
+    if (flags.host.empty()) {
+        if (exposure != "ClusterIP") {
+            out.leaveOut("the public address: --host");
+        }
+        return {};
+    }
+    balancer["exposure"] = hosts.empty() ? "Ingress" : exposure;
+    balancer["host"] = flags.host;
+    if (!flags.tlsSecret.empty()) {
+        balancer["tlsSecretName"] = flags.tlsSecret;
+    } else if (hadCertificate) {
+        out.leaveOut("the certificate, so it serves plain HTTP: --tls-secret");
+    }
+    dropClaimingAnnotations(hosts, balancer, out);
+    if (balancer.contains("service")) {
+        dropClaimingAnnotations(hosts, balancer["service"], out);
+    }
+    return {};
+}
+
+// The copy keeps HAProxy also where only a canary or autoscaling had asked for it.
+void shrinkBalancer(const api::ScalableApp& source, const Flags& flags, Json& balancer) {
+    balancer.erase("replicas");
+    const bool lostReason = !balancer.contains("algorithm") && !source.resilience.any() &&
+                            (source.web.canary || source.scalesByRequests());
+    if (lostReason ||
+        (textAt(balancer, "/algorithm") == "WeightedRoundRobin" && !flags.asksFor("zones"))) {
+        balancer["algorithm"] = "RoundRobin";
+    }
+}
+
+void shrinkEdges(Json& cdn, Draft& out) {
+    cdn["replicasPerZone"] = 1;
+    cdn.erase("purgeToken");
+    const bool hasOthers =
+        cdn.contains("providers") ||
+        std::ranges::any_of(base::arrayAt(cdn, "/origins"),
+                            [](const Json& origin) { return origin.contains("host"); });
+    if (hasOthers) {
+        out.leaveOut("`cdn.origins` and `cdn.providers`: add your own to the manifest");
+    }
+    cdn.erase("origins");
+    cdn.erase("providers");
+}
+
+// A copy's regions are a pair of their own, and this one writes.
+base::Status setRegions(const api::ScalableApp& source, const Flags& flags, Json& spec,
+                        Draft& out) {
+    if (flags.regions.empty()) {
+        if (spec.erase("geo") != 0) {
+            out.leaveOut("regions: --region, with the copy's own addresses");
+        }
+        return {};
+    }
+    if (!source.geo || source.geo->regions.empty()) {
+        return base::fail(source.name + " has no `geo.regions`: remove --region");
+    }
+    static const std::regex kRegion("([^=]+)=([^,]+),(.+)");
+    Json regions = Json::array();
+    for (const auto& text : flags.regions) {
+        std::smatch parts;
+        if (text.size() > 1024 || !std::regex_match(text, parts, kRegion)) {
+            return base::fail("--region " + text +
+                              ": write it as east=db.staging.example:5432,https://staging.example");
+        }
+        if (std::ranges::any_of(source.geo->regions, [&](const api::Region& one) {
+                return one.database == parts.str(2) || one.web == parts.str(3);
+            })) {
+            return base::fail("--region " + text +
+                              " has an address of the source: give the copy its own");
+        }
+        regions.push_back(
+            {{"name", parts.str(1)}, {"database", parts.str(2)}, {"web", parts.str(3)}});
+    }
+    auto& geo = spec["geo"];
+    geo["regions"] = std::move(regions);
+    geo["primary"] = {{"region", source.geo->region}};
+    if (geo.contains("service")) {
+        geo["service"].erase("nodePort");
+        dropClaimingAnnotations({}, geo["service"], out);
+    }
+    return {};
+}
+
+}  // namespace
+
+base::Status separateEntrance(const api::ScalableApp& source, const Flags& flags, Json& spec,
+                              Draft& out) {
+    Json balancer = spec.value("loadBalancer", Json::object());
+    shrinkBalancer(source, flags, balancer);
+    if (auto set = setHost(flags, balancer, out); !set) {
+        return set;
+    }
+    if (balancer.empty()) {
+        spec.erase("loadBalancer");
+    } else {
+        spec["loadBalancer"] = std::move(balancer);
+    }
+    if (spec.contains("cdn")) {
+        shrinkEdges(spec["cdn"], out);
+    }
+    return setRegions(source, flags, spec, out);
+}
+
+}  // namespace cli::copying

@@ -1,0 +1,268 @@
+#include "cli/copy/follower.h"
+
+#include <algorithm>
+#include <iostream>
+#include <sstream>
+
+#include "base/text.h"
+#include "cli/common/interrupt.h"
+#include "cli/copy/preconditions.h"
+#include "plan/backup/repository.h"
+#include "plan/common/copy_gate.h"
+#include "plan/copy/copy.h"
+#include "reconcile/resources.h"
+
+namespace cli::copying {
+namespace {
+
+using base::Json;
+using base::textAt;
+using std::chrono::steady_clock;
+
+constexpr std::chrono::milliseconds kCopyPoll{500};
+constexpr std::chrono::minutes kHoldFor{5};
+// A cause may be gone again at the operator's next look.
+constexpr std::chrono::seconds kStalledFor{5};
+
+std::string endOfHold() {
+    return base::formatTime(base::systemClock().wall() + kHoldFor);
+}
+
+}  // namespace
+
+Follower::Follower(const Target& copy, const Flags& flags, Json& report)
+    : copy_(copy),
+      report_(report),
+      deadline_(steady_clock::now() + std::chrono::seconds(flags.timeoutSeconds)),
+      holds_(copy.app.migration && plan::isGated(copy.app)) {}
+
+std::string Follower::step() const {
+    return textAt(seen_, "/status/copy/step");
+}
+
+Json Follower::condition(const std::string& type) const {
+    for (const auto& one : base::arrayAt(seen_, "/status/conditions")) {
+        if (textAt(one, "/type") == type) {
+            return one;
+        }
+    }
+    return Json::object();
+}
+
+base::Status Follower::refresh() {
+    const auto& app = copy_.app;
+    const auto found = copy_.client.get(reconcile::scalableApps(), {app.namespace_, app.name}, {});
+    if (!found) {
+        return found.error().transient() ? base::Status() : base::fail(found.error().str());
+    }
+    if ((*found)->meta().uid != app.uid) {
+        return base::fail(app.name + " was deleted and created again meanwhile");
+    }
+    seen_ = (*found)->json();
+    released_ = released_ || step() == plan::kReleased;
+    report_["masked"] = base::boolAt(seen_, "/status/copy/masked").value_or(false);
+    if (const auto* restored = base::at(seen_, "/status/database/restored")) {
+        report_["data"] = *restored;
+    }
+    const auto ready = condition("Ready");
+    const auto reason = textAt(ready, "/reason");
+    if (std::exchange(said_, reason) != reason && textAt(ready, "/status") == "False" &&
+        reason != plan::kWaitingForData && condition("Stalled").empty()) {
+        std::cerr << base::oneLine(textAt(ready, "/message")) << "\n";
+    }
+    return {};
+}
+
+base::Status Follower::await(const std::function<bool()>& done, bool hasDeadline) {
+    const auto patience = std::chrono::seconds(copy_.app.progressDeadlineSeconds);
+    const auto until =
+        hasDeadline ? std::min(deadline_, steady_clock::now() + patience) : deadline_;
+    auto lastWell = steady_clock::now();
+    do {
+        if (auto read = refresh(); !read) {
+            return read;
+        }
+        renewHold();
+        if (done()) {
+            return {};
+        }
+        const auto stalled = condition("Stalled");
+        if (stalled.empty() || textAt(stalled, "/reason") == "ProgressDeadlineExceeded") {
+            lastWell = steady_clock::now();
+        } else if (steady_clock::now() - lastWell > kStalledFor) {
+            return base::fail(textAt(stalled, "/message"));
+        }
+    } while (steady_clock::now() < until && sleepUnlessInterrupted(kCopyPoll));
+    return base::fail(
+        std::string("the copy did not get further within ") +
+        (until == deadline_ ? "--timeout: " : "`progressDeadlineSeconds`: ") +
+        textAt(condition("Ready"), "/message", "it has no status; see kubectl scalableapp check"));
+}
+
+base::Status Follower::annotateClaims(const Json& annotations) {
+    const auto& app = copy_.app;
+    const auto claims = claimsOf(copy_.client, {app.namespace_, app.name}, plan::kDatabaseTier);
+    if (!claims || claims->empty()) {
+        return base::fail(claims ? "the database has no PVC" : claims.error().str());
+    }
+    for (const auto& claim : *claims) {
+        const Json patch{
+            {"metadata", {{"uid", textAt(claim, "/metadata/uid")}, {"annotations", annotations}}}};
+        const auto patched =
+            copy_.client.patch(*reconcile::childType("v1", "PersistentVolumeClaim"),
+                               {app.namespace_, textAt(claim, "/metadata/name")},
+                               kube::PatchType::MergePatch, patch, {});
+        if (!patched) {
+            return base::fail(patched.error().str());
+        }
+    }
+    return {};
+}
+
+void Follower::renewHold() {
+    if (holds_ && steady_clock::now() >= nextHold_ &&
+        annotateClaims({{plan::kCopyHoldAnnotation, endOfHold()}})) {
+        nextHold_ = steady_clock::now() + std::chrono::minutes(1);
+    }
+}
+
+base::Result<Container> Follower::primary() const {
+    const auto endpoint = awaitEndpoint(copy_, serverOf(copy_.app, plan::kDatabaseTier).value(),
+                                        std::chrono::seconds(kDefaultWaitSeconds));
+    if (!endpoint) {
+        return base::fail(endpoint.error().message);
+    }
+    return Container{copy_.kubectl, endpoint->pod, plan::kPostgresContainer};
+}
+
+Words Follower::databases() const {
+    Words out{"app"};
+    for (const auto& database : copy_.app.database->objects.databases) {
+        out.push_back(database.name);
+    }
+    return out;
+}
+
+base::Status Follower::load(const Target& source, SourceJob& job) {
+    std::cerr << "restoring a backup of " << source.app.name << "\n";
+    const auto pod = job.awaitPod();
+    if (!pod) {
+        return base::fail(pod.error().message);
+    }
+    if (auto waits = await([&] { return step() == plan::kWaitingForData; }, true); !waits) {
+        return waits;
+    }
+    const auto target = primary();
+    if (!target) {
+        return base::fail(target.error().message);
+    }
+    std::cerr << "loading the data into " << target->pod << "\n";
+    auto loaded =
+        streamData({source.kubectl, *pod, plan::kBackupContainer}, *target, databases(), deadline_);
+    job.remove();
+    if (!loaded) {
+        return base::fail(loaded.error().message);
+    }
+    for (const auto& item : base::arrayAt(*loaded, "/leftOut")) {
+        report_["leftOut"].push_back(item);
+    }
+    loaded->erase("leftOut");
+    report_["data"] = *loaded;
+    // Another load has finished meanwhile, and its mark may be further already.
+    if (loaded->contains("loadedBefore") && refresh() && step() != plan::kWaitingForData) {
+        return {};
+    }
+    Json marks{{plan::kCopyAnnotation, plan::kCopyLoaded}};
+    if (holds_) {
+        marks[plan::kCopyHoldAnnotation] = endOfHold();
+    }
+    return annotateClaims(marks);
+}
+
+std::optional<Json> Follower::podOfJob(const std::string& job) const {
+    const auto pods =
+        podsOf(copy_.client, {copy_.app.namespace_, copy_.app.name}, "job-name=" + job).valueOr({});
+    const auto newest = std::ranges::max_element(
+        pods, {}, [](const Json& pod) { return textAt(pod, "/metadata/creationTimestamp"); });
+    return newest == pods.end() ? std::nullopt : std::make_optional<Json>(*newest);
+}
+
+// The copy may be deleted next, and the log with it.
+void Follower::showLog(const std::string& job) const {
+    const auto pod = podOfJob(job);
+    if (!pod) {
+        return;
+    }
+    const auto log =
+        copy_.client.getRaw(podType().path({copy_.app.namespace_, textAt(*pod, "/metadata/name")}) +
+                                "/log?tailLines=20&limitBytes=8192&container=" +
+                                textAt(*pod, "/spec/containers/0/name"),
+                            {});
+    std::istringstream lines(log.valueOr(""));
+    for (std::string line; std::getline(lines, line);) {
+        std::cerr << "  | " << base::oneLine(line) << "\n";
+    }
+}
+
+base::Status Follower::migrate() {
+    Json result{{"image", copy_.app.web.image}, {"succeeded", false}};
+    std::optional<LockWatch> watch;
+    base::Status watching = base::fail("the migration began before they were watched");
+    if (holds_ && !released_) {
+        const auto where = primary();
+        watching = where ? watch.emplace(*where, databases()).awaitStart()
+                         : base::fail(where.error().message);
+    }
+    if (std::exchange(holds_, false)) {
+        if (auto lifted = annotateClaims({{plan::kCopyHoldAnnotation, nullptr}}); !lifted) {
+            return lifted;
+        }
+    }
+    auto done = await([&] { return textAt(condition("Migrated"), "/status") == "True"; }, false);
+    const auto job = textAt(seen_, "/status/migration/job");
+    const auto pod = podOfJob(job).value_or(Json::object());
+    const std::string end = "/status/containerStatuses/0/state/terminated";
+    base::WallTime from;
+    base::WallTime to;
+    if (base::parseTime(textAt(pod, end + "/startedAt"), from) &&
+        base::parseTime(textAt(pod, end + "/finishedAt"), to)) {
+        result["seconds"] = std::chrono::duration_cast<std::chrono::seconds>(to - from).count();
+    }
+    result["succeeded"] = done.ok();
+    const auto locks = watching ? watch->finish() : base::fail(watching.error().message);
+    if (locks) {
+        result.update(*locks);
+    } else if (copy_.app.database) {
+        result["gaps"].push_back("its locks: " + locks.error().message);
+    }
+    if (!done) {
+        showLog(job);
+    }
+    if (!interrupted()) {
+        report_["migration"] = std::move(result);
+    }
+    return done;
+}
+
+base::Status Follower::finish() {
+    auto done = await(
+        [&] { return released_ || step() == plan::kReleasing || step() == plan::kMaskFailed; },
+        false);
+    if (done && step() == plan::kMaskFailed) {
+        const auto job = textAt(seen_, "/status/copy/job");
+        const auto code = base::intAt(podOfJob(job).value_or(Json::object()),
+                                      "/status/containerStatuses/0/state/terminated/exitCode");
+        showLog(job);
+        return base::fail("the mask has failed" +
+                          (code ? " with exit code " + std::to_string(*code) : "") +
+                          ", and no other pod got the data: correct the command, which runs in " +
+                          copy_.app.web.image + " before the migration");
+    }
+    if (done && copy_.app.migration) {
+        done = migrate();
+    }
+    return done ? await([&] { return textAt(condition("Ready"), "/status") == "True"; }, true)
+                : done;
+}
+
+}  // namespace cli::copying

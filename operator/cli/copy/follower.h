@@ -1,0 +1,58 @@
+// Takes a copy that exists from its empty database to Ready: streams the data, waits for the mask,
+// and measures the migration. The operator enforces the order (plan/common/copy_gate.h).
+//
+//   cli::copying::Follower follower(copy, flags, report);
+//   auto done = follower.load(source, job);
+//   done = done ? follower.finish() : done;
+//
+// Thread safety: the main thread. Blocking: until it is done, --timeout, or an interrupt.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "cli/common/target.h"
+#include "cli/copy/flags.h"
+#include "cli/copy/programs.h"
+#include "cli/copy/source_job.h"
+
+namespace cli::copying {
+
+class Follower {
+  public:
+    // Adds what it learns to `report` (report.h).
+    Follower(const Target& copy, const Flags& flags, base::Json& report);
+
+    base::Status load(const Target& source, SourceJob& job);
+    base::Status finish();
+
+    // The application's pods may have the data.
+    bool isReleased() const { return released_; }
+
+  private:
+    // `hasDeadline`: the step takes no longer than `progressDeadlineSeconds`.
+    base::Status await(const std::function<bool()>& done, bool hasDeadline);
+    base::Status refresh();
+    std::string step() const;
+    base::Json condition(const std::string& type) const;
+    // Error: there is no PVC of the database, or one could not be changed.
+    base::Status annotateClaims(const base::Json& annotations);
+    void renewHold();
+    base::Result<Container> primary() const;
+    Words databases() const;
+    base::Status migrate();
+    std::optional<base::Json> podOfJob(const std::string& job) const;
+    void showLog(const std::string& job) const;
+
+    const Target& copy_;
+    base::Json& report_;
+    base::SteadyTime deadline_;
+    base::Json seen_ = base::Json::object();  // the copy, as it was last read
+    std::string said_;
+    bool holds_;  // keeps the operator from starting the migration
+    base::SteadyTime nextHold_;
+    bool released_ = false;
+};
+
+}  // namespace cli::copying

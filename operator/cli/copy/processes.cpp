@@ -1,0 +1,324 @@
+#include "cli/copy/processes.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <string_view>
+
+#include "plan/database/names.h"
+#include "plan/tier.h"
+
+namespace cli::copying {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+// Where it is a whole name: `joiners` are the characters that would make it part of a longer one.
+void replaceName(std::string& text, const std::string& from, const std::string& to,
+                 std::string_view joiners) {
+    const auto joins = [&](size_t at) {
+        return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 ||
+                                    joiners.find(text[at]) != std::string_view::npos);
+    };
+    for (size_t at = text.find(from); at != std::string::npos; at = text.find(from, at)) {
+        if ((at > 0 && joins(at - 1)) || joins(at + from.size())) {
+            ++at;
+        } else {
+            text.replace(at, from.size(), to);
+            at += to.size();
+        }
+    }
+}
+
+// As in postgresql://app:secret@host.
+bool hasPasswordInUrl(const std::string& value) {
+    const auto scheme = value.find("://");
+    if (scheme == std::string::npos) {
+        return false;
+    }
+    const auto authority = value.substr(scheme + 3, value.find('/', scheme + 3) - scheme - 3);
+    const auto login = authority.substr(0, authority.rfind('@'));
+    return login != authority && login.find(':') != std::string::npos &&
+           login.find("$(") == std::string::npos;
+}
+
+std::set<std::string> secretsWithKeys(const api::ScalableApp& app, const Flags& flags) {
+    std::set<std::string> out{plan::backupName(app.name), plan::regionsSecretName(app)};
+    const auto addStore = [&](const auto& section) {
+        if (section) {
+            out.insert({section->encryptionSecretName,
+                        section->bucket ? section->bucket->secretName : ""});
+        }
+    };
+    if (app.database) {
+        addStore(app.database->backup);
+        addStore(app.database->restore);
+        if (const auto& import = app.database->import) {
+            out.insert({import->secretName, import->replicationSecretName});
+        }
+    }
+    if (const auto& external = app.externalDatabase) {
+        out.insert({external->secretName, external->readOnlySecretName});
+    }
+    if (app.bucket && !flags.asksFor("bucket")) {
+        out.insert(app.bucket->externalSecretName);
+    }
+    out.erase("");
+    return out;
+}
+
+class Separation {
+  public:
+    Separation(const api::ScalableApp& source, const Flags& flags, Draft& out)
+        : source_(source), flags_(flags), out_(out), withKeys_(secretsWithKeys(source, flags)) {
+        // As a new application, for which every Secret is planned.
+        auto fresh = source;
+        fresh.geo.reset();
+        fresh.remember(Json::object());
+        const auto planned =
+            plan::planApp(fresh, {.children = {}, .now = {}, .assumeServing = true});
+        for (const auto& secret : planned.secrets) {
+            generated_.insert(textAt(secret.object, "/metadata/name"));
+        }
+        for (const auto& intent : planned.intents) {
+            if (base::viewAt(intent.object, "/kind") == "Service") {
+                services_.insert(textAt(intent.object, "/metadata/name"));
+            }
+        }
+        for (const auto& tier : plan::tiers()) {
+            if (tier.bindings != nullptr && tier.wanted(fresh)) {
+                noteVariables(tier.bindings(fresh));
+            }
+        }
+    }
+
+    base::Status separate(Json& spec) {
+        for (const auto& text : flags_.env) {
+            const auto equals = text.find('=');
+            if (equals == 0 || equals == std::string::npos) {
+                return base::fail("--env needs NAME=VALUE, such as MAIL_HOST=mail.staging");
+            }
+            given_[text.substr(0, equals)] = text.substr(equals + 1);
+        }
+        ofProcess(spec);
+        for (const char* tier : {"web", "migration", "loadBalancer", "cdn", "database", "cache",
+                                 "queue", "bucket", "workers", "jobs"}) {
+            ofEach(spec, tier);
+        }
+        for (size_t i = 0; i < base::arrayAt(spec, "/web/health/headers").size(); ++i) {
+            auto& header = spec["web"]["health"]["headers"][i];
+            header["value"] = ofCopy(textAt(header, "/value"));
+        }
+        return addGiven(spec);
+    }
+
+  private:
+    void noteVariables(const std::vector<plan::Binding>& bindings) {
+        for (const auto& binding : bindings) {
+            for (const auto* list :
+                 {&binding.environment, &binding.values, &binding.directEnvironment}) {
+                for (const auto& variable : *list) {
+                    bound_.insert(variable.first);
+                }
+            }
+        }
+    }
+
+    base::Status addGiven(Json& spec) {
+        for (const auto& [name, value] : given_) {
+            spec["env"].push_back({{"name", name}, {"value", value}});
+        }
+        for (const auto& name : flags_.envFrom) {
+            if (namespaceOfCopy(source_, flags_) == source_.namespace_ &&
+                (generated_.contains(name) || withKeys_.contains(name))) {
+                return base::fail("--env-from " + name + " has keys to the data of " +
+                                  source_.name + ": create a Secret for the copy");
+            }
+            spec["envFrom"].push_back({{"secretRef", {{"name", name}}}});
+            out_.secrets.insert(name);
+        }
+        return {};
+    }
+
+    std::string renamed(const std::string& child) const {
+        return flags_.name + child.substr(source_.name.size());
+    }
+
+    std::string ofCopy(std::string value) const {
+        for (const auto& service : services_) {
+            // The public Service has the application's name, which may mean anything else too.
+            const auto qualified = renamed(service) + "." + namespaceOfCopy(source_, flags_);
+            replaceName(value, service + "." + source_.namespace_, qualified, "-");
+            if (service != source_.name) {
+                replaceName(value, service, renamed(service), "-");
+            }
+        }
+        if (!flags_.host.empty() && !source_.loadBalancer.host.empty()) {
+            replaceName(value, source_.loadBalancer.host, flags_.host, "-.@");
+        }
+        return value;
+    }
+
+    // Changes the name of a generated Secret to that of the copy's.
+    bool admitsSecret(Json& name) {
+        const auto secret = name.get<std::string>();
+        if (withKeys_.contains(secret)) {
+            out_.leaveOut("the Secret " + secret +
+                          ", which has keys to the source's data: --env-from gives it another");
+            return false;
+        }
+        if (generated_.contains(secret)) {
+            name = renamed(secret);
+        } else if (flags_.asksFor("secrets")) {
+            out_.secrets.insert(secret);
+        } else {
+            out_.leaveOut("the Secret " + secret + ": --with secrets, or its own with --env-from");
+            return false;
+        }
+        return true;
+    }
+
+    bool admitsValue(const std::string& name, Json& variable) {
+        const auto value = textAt(variable, "/value");
+        if (hasPasswordInUrl(value) && !flags_.asksFor("secrets")) {
+            out_.leaveOut("the variable " + name + ", which has a password: --env");
+            return false;
+        }
+        if (const auto own = ofCopy(value); own != value) {
+            variable["value"] = own;
+            out_.note("the variable " + name + " names the copy in place of the source");
+        } else if (value.find("://") != std::string::npos) {
+            out_.note("the variable " + name + " has the same address as in the source: --env");
+        }
+        return true;
+    }
+
+    bool admitsVariable(Json& variable) {
+        const auto name = textAt(variable, "/name");
+        const auto secret = textAt(variable, "/valueFrom/secretKeyRef/name");
+        if (given_.contains(name)) {
+            return false;
+        }
+        const bool followsBinding = generated_.contains(secret) ||
+                                    textAt(variable, "/value").starts_with("$(") ||
+                                    textAt(variable, "/value").find(":$(") != std::string::npos;
+        if (bound_.contains(name) && !followsBinding) {
+            out_.leaveOut("the variable " + name + ", which leads to the copy's own server: --env");
+            return false;
+        }
+        if (!secret.empty()) {
+            return admitsSecret(variable["valueFrom"]["secretKeyRef"]["name"]);
+        }
+        noteConfigMap(textAt(variable, "/valueFrom/configMapKeyRef/name"));
+        return admitsValue(name, variable);
+    }
+
+    void noteConfigMap(const std::string& name) {
+        if (!name.empty()) {
+            out_.configMaps.insert(name);
+            out_.note("it uses the ConfigMap " + name + " of its namespace");
+        }
+    }
+
+    bool admitsVolume(Json& volume) {
+        noteConfigMap(textAt(volume, "/configMap/name"));
+        if (volume.contains("persistentVolumeClaim") && !flags_.asksFor("volumes")) {
+            out_.leaveOut("the PVC " + textAt(volume, "/persistentVolumeClaim/claimName") +
+                          ", in whose place it has an empty directory: --with volumes");
+            volume.erase("persistentVolumeClaim");
+            volume["emptyDir"] = Json::object();
+        }
+        return !volume.contains("secret") || admitsSecret(volume["secret"]["secretName"]);
+    }
+
+    void ofVolumes(Json& process) {
+        std::set<std::string> gone;
+        removeItems(process, "volumes", [&](Json& volume) {
+            return !admitsVolume(volume) && gone.insert(textAt(volume, "/name")).second;
+        });
+        for (const std::string list : {"initContainers", "sidecars"}) {
+            for (size_t i = 0; i < base::arrayAt(process, "/" + list).size(); ++i) {
+                removeItems(process[list][i], "volumeMounts",
+                            [&](Json& mount) { return gone.contains(textAt(mount, "/name")); });
+            }
+        }
+    }
+
+    // Labels could put a pod behind a Service of the source, and the others can give it any identity.
+    void ofOverrides(Json& overrides) {
+        for (const char* field :
+             {"labels", "annotations", "serviceAccountName", "podTemplatePatch"}) {
+            if (!flags_.asksFor("overrides") && overrides.erase(field) != 0) {
+                out_.leaveOut(std::string("`overrides.") + field + "`: --with overrides");
+            }
+        }
+    }
+
+    void ofProcess(Json& process) {
+        removeItems(process, "env", [&](Json& variable) { return !admitsVariable(variable); });
+        removeItems(process, "envFrom", [&](Json& from) {
+            noteConfigMap(textAt(from, "/configMapRef/name"));
+            return from.contains("secretRef") && !admitsSecret(from["secretRef"]["name"]);
+        });
+        ofVolumes(process);
+        if (process.contains("overrides")) {
+            ofOverrides(process["overrides"]);
+        }
+        if (!flags_.asksFor("resources") && process.erase("resources") != 0) {
+            out_.leaveOut("resources: --with resources");
+        }
+        for (const char* part : {"initContainers", "sidecars", "pooler", "backup"}) {
+            ofEach(process, part);
+        }
+    }
+
+    void ofEach(Json& owner, const char* field) {
+        if (!owner.contains(field)) {
+            return;
+        }
+        auto& value = owner[field];
+        if (value.is_object()) {
+            ofProcess(value);
+            return;
+        }
+        for (auto& item : value) {
+            ofProcess(item);
+        }
+    }
+
+    const api::ScalableApp& source_;
+    const Flags& flags_;
+    Draft& out_;
+    std::set<std::string> withKeys_;
+    std::set<std::string> generated_;
+    std::set<std::string> services_;
+    std::set<std::string> bound_;  // the variables of the bindings
+    std::map<std::string, std::string> given_;
+};
+
+}  // namespace
+
+void removeItems(Json& owner, const char* field, const std::function<bool(Json&)>& goes) {
+    if (!owner.contains(field)) {
+        return;
+    }
+    Json kept = Json::array();
+    for (auto& item : owner[field]) {
+        if (!goes(item)) {
+            kept.push_back(std::move(item));
+        }
+    }
+    if (kept.empty()) {
+        owner.erase(field);
+    } else {
+        owner[field] = std::move(kept);
+    }
+}
+
+base::Status separateProcesses(const api::ScalableApp& source, const Flags& flags, Json& spec,
+                               Draft& out) {
+    return Separation(source, flags, out).separate(spec);
+}
+
+}  // namespace cli::copying

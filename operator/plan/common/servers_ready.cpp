@@ -1,0 +1,19 @@
+#include "plan/common/servers_ready.h"
+
+#include <algorithm>
+
+#include "plan/tier.h"
+
+namespace plan {
+
+bool serversAreReady(const api::ScalableApp& app, const Observed& observed) {
+    return std::ranges::all_of(tiers(), [&](const Tier& tier) {
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            return true;
+        }
+        const auto state = tier.state(app, observed);
+        return (state.serving || state.backpressure) && !state.preparing;
+    });
+}
+
+}  // namespace plan

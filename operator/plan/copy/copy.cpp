@@ -1,0 +1,239 @@
+#include "plan/copy/copy.h"
+
+#include <algorithm>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/copy_gate.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/release.h"
+#include "plan/common/requeue.h"
+#include "plan/common/servers_ready.h"
+#include "plan/database/bundle.h"
+#include "plan/diff.h"
+#include "plan/pod/pod_template.h"
+#include "plan/pod/program_pod.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::textAt;
+
+constexpr const char* kExpired = "Expired";
+constexpr const char* kVolumesExist = "VolumesExist";
+constexpr const char* kWaitingForServers = "WaitingForServers";
+constexpr const char* kMasking = "Masking";
+
+// While the gate is closed.
+struct Progress {
+    std::string step;
+    std::string job = {};  // of the mask
+    const Json* present = nullptr;
+};
+
+// With the PVC's UID, so that a Job never vouches for other data than it has seen.
+std::string maskJobName(const ScalableApp& app, const std::vector<const Json*>& claims) {
+    constexpr size_t kDigits = 10;
+    const auto* first = *std::ranges::min_element(
+        claims, {}, [](const Json* claim) { return textAt(*claim, "/metadata/name"); });
+    const Json inputs{{"image", app.web.image},
+                      {"command", app.copy->mask},
+                      {"claim", textAt(*first, "/metadata/uid")}};
+    return app.name + "-mask-" + intentHash(inputs).substr(0, kDigits);
+}
+
+Progress progressOf(const ScalableApp& app, const Observed& observed) {
+    const auto claims = volumesOf(observed, kDatabaseTier);
+    if (claims.empty()) {
+        return {.step = kWaitingForServers};
+    }
+    Progress out{.step = kWaitingForServers};
+    if (!app.copy->mask.empty()) {
+        out.job = maskJobName(app, claims);
+        out.present = findChild(observed, "Job", out.job);
+    }
+    const bool lacksData = app.copy->streamed && std::ranges::all_of(claims, [](const Json* one) {
+                               return annotationOf(*one, kCopyAnnotation).empty();
+                           });
+    if (out.present != nullptr && !lacksData) {
+        out.step = endedAs(*out.present, "Complete") != nullptr ? kReleasing
+                   : isFinished(*out.present)                   ? kMaskFailed
+                                                                : kMasking;
+    } else if (serversAreReady(app, observed)) {
+        out.step = lacksData ? kWaitingForData : out.job.empty() ? kReleasing : kMasking;
+    }
+    return out;
+}
+
+// The end of its log is not kept for the status, because it may quote unmasked rows.
+base::Result<Json> maskJob(const ScalableApp& app, const std::string& name) {
+    auto pod = taskPod(app, {.tier = kCopyTier, .command = app.copy->mask, .direct = true});
+    if (!pod) {
+        return pod;
+    }
+    Json out = childOf(app, "batch/v1", "Job", name, kCopyTier);
+    out["spec"] = {{"backoffLimit", 0}, {"template", std::move(*pod)}};
+    return out;
+}
+
+std::optional<base::WallTime> heldUntil(const Observed& observed) {
+    for (const auto* claim : volumesOf(observed, kDatabaseTier)) {
+        base::WallTime until;
+        if (base::parseTime(annotationOf(*claim, kCopyHoldAnnotation), until) &&
+            until > observed.now) {
+            return until;
+        }
+    }
+    return std::nullopt;
+}
+
+void markClaims(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    const char* mark = app.copy->mask.empty() ? kCopyReleased : kCopyMasked;
+    for (const auto* claim : claimsOfCopy(observed)) {
+        if (annotationOf(*claim, kCopyAnnotation) != mark) {
+            out.annotations.push_back(annotationPatch(*claim, kCopyAnnotation, mark));
+        }
+    }
+}
+
+void prepareData(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    const auto progress = progressOf(app, observed);
+    if (progress.present != nullptr) {
+        out.staying.push_back(progress.present);
+    }
+    const bool maskRuns = std::ranges::any_of(childrenOf(observed, kCopyTier), [](const Json* one) {
+        return base::viewAt(*one, "/kind") == "Pod" && isActivePod(*one);
+    });
+    if (progress.step == kMasking && progress.present == nullptr && !maskRuns) {
+        if (auto job = maskJob(app, progress.job)) {
+            out.objects.push_back(std::move(*job));
+        } else {
+            out.problem = invalidPatch(job.error().message);
+        }
+    } else if (progress.step == kReleasing) {
+        if (const auto until = heldUntil(observed)) {
+            out.requeueAfter = untilAfter(*until, observed.now);
+        } else {
+            markClaims(app, observed, out);
+        }
+    }
+}
+
+TierIntents copyIntents(const ScalableApp& app, const Observed& observed) {
+    TierIntents out;
+    switch (gateOf(app, observed)) {
+        case CopyGate::Open:
+            markClaims(app, observed, out);
+            out.staying = jobsOf(observed, kCopyTier);
+            break;
+        case CopyGate::Closed:
+            prepareData(app, observed, out);
+            break;
+        case CopyGate::Expired:
+            // Also those that no StatefulSet takes along, such as that of the backups.
+            if (!hasForeignClaims(app, observed)) {
+                out.replaced = claimsOfCopy(observed);
+            }
+            break;
+        case CopyGate::VolumesExist:
+            break;
+    }
+    return out;
+}
+
+Cause finalCause(const char* reason, const std::string& detail, const std::string& subject = "") {
+    return {.reason = reason, .subject = subject, .detail = detail, .since = "", .needsHelp = true};
+}
+
+void tellOfPreparation(const ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto progress = progressOf(app, observed);
+    out.doing = progress.step;
+    if (progress.present != nullptr) {
+        out.summary["job"] = progress.job;
+    }
+    if (progress.step == kWaitingForServers) {
+        out.progress = "waits for its servers";
+    } else if (progress.step == kWaitingForData) {
+        out.progress = "waits for its data: kubectl scalableapp copy SOURCE --name " + app.name +
+                       " --to-namespace " + app.namespace_ + " --load";
+    } else if (progress.step == kReleasing) {
+        out.progress = "its data is about to be released";
+    } else if (progress.step == kMasking) {
+        out.progress = "`copy.mask` runs";
+        out.cause =
+            progress.present == nullptr ? std::nullopt : whyNotStarted(*progress.present, observed);
+    } else {
+        const auto exit = exitOf(podsOfJob(*progress.present, observed));
+        out.progress = "`copy.mask` has failed";
+        out.cause = finalCause(kMaskFailed,
+                               (exit.empty() ? "its pod is gone" : exit) +
+                                   "; no other pod gets the data, its log: kubectl logs -n " +
+                                   app.namespace_ + " job/" + progress.job + " --all-containers",
+                               progress.job);
+    }
+}
+
+TierState copyState(const ScalableApp& app, const Observed& observed) {
+    TierState out;
+    const auto gate = gateOf(app, observed);
+    const bool masked = gate == CopyGate::Open && !app.copy->mask.empty();
+    out.summary = {{"masked", masked}};
+    if (const auto expiry = expiryOf(app)) {
+        out.summary["expiresAt"] = app.copy->expiresAt;
+        if (*expiry > observed.now) {
+            // Timers do not count the time in which a machine sleeps.
+            out.requeueAfter = std::min<std::chrono::milliseconds>(
+                untilAfter(*expiry, observed.now), std::chrono::hours(1));
+        }
+    }
+    if (gate == CopyGate::Open) {
+        out.serving = true;
+        out.settled = true;
+        out.progress = std::string(masked ? "masked" : "not masked") +
+                       (app.copy->expiresAt.empty() ? "" : ", expires at " + app.copy->expiresAt);
+    } else if (gate == CopyGate::Closed) {
+        tellOfPreparation(app, observed, out);
+    } else if (gate == CopyGate::Expired) {
+        out.doing = kExpired;
+        out.progress =
+            "`copy.expiresAt` was " + app.copy->expiresAt + ", so its pods and PVCs are removed";
+        out.cause = finalCause(kExpired, out.progress);
+        out.conditions.push_back(
+            {.type = kExpired, .value = true, .reason = kExpired, .message = out.progress});
+    } else {
+        out.doing = kVolumesExist;
+        out.progress = "an earlier application of this name has left PVCs, which a copy never uses";
+        out.cause = finalCause(kVolumesExist, out.progress);
+    }
+    out.summary["step"] = out.doing.empty() ? kReleased : out.doing;
+    return out;
+}
+
+bool isCopy(const ScalableApp& app) {
+    return app.copy.has_value();
+}
+
+}  // namespace
+
+Tier copyTier() {
+    return {.name = kCopyTier,
+            .condition = "CopyReady",
+            .alsoSets = {kExpired},
+            .wanted = isCopy,
+            .intents = copyIntents,
+            .state = copyState,
+            .remedies = {
+                {kMaskFailed,
+                 "correct `copy.mask`; to run it again unchanged: kubectl -n $NS delete jobs -l "
+                 "$PODS"},
+                {kVolumesExist,
+                 "give the copy another name, or delete these PVCs if nobody needs them: kubectl "
+                 "-n $NS get pvc -l scalableapp.dev/app=$APP"},
+                {kExpired, "delete the resource: kubectl -n $NS delete scalableapp $APP"}}};
+}
+
+}  // namespace plan

@@ -1,0 +1,253 @@
+// The manifest of a copy: small, and without a way to the source.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "cli/common/manifest.h"
+#include "cli/copy/draft.h"
+
+namespace {
+
+using base::Json;
+using base::textAt;
+using cli::copying::Draft;
+using cli::copying::Flags;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr const char* kProduction = R"yaml(
+  zones: [{name: z1}, {name: z2}]
+  env:
+    - {name: STRIPE_KEY, valueFrom: {secretKeyRef: {name: stripe, key: key}}}
+    - {name: PGPASSWORD, valueFrom: {secretKeyRef: {name: shop-database, key: password}}}
+    - {name: PGHOST, value: shop-pg-rw.prod.svc}
+    - {name: PASSPHRASE, valueFrom: {secretKeyRef: {name: shop-backup, key: passphrase}}}
+    - {name: DATABASE_RO_URL, value: "postgresql://replica.example/app"}
+    - {name: SMTP_URL, value: "smtp://shop:hunter2@mail.example"}
+    - {name: SEARCH_URL, value: "https://search.example"}
+    - {name: ALLOWED_HOSTS, value: "shop.example,api.shop.example"}
+  envFrom: [{secretRef: {name: keys}}, {configMapRef: {name: settings}}]
+  web:
+    image: shop:1
+    autoscaling: {minReplicas: 4, maxReplicas: 20}
+    canary: {}
+    resources: {requests: {cpu: "4"}}
+    overrides: {serviceAccountName: production, labels: [{name: app, value: storefront}], nodeSelector: {arch: arm}}
+    volumes:
+      - {name: certificate, secret: {secretName: client-certificate}}
+      - {name: files, mountPath: /files, persistentVolumeClaim: {claimName: shared-files}}
+    sidecars: [{name: proxy, image: "proxy:1", volumeMounts: [{name: certificate, mountPath: /tls}]}]
+  loadBalancer:
+    algorithm: WeightedRoundRobin
+    replicas: 6
+    exposure: Ingress
+    host: shop.example
+    tlsSecretName: shop-certificate
+    annotations: [{name: auth-url, value: "https://login.example"}, {name: external-dns.alpha.kubernetes.io/hostname, value: a.example}]
+  database:
+    durability: Synchronous
+    storage: {sizeGiB: 50}
+    parameters: [{name: shared_buffers, value: 8GB}, {name: timezone, value: UTC}]
+    serviceAccount: {annotations: [{name: role-arn, value: writes-backups}]}
+    databases: [{name: billing}]
+    pooler: {}
+    backup: {}
+  cache: {memoryMiB: 4096}
+  queue: {queues: [{name: orders}]}
+  bucket: {external: {secretName: production-files}}
+  migration: {command: [bin/migrate]}
+  workers: [{name: mail, image: "shop:1", queue: orders, scaling: {maxReplicas: 9}}]
+  jobs: [{name: invoices, schedule: "0 3 * * *", command: [bin/invoices]}]
+)yaml";
+
+constexpr const char* kInBucket = R"yaml(
+  web: {image: "shop:1", envFrom: [{secretRef: {name: s3-keys}}]}
+  database:
+    backup: {s3: {bucket: backups, secretName: s3-keys}, encryptionSecretName: passphrase}
+)yaml";
+
+base::Result<Draft> tryDraft(const std::string& spec, Flags flags) {
+    cli::Manifests found;
+    cli::addManifests(found, "shop.yaml",
+                      "apiVersion: scalableapp.dev/v1alpha1\nkind: ScalableApp\n"
+                      "metadata: {name: shop}\nspec:\n" +
+                          spec,
+                      "prod");
+    if (found.apps.empty()) {
+        return base::fail("the source is invalid: " + found.errors.at(0));
+    }
+    flags.name = flags.name.empty() ? "pr-12" : flags.name;
+    return draftOf({.object = found.apps[0].object, .app = found.apps[0].app, .volumeGiB = 80},
+                   flags, base::WallTime(std::chrono::seconds(1'800'000'000)));
+}
+
+Draft draft(const std::string& spec, const Flags& flags) {
+    auto out = tryDraft(spec, flags);
+    EXPECT_TRUE(out.ok()) << (out ? "" : out.error().message);
+    return out.valueOr({});
+}
+
+std::string refusal(const std::string& spec, const Flags& flags) {
+    const auto out = tryDraft(spec, flags);
+    return out ? "" : out.error().message;
+}
+
+Json variableIn(const Draft& copy, const std::string& name) {
+    for (const auto& one : base::arrayAt(copy.manifest, "/spec/env")) {
+        if (one.at("name") == name) {
+            return one;
+        }
+    }
+    return nullptr;
+}
+
+TEST(CopyDraft, HasOneMemberOfEachTier) {
+    const auto app =
+        api::parseScalableApp(
+            draft(kProduction, {.image = "shop:2", .mask = "bin/mask", .expires = "3d"}).manifest)
+            .value();
+    EXPECT_EQ(app.web.image, "shop:2");
+    EXPECT_EQ(app.web.mostReplicas(), 1);
+    EXPECT_EQ(app.database->replicas, 0);
+    EXPECT_EQ(app.database->pooler->replicas, 1);
+    EXPECT_EQ(app.database->storage.sizeGiB, 80) << "as the source's PVC has grown";
+    EXPECT_EQ(app.database->parameters.size(), 1U);
+    EXPECT_FALSE(app.cache->highlyAvailable);
+    EXPECT_EQ(app.queue->replicas, 1);
+    EXPECT_EQ(app.loadBalancer.replicas, 2);
+    EXPECT_TRUE(app.bucket->isOwn());
+    EXPECT_TRUE(app.migration);
+    EXPECT_EQ(app.deletionPolicy, api::DeletionPolicy::Delete);
+    EXPECT_EQ(
+        app.copy,
+        (api::Copy{.expiresAt = "2027-01-18T08:00:00Z", .mask = {"bin/mask"}, .streamed = true}));
+}
+
+TEST(CopyDraft, HasNothingOfTheSourceThatIsNotAskedForAndSaysSo) {
+    const auto copy = draft(kProduction, {});
+    const auto text = base::dumpJson(copy.manifest.at("spec"));
+    for (const char* word :
+         {"stripe", "shop-database", "shop-pg", "shop-backup", "replica.example", "hunter2",
+          "\"keys\"", "production", "storefront", "certificate", "shared-files", "\"host\"",
+          "writes-backups", "\"backup\"", "restore", "workers", "jobs", "zones", "resources"}) {
+        EXPECT_THAT(text, Not(HasSubstr(word)));
+    }
+    EXPECT_THAT(text, HasSubstr("nodeSelector"));
+    for (const char* word :
+         {"--with jobs", "--with workers", "--with backups", "--with bucket", "--with zones",
+          "--with resources", "--with overrides", "--with volumes", "Secret stripe: --with secrets",
+          "SMTP_URL", "DATABASE_RO_URL", "--host"}) {
+        EXPECT_THAT(copy.leftOut, Contains(HasSubstr(word)));
+    }
+    EXPECT_THAT(copy.notes, Contains(HasSubstr("SEARCH_URL has the same address")));
+    EXPECT_THAT(copy.notes, Contains(HasSubstr("not masked")));
+    EXPECT_THAT(copy.configMaps, ElementsAre("settings"));
+}
+
+TEST(CopyDraft, GetsWhatIsAskedForButNeverTheKeysToTheSourcesData) {
+    const auto copy =
+        draft(kProduction, {.image = "shop:2", .with = cli::copying::optionalParts()});
+    const auto app = api::parseScalableApp(copy.manifest).value();
+    EXPECT_EQ(app.jobs.size(), 1U);
+    EXPECT_EQ(app.workers.at(0).image, "") << "it follows --image";
+    EXPECT_EQ(app.zones.size(), 2U);
+    EXPECT_TRUE(app.database->backup);
+    EXPECT_EQ(app.cache->memoryMiB, 4096);
+    EXPECT_EQ(app.web.overrides.serviceAccountName, "production");
+    EXPECT_THAT(copy.secrets,
+                ElementsAre("client-certificate", "keys", "production-files", "stripe"));
+    for (const char* word : {"shop-database", "shop-backup", "replica.example", "writes-backups"}) {
+        EXPECT_THAT(base::dumpJson(copy.manifest), Not(HasSubstr(word)));
+    }
+}
+
+TEST(CopyDraft, LeadsItsVariablesToItsOwnServersAndHost) {
+    const auto copy = draft(
+        kProduction,
+        {.namespace_ = "review", .host = "pr.example", .env = {"SEARCH_URL=http://search?a=b"}});
+    EXPECT_EQ(textAt(variableIn(copy, "PGPASSWORD"), "/valueFrom/secretKeyRef/name"),
+              "pr-12-database");
+    EXPECT_EQ(textAt(variableIn(copy, "PGHOST"), "/value"), "pr-12-pg-rw.review.svc");
+    EXPECT_EQ(textAt(variableIn(copy, "ALLOWED_HOSTS"), "/value"), "pr.example,api.shop.example");
+    EXPECT_EQ(textAt(variableIn(copy, "SEARCH_URL"), "/value"), "http://search?a=b");
+    EXPECT_EQ(textAt(copy.manifest, "/spec/loadBalancer/host"), "pr.example");
+    EXPECT_EQ(base::dumpJson(base::arrayAt(copy.manifest, "/spec/loadBalancer/annotations")),
+              R"([{"name":"auth-url","value":"https://login.example"}])");
+}
+
+TEST(CopyDraft, RestoresFromABucketOnlyWithOtherKeys) {
+    EXPECT_THAT(refusal(kInBucket, {}), HasSubstr("read-only keys in the namespace prod"));
+    EXPECT_THAT(refusal(kInBucket, {.secret = "s3-keys"}), HasSubstr("can delete them"));
+    EXPECT_THAT(refusal(kInBucket, {.secret = "reader", .envFrom = {"s3-keys"}}),
+                HasSubstr("has keys to the data"));
+    const auto beside = draft(kInBucket, {.time = "2027-01-10 09:30:00+01",
+                                          .secret = "reader",
+                                          .with = {"secrets", "backups"}})
+                            .manifest;
+    EXPECT_THAT(base::dumpJson(beside), Not(HasSubstr("s3-keys")));
+    EXPECT_EQ(base::dumpJson(*base::at(beside, "/spec/database/backup")), "{}");
+    EXPECT_EQ(textAt(beside, "/spec/database/restore/from/s3/path"), "prod/shop");
+    EXPECT_EQ(textAt(beside, "/spec/database/restore/from/encryptionSecretName"), "passphrase");
+    EXPECT_EQ(textAt(beside, "/spec/database/restore/targetTime"), "2027-01-10T09:30:00+01:00");
+    EXPECT_EQ(base::at(beside, "/spec/copy/streamed"), nullptr);
+    const auto apart = draft(kInBucket, {.namespace_ = "review", .secret = "reader"}).manifest;
+    EXPECT_EQ(textAt(apart, "/spec/database/restore/from/encryptionSecretName"), "reader");
+}
+
+TEST(CopyDraft, HasRegionsOnlyWithAddressesOfItsOwn) {
+    const std::string spec = R"yaml(
+  web: {image: "shop:1"}
+  loadBalancer: {algorithm: RoundRobin}
+  database: {backup: {}}
+  geo:
+    region: east
+    primary: {region: west, term: 7}
+    regions: [{name: east, database: "east.example:5432", web: "https://east.example"},
+              {name: west, database: "west.example:5432", web: "https://west.example"}]
+)yaml";
+    EXPECT_EQ(base::at(draft(spec, {}).manifest, "/spec/geo"), nullptr);
+    EXPECT_THAT(refusal(spec, {.regions = {"east=west.example:5432,https://a.example"}}),
+                HasSubstr("an address of the source"));
+    const auto own = draft(spec, {.regions = {"east=a.example:5432,https://a.example",
+                                              "west=b.example:5432,https://b.example"}});
+    EXPECT_EQ(textAt(own.manifest, "/spec/geo/primary/region"), "east");
+    EXPECT_THAT(base::dumpJson(own.manifest), Not(HasSubstr("west.example")));
+}
+
+TEST(CopyDraft, IsEmptyOnlyOnRequest) {
+    const std::string web = "  web: {image: \"shop:1\"}\n";
+    for (const char* database : {"{}", "{external: {secretName: rds}}",
+                                 "{backup: {}, pooler: {}, sharding: {logicalShards: 4}}"}) {
+        const auto spec = web + "  database: " + database + "\n";
+        EXPECT_THAT(refusal(spec, {}), HasSubstr("use --empty")) << database;
+        const auto app = api::parseScalableApp(draft(spec, {.empty = true}).manifest).value();
+        EXPECT_TRUE(app.database && !app.database->restore && !app.copy->streamed) << database;
+    }
+    EXPECT_EQ(refusal(web, {}), "") << "it has no data";
+    EXPECT_THAT(refusal(web, {.mask = "bin/mask"}), HasSubstr("has no `database`"));
+}
+
+TEST(CopyDraft, RefusesBadInputWithTheRemedy) {
+    EXPECT_THAT(refusal(kProduction, {.name = "shop"}), HasSubstr("--to-namespace"));
+    EXPECT_EQ(refusal(kProduction, {.name = "shop", .namespace_ = "staging"}), "");
+    EXPECT_THAT(refusal(kProduction, {.name = std::string(41, 'a')}), HasSubstr("at most 40"));
+    EXPECT_THAT(refusal(kProduction, {.host = "shop.example"}), HasSubstr("would take visitors"));
+    EXPECT_THAT(refusal(kProduction, {.time = "noon"}), HasSubstr("--time noon"));
+    EXPECT_THAT(refusal(kProduction, {.secret = "reader"}), HasSubstr("reads none"));
+    EXPECT_THAT(refusal(kProduction, {.mask = " "}), HasSubstr("--mask is empty"));
+    EXPECT_THAT(refusal(kProduction, {.env = {"NAME"}}), HasSubstr("NAME=VALUE"));
+    for (const char* lifetime : {"", "3", "0d", "-1h", "3 days", "99999999999999999999d"}) {
+        EXPECT_THAT(refusal(kProduction, {.expires = lifetime}), HasSubstr("such as 3d"));
+    }
+}
+
+TEST(CopyDraft, GivesAMaskAShellOnlyIfItNeedsOne) {
+    EXPECT_THAT(cli::copying::maskCommand("bin/rails  db:mask --all=yes").value(),
+                ElementsAre("bin/rails", "db:mask", "--all=yes"));
+    EXPECT_THAT(cli::copying::maskCommand("psql $URL -c 'DO $$ x $$' $(cat y)").value(),
+                ElementsAre("/bin/sh", "-ec", "psql $URL -c 'DO $$$ x $$$' $$(cat y)"));
+    EXPECT_EQ(cli::copying::maskCommand("LEVEL=all bin/mask").value().front(), "/bin/sh");
+}
+
+}  // namespace

@@ -1,0 +1,237 @@
+// No pod gets a copy's data before it is loaded and masked, and an expiry removes all of it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "plan/common/children.h"
+#include "plan/common/copy_gate.h"
+#include "plan/database/members.h"
+
+namespace {
+
+using base::Json;
+using base::textAt;
+using database_test::conditionOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::IsSupersetOf;
+using namespace std::chrono_literals;
+
+constexpr const char* kClaim = "data-shop-pg-0";
+constexpr const char* kMaskedStream = R"({"streamed": true, "mask": ["bin/mask"]})";
+
+class Copy : public testing::Test {
+  protected:
+    // An application with every tier that could pass the data on, and a database that serves.
+    void start(const std::string& copy) {
+        app_ = database_test::app(R"({"replicas": 0, "pooler": {}, "backup": {}})",
+                                  R"({"migration": {"command": ["bin/migrate"]},
+            "workers": [{"name": "mail", "command": ["bin/mail"]}],
+            "jobs": [{"name": "report", "schedule": "0 3 * * *", "command": ["bin/report"]}],
+            "loadBalancer": {"algorithm": "RoundRobin", "exposure": "Ingress", "host": "a.example"},
+            "copy": )" + copy + "}");
+        app_.createdAt = "2027-01-15T07:00:00Z";
+        seen_ = database_test::running(app_, {{.role = "leader"}});
+    }
+
+    plan::Plan plan() const { return plan::planApp(app_, seen_); }
+    std::string step() const { return textAt(plan().status, "/copy/step"); }
+    Json& claim() { return *database_test::find(seen_, "PersistentVolumeClaim", kClaim); }
+    void mark(const char* value) {
+        claim()["metadata"]["annotations"][plan::kCopyAnnotation] = value;
+    }
+
+    std::set<std::string> tiers() const {
+        std::set<std::string> out;
+        for (const auto& intent : plan().intents) {
+            out.insert(plan::tierOf(intent.object));
+        }
+        return out;
+    }
+
+    Json maskJob() const {
+        for (const auto& intent : plan().intents) {
+            if (plan::tierOf(intent.object) == plan::kCopyTier) {
+                return intent.object;
+            }
+        }
+        return nullptr;
+    }
+
+    void endMask(const char* how) {
+        Json job = maskJob();
+        job["metadata"]["uid"] = "mask-uid";
+        job["status"]["conditions"] = Json::array({{{"type", how}, {"status", "True"}}});
+        seen_.children.push_back(std::move(job));
+    }
+
+    void applyAnnotations() {
+        for (const auto& one : plan().annotations) {
+            (*database_test::find(seen_, one.kind,
+                                  one.name))["metadata"]["annotations"][one.annotation] = one.value;
+        }
+    }
+
+    void applyIntents() {
+        for (const auto& intent : plan().intents) {
+            Json object = intent.object;
+            const auto name = textAt(object, "/metadata/name");
+            object["metadata"]["uid"] = name + "-uid";
+            if (database_test::find(seen_, textAt(object, "/kind"), name) == nullptr) {
+                seen_.children.push_back(std::move(object));
+            }
+        }
+    }
+
+    std::set<std::string> removed() const {
+        std::set<std::string> out;
+        for (const auto& one : plan().removals) {
+            out.insert(one.kind + "/" + one.name);
+        }
+        return out;
+    }
+
+    std::string admittedToDatabase() const {
+        const auto planned = plan();
+        return base::dumpJson(*base::at(*database_test::find(planned, "NetworkPolicy", "shop-pg"),
+                                        "/spec/ingress/1/from/0/podSelector/matchLabels"));
+    }
+
+    api::ScalableApp app_;
+    plan::Observed seen_;
+};
+
+TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
+    start(kMaskedStream);
+    EXPECT_EQ(step(), "WaitingForData");
+    EXPECT_THAT(conditionOf(plan(), "Ready", "message"), HasSubstr("--load"));
+    EXPECT_THAT(tiers(), ElementsAre("database"));
+
+    mark(plan::kCopyLoaded);
+    EXPECT_EQ(step(), "Masking");
+    EXPECT_THAT(tiers(), ElementsAre("copy", "database"));
+    EXPECT_EQ(textAt(maskJob(), "/spec/template/spec/containers/0/command/0"), "bin/mask");
+    EXPECT_THAT(base::dumpJson(maskJob()), testing::Not(HasSubstr("shop-pooler")));
+    EXPECT_THAT(admittedToDatabase(), HasSubstr(R"("scalableapp.dev/tier":"copy")"));
+    EXPECT_THAT(plan().annotations, IsEmpty());
+
+    endMask("Complete");
+    EXPECT_THAT(tiers(), ElementsAre("database"));
+    applyAnnotations();
+    EXPECT_EQ(step(), "Released");
+    EXPECT_EQ(conditionOf(plan(), "CopyReady", "message"), "masked");
+    EXPECT_THAT(tiers(), IsSupersetOf({"backup", "exposure", "migration", "pooler"}));
+    EXPECT_EQ(admittedToDatabase(), R"({"scalableapp.dev/app":"shop"})");
+    EXPECT_THAT(plan().annotations, IsEmpty());
+}
+
+TEST_F(Copy, DoesNotMaskBeforeItsDatabaseServes) {
+    start(R"({"mask": ["bin/mask"]})");
+    ASSERT_EQ(step(), "Masking");
+    seen_ = database_test::running(app_, {{.role = "leader", .condition = {.ready = false}}});
+    EXPECT_EQ(step(), "WaitingForServers");
+    EXPECT_THAT(tiers(), ElementsAre("database"));
+}
+
+TEST_F(Copy, StaysClosedAfterAFailedMaskUntilAnotherSucceeds) {
+    start(R"({"mask": ["bin/mask"]})");
+    const auto first = textAt(maskJob(), "/metadata/name");
+    endMask("Failed");
+    EXPECT_EQ(conditionOf(plan(), "CopyReady"), "MaskFailed");
+    EXPECT_EQ(conditionOf(plan(), "Stalled"), "MaskFailed");
+    EXPECT_THAT(tiers(), ElementsAre("database"));
+    EXPECT_THAT(plan().annotations, IsEmpty());
+    EXPECT_THAT(removed(), IsEmpty());
+
+    app_.copy->mask = {"bin/mask", "--all"};
+    EXPECT_EQ(step(), "Masking");
+    EXPECT_THAT(removed(), ElementsAre("Job/" + first));
+}
+
+TEST_F(Copy, GoesByItsVolumeAndNotByItsStatus) {
+    start(R"({"mask": ["bin/mask"]})");
+    endMask("Complete");
+    applyAnnotations();
+    applyIntents();
+    const auto released = plan().status;
+    EXPECT_EQ(step(), "Released") << "without a status";
+
+    // The members restore the unmasked backup into a new PVC.
+    app_.remember(released);
+    claim()["metadata"].erase("annotations");
+    claim()["metadata"]["uid"] = "another";
+    EXPECT_EQ(step(), "Masking");
+    EXPECT_FALSE(maskJob().is_null());
+    EXPECT_THAT(removed(), IsSupersetOf({"Deployment/shop-pooler", "Service/shop"}));
+}
+
+TEST_F(Copy, MasksDataThatWasReleasedWithoutAMask) {
+    start(kMaskedStream);
+    mark(plan::kCopyReleased);
+    EXPECT_EQ(step(), "Masking");
+}
+
+TEST_F(Copy, WaitsForThePluginButNotForever) {
+    start("{}");
+    claim()["metadata"]["annotations"][plan::kCopyHoldAnnotation] =
+        base::formatTime(seen_.now + 2s);
+    EXPECT_EQ(step(), "Releasing");
+    EXPECT_THAT(plan().annotations, IsEmpty());
+    EXPECT_LE(plan().requeueAfter.value_or(1h), 3s);
+    seen_.now += 3s;
+    applyAnnotations();
+    EXPECT_EQ(conditionOf(plan(), "CopyReady", "message"), "not masked");
+}
+
+TEST_F(Copy, LosesItsPodsAndVolumesAtTheExpiry) {
+    start(R"({"expiresAt": "2027-01-15T08:00:02Z"})");
+    applyAnnotations();
+    applyIntents();
+    Json ofBackups = claim();
+    ofBackups["metadata"]["name"] = "data-shop-backup-0";
+    ofBackups["metadata"]["labels"]["scalableapp.dev/tier"] = "backup";
+    seen_.children.push_back(ofBackups);
+    EXPECT_THAT(removed(), IsEmpty());
+    EXPECT_LE(plan().requeueAfter.value_or(1h), 3s);
+
+    seen_.now += 2s;
+    EXPECT_THAT(tiers(), IsEmpty());
+    EXPECT_THAT(plan().secrets, IsEmpty());
+    for (const auto& child : seen_.children) {
+        if (child.at("kind") != "Pod") {
+            EXPECT_THAT(removed(),
+                        Contains(textAt(child, "/kind") + "/" + textAt(child, "/metadata/name")));
+        }
+    }
+    seen_.children.clear();
+    EXPECT_THAT(tiers(), IsEmpty());
+    EXPECT_EQ(conditionOf(plan(), "Ready"), "Expired");
+    EXPECT_EQ(conditionOf(plan(), "Expired", "status"), "True");
+}
+
+TEST_F(Copy, NeitherUsesNorDeletesTheVolumesOfAnEarlierApplication) {
+    start(R"({"expiresAt": "2027-01-15T08:00:02Z", "mask": ["bin/mask"]})");
+    claim()["metadata"]["creationTimestamp"] = "2026-06-01T00:00:00Z";
+    seen_.children = {Json(claim())};
+    EXPECT_EQ(conditionOf(plan(), "Stalled"), "VolumesExist");
+    EXPECT_THAT(tiers(), IsEmpty());
+    seen_.now += 1h;
+    EXPECT_EQ(step(), "Expired");
+    EXPECT_THAT(removed(), IsEmpty());
+}
+
+TEST_F(Copy, TellsItsMembersToDetachFromTheSource) {
+    start("{}");
+    const auto members = [&] {
+        return base::dumpJson(*database_test::find(plan(), "StatefulSet", "shop-pg"));
+    };
+    EXPECT_THAT(members(), HasSubstr("SCALABLEAPP_COPY"));
+    app_.copy.reset();
+    seen_.children.clear();
+    EXPECT_THAT(members(), testing::Not(HasSubstr("SCALABLEAPP_COPY")));
+}
+
+}  // namespace
