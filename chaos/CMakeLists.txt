@@ -27,10 +27,7 @@ target_link_libraries(scalableapp-ledger PRIVATE sa_ledger CLI11::CLI11)
 install(TARGETS scalableapp-ledger)
 
 # A process of its own: it shares the runtime and the API types with the operator, nothing of its reconciler.
-# Time zones come from the system's own database, through Howard Hinnant's library: what C++20 has in <chrono>, and this
-# compiler's library does not yet.
-find_package(date REQUIRED)
-sa_layer(NAME chaos DIR chaos DEPENDS runtime api probe LINK date::date-tz EXCLUDE main.cpp ${probe_sources} ${ledger_sources}
+sa_layer(NAME chaos DIR chaos DEPENDS runtime api probe EXCLUDE main.cpp ${probe_sources} ${ledger_sources}
          JSON BATCH)
 
 add_executable(scalableapp-chaos main.cpp)

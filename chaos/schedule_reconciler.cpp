@@ -10,6 +10,7 @@
 #include "chaos/run_labels.h"
 #include "chaos/topology/topology.h"
 #include "runtime/owner.h"
+#include "runtime/time_zones.h"
 
 namespace chaos {
 namespace {
@@ -291,13 +292,18 @@ runtime::Outcome ScheduleReconciler::reconcile(const kube::ObjectKey& key,
     if (!spec) {
         return reject(object, "InvalidSchedule", spec.error().message, context.stop);
     }
-    auto cron = schedule::Cron::parse(spec->schedule);
+    auto cron = base::Cron::parse(spec->schedule);
     if (!cron) {
-        return reject(object, "InvalidSchedule", cron.error().message, context.stop);
+        return reject(object, "InvalidSchedule", "spec.schedule: " + cron.error().message,
+                      context.stop);
     }
-    auto zone = schedule::Zone::named(spec->timeZone);
+    auto zone = runtime::findTimeZone(spec->timeZone);
     if (!zone) {
-        return reject(object, "UnknownTimeZone", zone.error().message, context.stop);
+        return reject(object, "UnknownTimeZone",
+                      "spec.timeZone \"" + spec->timeZone +
+                          "\": no such time zone here: use an IANA name as Europe/Berlin, or leave "
+                          "it out for UTC",
+                      context.stop);
     }
     if (!cron->next(clock_.wall(), *zone)) {
         return reject(object, "NeverFires",

@@ -42,7 +42,11 @@ set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/version.cpp TARGET_
 sa_layer(NAME kube DIR operator/kube DEPENDS base
          LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers BATCH)
 sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp)
-sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 BATCH)
+# Time zones come from the system's own database, through Howard Hinnant's library: what C++20 has in <chrono>, and this
+# compiler's library does not yet.
+find_package(date REQUIRED)
+sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 date::date-tz
+         BATCH)
 sa_layer(NAME api DIR operator/api DEPENDS base JSON BATCH)
 sa_layer(NAME plan DIR operator/plan DEPENDS api JSON BATCH)
 sa_embed(plan)

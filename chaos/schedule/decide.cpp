@@ -72,8 +72,8 @@ struct Passed {
     int64_t wanted = 0;  // outside of quiet hours
 };
 
-Passed passedBetween(const api::ChaosScheduleSpec& spec, const Cron& cron, const Zone& zone,
-                     base::WallTime since, base::WallTime end) {
+Passed passedBetween(const api::ChaosScheduleSpec& spec, const base::Cron& cron,
+                     const base::TimeZone& zone, base::WallTime since, base::WallTime end) {
     Passed out;
     for (auto time = cron.next(since, zone); time && *time < end && out.all <= kTooManyMissed;
          time = cron.next(*time, zone)) {
@@ -98,7 +98,7 @@ void prune(std::vector<Child> children, bool successful, int64_t limit, std::vec
 
 class Deciding {
   public:
-    Deciding(const api::ChaosScheduleSpec& spec, const Cron& cron, const Zone& zone,
+    Deciding(const api::ChaosScheduleSpec& spec, const base::Cron& cron, const base::TimeZone& zone,
              const Seen& seen)
         : spec_(spec), cron_(cron), zone_(zone), seen_(seen) {}
 
@@ -200,8 +200,8 @@ class Deciding {
     }
 
     const api::ChaosScheduleSpec& spec_;
-    const Cron& cron_;
-    const Zone& zone_;
+    const base::Cron& cron_;
+    const base::TimeZone& zone_;
     const Seen& seen_;
     Passed overtaken_;
     Decision out_;
@@ -215,7 +215,7 @@ std::string runName(const std::string& schedule, base::WallTime scheduledAt) {
 }
 
 const api::QuietHours* quietAt(const std::vector<api::QuietHours>& all, base::WallTime time,
-                               const Zone& zone) {
+                               const base::TimeZone& zone) {
     auto local = time + zone.at(time).offset;
     auto day = floor<days>(local);
     auto minute = floor<minutes>(local - day).count();
@@ -227,8 +227,8 @@ const api::QuietHours* quietAt(const std::vector<api::QuietHours>& all, base::Wa
     return nullptr;
 }
 
-Decision decide(const api::ChaosScheduleSpec& spec, const Cron& cron, const Zone& zone,
-                const Seen& seen) {
+Decision decide(const api::ChaosScheduleSpec& spec, const base::Cron& cron,
+                const base::TimeZone& zone, const Seen& seen) {
     return Deciding(spec, cron, zone, seen).take();
 }
 

@@ -26,8 +26,8 @@
 #include <vector>
 
 #include "api/chaos_schedule.h"
+#include "base/cron.h"
 #include "chaos/run/status.h"
-#include "chaos/schedule/cron.h"
 
 namespace chaos::schedule {
 
@@ -79,14 +79,14 @@ struct Decision {
     std::optional<base::WallTime> wakeAt;
 };
 
-Decision decide(const api::ChaosScheduleSpec& spec, const Cron& cron, const Zone& zone,
-                const Seen& seen);
+Decision decide(const api::ChaosScheduleSpec& spec, const base::Cron& cron,
+                const base::TimeZone& zone, const Seen& seen);
 
 // <schedule>-<minutes since 1970>: the same whoever makes it, however often.
 std::string runName(const std::string& schedule, base::WallTime scheduledAt);
 
 // The quiet hours that cover the moment; null: none.
 const api::QuietHours* quietAt(const std::vector<api::QuietHours>& all, base::WallTime time,
-                               const Zone& zone);
+                               const base::TimeZone& zone);
 
 }  // namespace chaos::schedule

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "api/names.h"
+#include "base/cron.h"
 
 namespace api {
 namespace {
@@ -40,7 +41,7 @@ void readGuard(Fields& migration, std::optional<MigrationGuard>& out) {
         });
 }
 
-// Whether the fields are good ones the API server says.
+// As far as the CRD checks it.
 bool isSchedule(const std::string& text) {
     std::istringstream words(text);
     std::string word;
@@ -56,6 +57,12 @@ bool isSchedule(const std::string& text) {
 void checkSchedule(Fields& from, const std::string& schedule) {
     from.rule(isSchedule(schedule), "`schedule` must have five fields, for example `0 6 * * *`",
               {"self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')", "schedule"});
+    // Only offline: the operator must not refuse a whole application that the API server accepted.
+    if (const auto cron = base::Cron::parse(schedule);
+        !cron && isSchedule(schedule) && from.problem().refuseUnknown) {
+        from.rule(false, "`schedule` \"" + base::oneLine(schedule) + "\": " + cron.error().message,
+                  kSaidElsewhere);
+    }
 }
 
 void readMigration(Fields& spec, std::optional<Migration>& out) {

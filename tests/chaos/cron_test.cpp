@@ -1,23 +1,25 @@
-#include "chaos/schedule/cron.h"
-#include "chaos/support/times.h"
+#include "base/cron.h"
 
 #include <gtest/gtest.h>
 
 #include <random>
 
+#include "chaos/support/times.h"
+#include "runtime/time_zones.h"
+
 namespace {
 
 using namespace std::chrono_literals;
+using base::Cron;
 using base::WallTime;
-using chaos::schedule::Cron;
-using chaos::schedule::Zone;
 using chaos_test::at;
+using runtime::findTimeZone;
 
 std::string nextOf(const std::string& line, const std::string& after,
                    const std::string& zone = "UTC") {
     auto cron = Cron::parse(line);
     EXPECT_TRUE(cron) << line;
-    auto next = cron->next(at(after), *Zone::named(zone));
+    auto next = cron->next(at(after), *findTimeZone(zone));
     return next ? base::formatTime(*next) : "never";
 }
 
@@ -62,11 +64,9 @@ TEST(Cron, ADailyTimeComesOnceInTheNightsWhenTheClocksChange) {
               "2026-07-01T18:15:00Z");
 }
 
-TEST(Zones, UnknownOnesAreNamed) {
-    auto zone = Zone::named("Europe/Nowhere");
-    ASSERT_FALSE(zone);
-    EXPECT_NE(zone.error().message.find("Europe/Nowhere"), std::string::npos);
-    EXPECT_FALSE(Zone::named("Local"));
+TEST(Zones, UnknownOnesAreNotFound) {
+    EXPECT_FALSE(findTimeZone("Europe/Nowhere"));
+    EXPECT_FALSE(findTimeZone("Local"));
 }
 
 TEST(Cron, WhatIsWrongIsNamed) {
@@ -95,7 +95,8 @@ TEST(Cron, WhatIsWrongIsNamed) {
                              "1/2/3 * * * *"}) {
         auto cron = Cron::parse(line);
         ASSERT_FALSE(cron) << line;
-        EXPECT_TRUE(cron.error().message.starts_with("spec.schedule: ")) << line;
+        const auto& why = cron.error().message;
+        EXPECT_TRUE(why.find("field") != std::string::npos || why.ends_with("`timeZone`")) << why;
     }
 }
 
@@ -116,7 +117,7 @@ TEST(Cron, SurvivesAnything) {
         }
         if (auto cron = Cron::parse(line)) {
             ++taken;
-            cron->next(at("2026-01-01T00:00:00Z"), Zone::utc());
+            cron->next(at("2026-01-01T00:00:00Z"), base::TimeZone());
         }
     }
     EXPECT_GT(taken, 100) << "the corpus holds no good lines";
@@ -145,7 +146,7 @@ std::string randomField(std::mt19937& random, unsigned least, unsigned most) {
 TEST(Cron, NextIsTheFirstMinuteThatFits) {
     std::mt19937 random(7);
     for (const char* name : {"UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe"}) {
-        auto zone = *Zone::named(name);
+        auto zone = *findTimeZone(name);
         for (int i = 0; i < 12; ++i) {
             auto line = randomField(random, 0, 59) + " " + randomField(random, 0, 23) + " " +
                         randomField(random, 1, 31) + " * " + randomField(random, 0, 6);

@@ -2,6 +2,7 @@
 // cool-down.
 #include "chaos/schedule/decide.h"
 #include "chaos/support/times.h"
+#include "runtime/time_zones.h"
 
 #include <gtest/gtest.h>
 
@@ -29,8 +30,8 @@ class Deciding : public testing::Test {
         seen.lastScheduleTime = at("2026-01-01T02:00:00Z");
     }
     Decision decide() const {
-        return schedule::decide(spec, *schedule::Cron::parse(spec.schedule),
-                                *schedule::Zone::named(spec.timeZone), seen);
+        return schedule::decide(spec, *base::Cron::parse(spec.schedule),
+                                *runtime::findTimeZone(spec.timeZone), seen);
     }
     static Child child(const std::string& name, std::optional<run::Verdict> verdict,
                        const std::string& completedAt = "") {

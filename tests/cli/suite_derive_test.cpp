@@ -7,8 +7,8 @@
 
 #include "api/chaos_schedule.h"
 #include "api/fields.h"
+#include "base/cron.h"
 #include "chaos/predict/predict.h"
-#include "chaos/schedule/cron.h"
 #include "cli/chaos/suite/derive.h"
 #include "cli/chaos/suite/manifests.h"
 #include "cli/common/manifest.h"
@@ -107,7 +107,7 @@ void expectAccepted(const Json& object, const api::ScalableApp& app, const Exper
 
     const auto schedule = api::parseChaosSchedule(scheduleManifest(app, experiment));
     ASSERT_TRUE(schedule) << schedule.error().message;
-    EXPECT_TRUE(chaos::schedule::Cron::parse(schedule->schedule)) << schedule->schedule;
+    EXPECT_TRUE(base::Cron::parse(schedule->schedule)) << schedule->schedule;
 }
 
 // Returns the number of experiments that are not skipped.

@@ -8,6 +8,7 @@
 
 #include "api/scalable_app.h"
 #include "base/clock.h"
+#include "base/cron.h"
 #include "base/json.h"
 #include "base/quantity.h"
 #include "chaos/probe/samples.h"
@@ -16,7 +17,6 @@
 #include "chaos/report/series.h"
 #include "chaos/report/statistics.h"
 #include "chaos/run/status.h"
-#include "chaos/schedule/cron.h"
 #include "kube/config.h"
 #include "kube/errors.h"
 #include "kube/exec_plugin.h"
@@ -25,6 +25,7 @@
 #include "kube/line_splitter.h"
 #include "kube/object.h"
 #include "plan/plan.h"
+#include "runtime/time_zones.h"
 #include "runtime/watcher.h"
 
 namespace fuzz {
@@ -151,14 +152,14 @@ void time(std::string_view bytes) {
 
 // A line that is taken fires at minutes that fit it, in every zone, and never before it was asked.
 void cron(std::string_view bytes) {
-    auto line = chaos::schedule::Cron::parse(std::string(bytes));
+    auto line = base::Cron::parse(std::string(bytes));
     if (!line) {
         require(isOneLine(line.error().message), "an error is one line");
         return;
     }
     const base::WallTime from{std::chrono::seconds(1'774'731'600)};  // before a change of clocks
     for (const char* name : {"UTC", "Europe/Berlin"}) {
-        auto zone = chaos::schedule::Zone::named(name);
+        auto zone = runtime::findTimeZone(name);
         auto next = zone ? line->next(from, *zone) : std::nullopt;
         if (next) {
             require(*next > from && line->fits(*next, *zone), "the next time fits");

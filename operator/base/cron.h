@@ -1,13 +1,12 @@
 // A cron line of five fields, as the CronJobs of Kubernetes read it, and the times it means.
 //
-//   auto cron = schedule::Cron::parse("0 11 * * MON-FRI");     // error: which field, and why
-//   auto next = cron->next(now, *schedule::Zone::named("Europe/Berlin"));
+//   auto cron = base::Cron::parse("0 11 * * MON-FRI");     // error: which field, and why
+//   auto next = cron->next(now, zone);
 //
 // Fields: minute 0-59, hour 0-23, day of month 1-31, month 1-12 or JAN-DEC, day of week 0-6 or
 // SUN-SAT (0 is Sunday). Each: `*` or `?`, numbers, ranges a-b, steps */n, a-b/n and a/n (from a to
 // the field's end), lists with commas. Or one of @yearly @annually @monthly @weekly @daily
-// @midnight
-// @hourly. When both days are restricted, either is enough.
+// @midnight @hourly. When both days are restricted, either is enough.
 //
 // It means every minute whose local time fits. Where the hours are restricted, a change of the
 // clocks neither takes a time away nor doubles it: what falls into an hour that is left out is once
@@ -21,25 +20,24 @@
 #include <string>
 
 #include "base/result.h"
-#include "chaos/schedule/zone.h"
+#include "base/time_zone.h"
 
-namespace chaos::schedule {
+namespace base {
 
 class Cron {
   public:
-    static base::Result<Cron> parse(const std::string& line);
+    static Result<Cron> parse(const std::string& line);
 
     // The first such minute after `after`; empty: none within nine years, so never.
-    std::optional<base::WallTime> next(base::WallTime after, const Zone& zone) const;
+    std::optional<WallTime> next(WallTime after, const TimeZone& zone) const;
     // The last one that is not after `at` but after `since`; empty: there is none.
-    std::optional<base::WallTime> latest(base::WallTime since, base::WallTime at,
-                                         const Zone& zone) const;
+    std::optional<WallTime> latest(WallTime since, WallTime at, const TimeZone& zone) const;
     // Whether the minute that begins then is one of them.
-    bool fits(base::WallTime minute, const Zone& zone) const;
+    bool fits(WallTime minute, const TimeZone& zone) const;
 
   private:
     // Whether a clock on the wall that is `offset` ahead of UTC shows one of them.
-    bool shows(base::WallTime time, std::chrono::seconds offset) const;
+    bool shows(WallTime time, std::chrono::seconds offset) const;
     bool dayFits(unsigned month, unsigned day, unsigned weekday) const;
 
     // A bit for each value.
@@ -52,4 +50,4 @@ class Cron {
     bool anyWeekday_ = false;
 };
 
-}  // namespace chaos::schedule
+}  // namespace base

@@ -1,4 +1,4 @@
-#include "chaos/schedule/cron.h"
+#include "base/cron.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,9 @@
 #include <sstream>
 #include <vector>
 
-namespace chaos::schedule {
+#include "base/text.h"
+
+namespace base {
 namespace {
 
 using namespace std::chrono;
@@ -41,10 +43,6 @@ constexpr std::array<Macro, 7> kMacros{
     Macro{"@weekly", "0 0 * * 0"}, Macro{"@daily", "0 0 * * *"},    Macro{"@midnight", "0 0 * * *"},
     Macro{"@hourly", "0 * * * *"}};
 
-base::Failure<base::Error> wrong(const std::string& why) {
-    return base::fail("spec.schedule: " + why);
-}
-
 std::string upper(std::string text) {
     std::transform(text.begin(), text.end(), text.begin(),
                    [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
@@ -74,9 +72,10 @@ struct Parsed {
     bool any = false;  // `*`, which leaves the field open
 };
 
-base::Result<Parsed> item(const std::string& text, const Field& field) {
+Result<Parsed> item(const std::string& text, const Field& field) {
     auto bad = [&](const std::string& why) {
-        return wrong(std::string("in the field ") + field.name + ", \"" + text + "\" " + why);
+        return fail(std::string("in the field ") + field.name + ", \"" + oneLine(text) + "\" " +
+                    why);
     };
     auto slash = text.find('/');
     auto range = text.substr(0, slash);
@@ -113,14 +112,14 @@ base::Result<Parsed> item(const std::string& text, const Field& field) {
     return out;
 }
 
-base::Result<Parsed> parseField(const std::string& text, const Field& field) {
+Result<Parsed> parseField(const std::string& text, const Field& field) {
     Parsed out;
     std::string rest = text;
     while (true) {
         auto comma = rest.find(',');
         auto one = item(rest.substr(0, comma), field);
         if (!one) {
-            return base::failWith(one.error());
+            return failWith(one.error());
         }
         out.bits |= one->bits;
         out.any = out.any || one->any;
@@ -151,7 +150,7 @@ struct Local {
     unsigned weekday = 0;
 };
 
-Local localOf(base::WallTime time, seconds offset) {
+Local localOf(WallTime time, seconds offset) {
     Local out;
     auto shifted = time + offset;
     out.day = floor<days>(shifted);
@@ -163,7 +162,7 @@ Local localOf(base::WallTime time, seconds offset) {
 
 }  // namespace
 
-base::Result<Cron> Cron::parse(const std::string& line) {
+Result<Cron> Cron::parse(const std::string& line) {
     std::istringstream in(expanded(line));
     std::vector<std::string> words;
     std::string word;
@@ -171,15 +170,15 @@ base::Result<Cron> Cron::parse(const std::string& line) {
         words.push_back(word);
     }
     if (!words.empty() && words[0].find("TZ=") != std::string::npos) {
-        return wrong("a time zone does not belong here: use spec.timeZone");
+        return fail("a time zone does not belong here: use `timeZone`");
     }
     if (!words.empty() && words[0][0] == '@') {
-        return wrong("\"" + words[0] +
-                     "\" is not known: use five fields, or one of @yearly @monthly @weekly @daily "
-                     "@hourly");
+        return fail("\"" + oneLine(words[0]) +
+                    "\" is not known: use five fields, or one of @yearly @monthly @weekly @daily "
+                    "@hourly");
     }
     if (words.size() != kFields.size()) {
-        return wrong(
+        return fail(
             "five fields are needed: minute, hour, day of month, month, day of week (as \"0 11 * * "
             "MON-FRI\")");
     }
@@ -187,7 +186,7 @@ base::Result<Cron> Cron::parse(const std::string& line) {
     for (size_t i = 0; i < kFields.size(); ++i) {
         auto one = parseField(words[i], kFields[i]);
         if (!one) {
-            return base::failWith(one.error());
+            return failWith(one.error());
         }
         parsed[i] = *one;
     }
@@ -209,13 +208,13 @@ bool Cron::dayFits(unsigned month, unsigned day, unsigned weekday) const {
     return fits && has(months_, month);
 }
 
-bool Cron::shows(base::WallTime time, seconds offset) const {
+bool Cron::shows(WallTime time, seconds offset) const {
     auto local = localOf(time, offset);
     return has(minutes_, local.ofDay.count() % 60) && has(hours_, local.ofDay.count() / 60) &&
            dayFits(unsigned(local.date.month()), unsigned(local.date.day()), local.weekday);
 }
 
-bool Cron::fits(base::WallTime minute, const Zone& zone) const {
+bool Cron::fits(WallTime minute, const TimeZone& zone) const {
     auto rule = zone.at(minute);
     constexpr uint64_t kEveryHour = (uint64_t{1} << 24U) - 1;
     if (hours_ == kEveryHour) {
@@ -239,8 +238,8 @@ bool Cron::fits(base::WallTime minute, const Zone& zone) const {
     return false;
 }
 
-std::optional<base::WallTime> Cron::next(base::WallTime after, const Zone& zone) const {
-    base::WallTime at = floor<minutes>(after) + minutes(1);
+std::optional<WallTime> Cron::next(WallTime after, const TimeZone& zone) const {
+    WallTime at = floor<minutes>(after) + minutes(1);
     auto horizon = at + kHorizon;
     while (at < horizon) {
         if (fits(at, zone)) {
@@ -248,24 +247,23 @@ std::optional<base::WallTime> Cron::next(base::WallTime after, const Zone& zone)
         }
         auto rule = zone.at(at);
         auto local = localOf(at, rule.offset);
-        base::WallTime jump = at + minutes(1);
+        WallTime jump = at + minutes(1);
         if (!dayFits(unsigned(local.date.month()), unsigned(local.date.day()), local.weekday)) {
             jump = at + (days(1) - local.ofDay);
         } else if (!has(hours_, local.ofDay.count() / 60)) {
             jump = at + minutes(60 - local.ofDay.count() % 60);
         }
         // Beyond a change of the clocks everything has to be looked at anew.
-        at = jump >= rule.end ? base::WallTime(ceil<minutes>(rule.end)) : jump;
+        at = jump >= rule.end ? WallTime(ceil<minutes>(rule.end)) : jump;
     }
     return std::nullopt;
 }
 
-std::optional<base::WallTime> Cron::latest(base::WallTime since, base::WallTime at,
-                                           const Zone& zone) const {
+std::optional<WallTime> Cron::latest(WallTime since, WallTime at, const TimeZone& zone) const {
     // Looks back in windows that grow until one of the times is in it.
     for (hours back{1};; back *= 4) {
         auto from = std::max(since, at - back);
-        std::optional<base::WallTime> found;
+        std::optional<WallTime> found;
         for (auto time = next(from, zone); time && *time <= at; time = next(*time, zone)) {
             found = time;
         }
@@ -275,4 +273,4 @@ std::optional<base::WallTime> Cron::latest(base::WallTime since, base::WallTime 
     }
 }
 
-}  // namespace chaos::schedule
+}  // namespace base
