@@ -6,7 +6,7 @@ import threading
 import time
 from typing import Any
 
-from . import contract, login_check, standby
+from . import contract, login_check, standby, waits
 from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
@@ -110,7 +110,15 @@ def install(ha_class: Any, api_class: Any) -> Agent:
         ready = status.get("state") == "running" and (status.get("role") == "primary" or agent.progress.serves)
         request._write_status_code_only(200 if ready else 503)
 
+    def report_waits(request: Any) -> None:
+        try:
+            status, body = 200, waits.of_member(request.query)
+        except Exception:  # the server is down, for which Patroni has exceptions of its own
+            status, body = 503, {}
+        request._write_json_response(status, body)
+
     after_start(ha_class, start)
     patch(ha_class, "run_cycle", run_cycle_and_observe)
     add_route(api_class, "do_GET_health", readiness)  # the path of the readiness probe
+    add_route(api_class, "do_GET_waits", report_waits)
     return agent

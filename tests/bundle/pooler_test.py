@@ -1,7 +1,9 @@
 """A real PgBouncer in front of a PostgreSQL that restarts, with pgbench as the client."""
 import contextlib
 import itertools
+import json
 import os
+import pathlib
 import signal
 import socket
 import subprocess
@@ -86,6 +88,30 @@ class Freshness(TwoPoolers):
             self.enterContext(socket.create_connection(("pooler", 8008), source_address=(HOSTS["source"], 0)))
         self.assertEqual(get("pooler", "/ready"), {})
         self.assertLess(len(os.listdir(f"/proc/{self.processes[0].pid}/task")), 50)
+
+
+class Waits(TwoPoolers):
+    ANSWERS = pathlib.Path(__file__).resolve().parent.parent / "contract" / "current" / "answers"
+
+    def of_member(self) -> Any:
+        return self.primary.evaluate("from scalableapp import sql, waits\nwith sql.superuser() as cursor:\n"
+                                     "    result = waits.of_member(lambda query: sql.rows(cursor, query))")
+
+    def test_a_locked_table_fills_the_pool(self) -> None:
+        self.primary.session("postgresql://app:of-clients@pooler-2/app", "BEGIN; SELECT pg_advisory_xact_lock(1);")
+        self.primary.start("psql", "-h", self.primary.folder, "-U", "app", "-c", "SELECT pg_advisory_lock(1)")
+        eventually("it has waited", lambda: self.primary.sql("SELECT pid FROM pg_locks WHERE waitstart < now() - interval '0.5 s'"))
+        self.assertEqual((self.of_member(), get("pooler", "/waits")), ({"lockWaits": 0}, {"clientsWaiting": 0}))
+
+        holder = self.primary.session("postgresql://app:of-clients@pooler-2/app", "BEGIN; LOCK TABLE orders;")
+        clients = [self.primary.start("psql", URL, "-Atqc", "SELECT FROM orders") for _ in range(7)]
+        member, pooler = (json.loads((self.ANSWERS / f"{name}-waits.json").read_text(encoding="utf-8")) for name in ("member", "pooler"))
+        eventually("the pool of five waits for the lock", lambda: self.of_member() == member, 30)
+        # The pooler's own polls wait with them at times.
+        eventually("the other two wait for the pool", lambda: get("pooler", "/waits")["clientsWaiting"] >= pooler["clientsWaiting"], 30)
+        self.end(holder)
+        self.assertEqual([client.wait(30) for client in clients], [0] * 7)
+        self.assertEqual((self.of_member(), get("pooler", "/waits")), ({"lockWaits": 0}, dict.fromkeys(pooler, 0)))
 
 
 class Failover(TwoPoolers):

@@ -76,8 +76,7 @@ def follow(routes: Routes, holds: Holds) -> None:
     primaries: dict[int, Primary] = {}
 
     def check(cluster: int) -> None:
-        databases = routes.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
-        primaries.setdefault(cluster, Primary(holds)).check(routes.hosts_of(cluster)["write"], databases)
+        primaries.setdefault(cluster, Primary(holds)).check(routes.hosts_of(cluster)["write"], routes.all_names_on(cluster))
 
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         while True:

@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 
-from .. import certificates, contract, http_api, logins, paths
+from .. import certificates, contract, http_api, logins, paths, waits
 from ..shards import number_of
 from . import failover, freshness, holds, moves, pause, peers, pgbouncer, routes
 
@@ -75,6 +75,7 @@ def main() -> None:
     threading.Thread(target=await_first_login, args=(ready, shards), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if ready.is_set() else 503, {}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
+                    "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
                     "POST /pause": pauses.begin, "POST /resume": pauses.end,
                     "POST /routes": moving.refresh, "POST /moves/pause": moving.pause, "POST /moves/resume": moving.resume})
     while True:

@@ -40,8 +40,7 @@ class Pause:
                 return 200, {"drained": True}
             before = self._primary()
             started = time.monotonic()
-            names = self._routes.names_on(self._cluster) + ([pgbouncer.client_login()["dbname"]] if self._cluster == 0 else [])
-            drained = self._holds.hold(f"cluster {self._cluster}", names, DRAIN_SECONDS)
+            drained = self._holds.hold(f"cluster {self._cluster}", self._routes.all_names_on(self._cluster), DRAIN_SECONDS)
             self._paused = True
             threading.Thread(target=self._resume_in_time, args=(before, started), daemon=True).start()
         return 200, {"drained": drained}

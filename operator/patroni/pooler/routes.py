@@ -74,6 +74,10 @@ class Routes:
     def names_on(self, cluster: int) -> list[str]:
         return [name for name, record in self.located.items() if record.cluster == cluster]
 
+    def all_names_on(self, cluster: int) -> list[str]:
+        """With the application's own database, which is on the first cluster."""
+        return self.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
+
     def _is_own(self, routing: dict[str, Any]) -> bool:
         """A restored cluster has the hosts of the original application until the mover has replaced them."""
         return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings.write_host)
