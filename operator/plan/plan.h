@@ -20,6 +20,7 @@
 #include "api/scalable_app.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "base/time_zone.h"
 
 namespace plan {
 
@@ -74,6 +75,24 @@ struct PodAnswer {
 // so it must be pure and capture by value.
 using Digest = std::function<std::string(const PodAnswer&)>;
 
+// The recent readings of a Gauge, added up over the pods.
+struct Level {
+    double mean = 0;  // of the last kMeanOver
+    // The highest mean of the last `peakOver`. Empty: it has not been read for that long.
+    std::optional<double> peak = {};
+};
+
+// A number in a poll's answers that rises and falls, such as the requests in flight. The functions
+// have the same constraints as a Digest.
+struct Gauge {
+    static constexpr std::chrono::seconds kMeanOver{10};
+
+    std::string name;  // the same in the polls of all pods
+    std::function<std::optional<int64_t>(const PodAnswer&)> read;
+    std::chrono::seconds peakOver{0};
+    std::function<std::string(const Level&)> digest;  // a change causes a reconcile
+};
+
 // As a request's method: only open a TCP connection, which counts as an answer with status 200.
 inline constexpr const char* kConnectOnly = "TCP";
 
@@ -104,6 +123,7 @@ struct PodRequest {
     // destructive step depends, it may use the poller's last answer instead.
     bool reusable = false;
     bool hasCounts = false;  // every answer goes to Tier::counts
+    std::optional<Gauge> gauge = {};
 };
 
 // What a pod has counted since it started, by the name of the counter.
@@ -135,6 +155,10 @@ struct Observed {
     std::map<std::string, Counts> countedLately = {};
     // Nodes of the app's pods whose kubelet has missed a renewal of its Lease.
     std::set<std::string> overdueNodes = {};
+    // By the name of the gauge. One that has not been read for kMeanOver is missing.
+    std::map<std::string, Level> levels = {};
+    // The zones of timeZonesOf(), if they were looked up. Empty: there is none of that name.
+    std::map<std::string, std::optional<base::TimeZone>> timeZones = {};
 };
 
 // One object in full, as our field manager wants it (server-side apply): identity, owner reference,
@@ -223,6 +247,9 @@ struct Plan {
 
 // The polls whose answers planApp() needs. `observed` has no answers yet.
 std::vector<PodRequest> pollsOf(const api::ScalableApp& app, const Observed& observed);
+
+// The names of the time zones that planApp() needs.
+std::set<std::string> timeZonesOf(const api::ScalableApp& app);
 
 Plan planApp(const api::ScalableApp& app, const Observed& observed);
 

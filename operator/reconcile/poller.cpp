@@ -242,7 +242,7 @@ class Poller::Loop {
     void answered(const PollPtr& poll, Reply reply) {
         const auto before = poll->digest;
         const auto answer = record(*poll, std::move(reply));
-        if (answer && poll->request.hasCounts) {
+        if (answer && (poll->request.hasCounts || poll->request.gauge)) {
             callbacks_.counted(poll->app, poll->request, *answer);
         }
         if (poll->digest != before) {

@@ -21,7 +21,7 @@ class Poller final : public Pods {
   public:
     struct Callbacks {
         std::function<void(const kube::ObjectKey& app)> changed;
-        // For each answer between reconciles to a poll with `hasCounts`.
+        // For each answer between reconciles to a poll with `hasCounts` or a gauge.
         std::function<void(const kube::ObjectKey& app, const plan::PodRequest& poll,
                            const plan::PodAnswer& answer)>
             counted;

@@ -1,6 +1,7 @@
 #include "reconcile/reconciler.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "api/condition.h"
 #include "api/scalable_app.h"
@@ -14,6 +15,7 @@
 #include "reconcile/resources.h"
 #include "reconcile/status.h"
 #include "runtime/object_series.h"
+#include "runtime/time_zones.h"
 
 namespace reconcile {
 namespace {
@@ -133,7 +135,9 @@ void Reconciler::wake(const kube::ObjectKey& app) {
 
 bool Reconciler::count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                        const plan::PodAnswer& answer) {
-    return counts_.add(app, poll, answer, clock_.wall());
+    const auto now = clock_.wall();
+    const bool levelChanged = levels_.add(app, poll, answer, now);
+    return (poll.hasCounts && counts_.add(app, poll, answer, now)) || levelChanged;
 }
 
 runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
@@ -243,6 +247,9 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
     out.overdueNodes = nodeLeases_.overdueFor(object.meta().key, out.children);
+    for (const auto& name : plan::timeZonesOf(app)) {
+        out.timeZones[name] = runtime::findTimeZone(name);
+    }
     poll(object.meta().key, app, out, stop);
     return out;
 }
@@ -250,9 +257,14 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
 void Reconciler::poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
                       const std::stop_token& stop) {
     if (pods_ != nullptr) {
-        auto results = pods_->poll(key, plan::pollsOf(app, seen), stop);
+        auto polls = plan::pollsOf(app, seen);
+        std::vector<plan::PodRequest> gauges;
+        std::ranges::copy_if(polls, std::back_inserter(gauges),
+                             [](const plan::PodRequest& one) { return one.gauge.has_value(); });
+        auto results = pods_->poll(key, std::move(polls), stop);
         seen.answers = std::move(results.answers);
         seen.silentSince = std::move(results.silentSince);
+        seen.levels = levels_.record(key, gauges, seen);
     }
     seen.countedLately = counts_.record(key, app, seen);
 }
@@ -356,6 +368,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     }
     stopPolling(key);
     counts_.forget(key);
+    levels_.forget(key);
     podEvents_.forget(key);
     nodeLeases_.forget(key);
     rewrites_.forget(key);

@@ -23,6 +23,7 @@
 #include "plan/plan.h"
 #include "reconcile/apply.h"
 #include "reconcile/counts.h"
+#include "reconcile/levels.h"
 #include "reconcile/node_leases.h"
 #include "reconcile/observe.h"
 #include "reconcile/passwords.h"
@@ -53,7 +54,7 @@ class Reconciler {
 
     // Something has changed that its own children do not tell of.
     void wake(const kube::ObjectKey& app);
-    // Adds the counters in a poll's answer to the metrics, without a reconcile.
+    // Records the counters and the gauge in a poll's answer, without a reconcile.
     // True: the application needs a reconcile.
     bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
@@ -95,6 +96,7 @@ class Reconciler {
     plan::DefaultImages images_;
     Passwords* passwords_;
     CountBook counts_;
+    LevelBook levels_;
     PodEvents podEvents_;
     NodeLeases nodeLeases_;
 };

@@ -4,4 +4,5 @@ sa_test(reconcile_test
                 operator_test.cpp outdated_test.cpp reconciler_test.cpp resize_test.cpp standby_test.cpp unchanged_test.cpp
                 pod_events_test.cpp pods_test.cpp poller_test.cpp environment_test.cpp world.cpp ingress_test.cpp passwords_test.cpp password_salt_test.cpp tier_isolation_test.cpp
         LINK sa_reconcile sa_cli sa_test_apiserver spec_fields http_stub PROPERTIES TIMEOUT 600)
+sa_test(levels_test SOURCES levels_test.cpp LINK sa_reconcile)
 target_compile_definitions(reconcile_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds")

@@ -75,6 +75,15 @@ TEST_F(Poller, WakesOnlyWhenTheDigestOrTheStatusCodeChanges) {
     EXPECT_EQ(counted, 0);
 }
 
+TEST_F(Poller, PassesOnTheAnswersOfAGauge) {
+    auto poll = roleOf();
+    poll.gauge.emplace();
+    reconcileWith({poll});
+    ASSERT_TRUE(awaitPolls(10));
+    EXPECT_GT(counted, 0);
+    EXPECT_EQ(wakes, 0);
+}
+
 TEST_F(Poller, PassesOnCountersWithoutAWake) {
     auto poll = roleOf();
     poll.hasCounts = true;

@@ -11,6 +11,7 @@
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
 #include "plan/status.h"
+#include "plan/web/floor.h"
 #include "plan/web/history.h"
 #include "plan/web/releases.h"
 #include "plan/web/resize.h"
@@ -278,6 +279,12 @@ const Json* scalingOf(const Json& autoscaler) {
     return nullptr;
 }
 
+// Without pods there is nothing to measure, which is asked for.
+bool seesNothing(const Json* scaling) {
+    return scaling != nullptr && base::textAt(*scaling, "/status") == api::kFalse &&
+           base::textAt(*scaling, "/reason") != "ScalingDisabled";
+}
+
 // Pods may serve well with an autoscaler that sees nothing, until more is asked of them.
 void putScaling(const ScalableApp& app, const Observed& observed, TierState& out) {
     if (!app.web.autoscaling) {
@@ -291,13 +298,13 @@ void putScaling(const ScalableApp& app, const Observed& observed, TierState& out
     for (const auto* child : childrenOf(observed, kWebTier)) {
         const auto* scaling = scalingOf(*child);
         seen = seen || scaling != nullptr;
-        // Without pods there is nothing to measure, which is asked for.
-        if (scaling != nullptr && base::textAt(*scaling, "/status") == api::kFalse &&
-            base::textAt(*scaling, "/reason") != "ScalingDisabled") {
+        if (seesNothing(scaling)) {
             told.value = false;
             told.reason = base::textAt(*scaling, "/reason", "Unknown");
-            told.message =
-                "the replica count does not change: " + base::textAt(*scaling, "/message");
+            told.message = (hasFloor(app) ? "CPU is not measured, so only requests and schedules "
+                                            "change the replica count: "
+                                          : "the replica count does not change: ") +
+                           base::textAt(*scaling, "/message");
         }
     }
     if (seen) {
@@ -331,6 +338,14 @@ std::string zonesTold(const base::Json& app) {
 
 }  // namespace
 
+bool lacksMetrics(const Json& autoscaler, base::WallTime now) {
+    const auto* scaling = scalingOf(autoscaler);
+    base::WallTime since;
+    return seesNothing(scaling) &&
+           base::parseTime(base::textAt(*scaling, "/lastTransitionTime"), since) &&
+           now - since >= std::chrono::minutes(1);
+}
+
 TierState webState(const ScalableApp& app, const Observed& observed) {
     auto web = webOf(app, observed);
     int64_t least = leastPods(app);
@@ -358,6 +373,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     putZones(app, web, out);
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);
+    reportFloor(app, observed, out);
     out.singlePoints = singlePoints(app, web);
     warnOfMissingRequests(observed, kWebTier, "web.resources", out);
     out.endpoints = {{kWebTier, "http://" + app.name + "." + app.namespace_ + ".svc"}};

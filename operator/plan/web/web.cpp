@@ -6,16 +6,20 @@
 #include "plan/common/annotations.h"
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
+#include "plan/common/load_minimum.h"
 #include "plan/common/lost_zones.h"
 #include "plan/common/names.h"
+#include "plan/common/patches.h"
 #include "plan/common/requeue.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/config.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
 #include "plan/routing.h"
+#include "plan/web/floor.h"
 #include "plan/web/history.h"
 #include "plan/web/resize.h"
+#include "plan/web/schedules.h"
 #include "plan/web/state.h"
 
 namespace plan {
@@ -116,8 +120,22 @@ void putBudgets(const ScalableApp& app, const Handover& handover, TierIntents& o
     }
 }
 
+// An autoscaler without metrics raises the count to its minimum, but never lowers it. Only a count
+// that equals the previous minimum is lowered here: a higher one was for CPU, which is now unknown.
+void followFallingFloor(const WebGroup& bounds, const WebFloor& floor, const Observed& observed,
+                        TierIntents& out) {
+    const auto* autoscaler = findChild(observed, "HorizontalPodAutoscaler", bounds.name);
+    const auto* deployment = findChild(observed, "Deployment", bounds.name);
+    if (autoscaler != nullptr && deployment != nullptr && lacksMetrics(*autoscaler, observed.now) &&
+        loadMinimumOf(*autoscaler) > floor.replicas && bounds.present > bounds.least &&
+        base::intAt(*autoscaler, "/spec/minReplicas") == bounds.present) {
+        const Json lower{{"op", "replace"}, {"path", "/spec/replicas"}, {"value", bounds.least}};
+        out.patches.push_back(patchOf(*deployment, std::vector<Json>(1, lower)));
+    }
+}
+
 void putCount(const ScalableApp& app, const WebGroup& group, const Handover& handover,
-              TierIntents& out) {
+              const std::optional<WebFloor>& floor, const Observed& observed, TierIntents& out) {
     Scale scale{.apiVersion = "apps/v1",
                 .kind = "Deployment",
                 .namespace_ = app.namespace_,
@@ -128,7 +146,14 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
         if (canaryTakesVisitors(app)) {
             bounds.least = std::max(group.least, std::min(group.present, group.most));
         }
+        if (floor) {
+            bounds.least = std::max(bounds.least, shareOfFloor(app, *floor, handover, group));
+        }
         out.objects.push_back(autoscalerOf(app, bounds, handover.total));
+        if (floor) {
+            markLoadMinimum(out.objects.back(), floorRules(app), floor->replicas);
+            followFallingFloor(bounds, *floor, observed, out);
+        }
         // Zero switches an autoscaler off, whatever its least is: it is woken, and then let be.
         if (!group.atZero) {
             return;
@@ -185,13 +210,13 @@ void markLostZone(const WebGroup& group, bool held, const Observed& observed, Ti
 
 // Its pods stay those of the release before; how many there are is no matter of a release.
 void keepGroup(const ScalableApp& app, const WebGroup& group, const Handover& handover,
-               const Observed& observed, TierIntents& out) {
+               const std::optional<WebFloor>& floor, const Observed& observed, TierIntents& out) {
     if (const auto* present = findChild(observed, "Deployment", group.name)) {
         out.staying.push_back(present);
-        putCount(app, group, handover, out);
+        putCount(app, group, handover, floor, observed, out);
     } else if (auto copy = copyOfRunningRelease(app, group, observed)) {
         out.objects.push_back(std::move(*copy));
-        putCount(app, group, handover, out);
+        putCount(app, group, handover, floor, observed, out);
     }
 }
 
@@ -229,12 +254,14 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     }
     putBudgets(app, handover, out);
     recordReleases(app, observed, out);
+    const auto floor = floorOf(app, observed);
+    out.problemOfPart = floor ? floor->problem : std::nullopt;
     bool held = !mayReplacePods(app, observed);
     auto config = configOf(app.web.env, app.web.parts);
     for (const auto& group : handover.groups) {
         markLostZone(group, held, observed, out);
         if (held) {
-            keepGroup(app, group, handover, observed, out);
+            keepGroup(app, group, handover, floor, observed, out);
             continue;
         }
         auto deployment = deploymentOf(app, group);
@@ -244,7 +271,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         }
         putDeployment(app, std::move(*deployment), children, observed, out);
         followConfig(app, config, findChild(observed, "Deployment", group.name), observed, out);
-        putCount(app, group, handover, out);
+        putCount(app, group, handover, floor, observed, out);
     }
     if (!mayLeave(app, observed, handover)) {
         out.staying.insert(out.staying.end(), handover.leaving.begin(), handover.leaving.end());
@@ -263,25 +290,30 @@ std::vector<TierRow> webRows(const base::Json& app) {
 }  // namespace
 
 Tier webTier() {
-    return {.name = kWebTier,
-            .condition = "WebReady",
-            .pods = TierPods{.role = PodRole::Program, .logsRank = 1, .restartRank = 1},
-            .diagram = TierDiagram{.rank = 3, .after = {"loadBalancer", "cdn"}, .rows = webRows},
-            .alsoSets = {"ZonesSatisfied", kScalingCondition},
-            .wanted = wanted,
-            .intents = intents,
-            .state = webState,
-            .hop = webHop,
-            .probePort = kWebPort,
-            .conditionMetrics = {{kScalingCondition, "scalableapp_autoscaling_active",
-                                  "1 while the ScalableApp's autoscaler has CPU metrics, else 0; "
-                                  "absent without autoscaling"}},
-            .remedies = {{"ZoneShort",
-                          "see the zone's nodes: kubectl get nodes -L topology.kubernetes.io/zone"},
-                         {"ZoneLost",
-                          "bring the zone back, or take it out: kubectl scalableapp zone drain "
-                          "$APP ZONE -n $NS"},
-                         {"ScaledToZero", "raise `web.replicas` to serve"}}};
+    return {
+        .name = kWebTier,
+        .condition = "WebReady",
+        .pods = TierPods{.role = PodRole::Program, .logsRank = 1, .restartRank = 1},
+        .diagram = TierDiagram{.rank = 3, .after = {"loadBalancer", "cdn"}, .rows = webRows},
+        .alsoSets = {"ZonesSatisfied", kScalingCondition, kScalingHeld},
+        .wanted = wanted,
+        .intents = intents,
+        .state = webState,
+        .recover = recoverFloor,
+        .hop = webHop,
+        .probePort = kWebPort,
+        .polls = floorPolls,
+        .conditionMetrics = {{kScalingCondition, "scalableapp_autoscaling_active",
+                              "1 while the ScalableApp's autoscaler has CPU metrics, else 0; "
+                              "absent without autoscaling"}},
+        .remedies = {
+            {"ZoneShort", "see the zone's nodes: kubectl get nodes -L topology.kubernetes.io/zone"},
+            {"ZoneLost",
+             "bring the zone back, or take it out: kubectl scalableapp zone drain "
+             "$APP ZONE -n $NS"},
+            {kInvalidSchedule, "correct that entry of `web.autoscaling.schedules`"},
+            {kScalingHeld, "see what requests wait for: kubectl scalableapp advise $APP -n $NS"},
+            {"ScaledToZero", "raise `web.replicas` to serve"}}};
 }
 
 }  // namespace plan

@@ -1,0 +1,261 @@
+#include "plan/web/floor.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "api/condition.h"
+#include "plan/common/apportion.h"
+#include "plan/common/children.h"
+#include "plan/common/load_minimum.h"
+#include "plan/common/names.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/loadbalancer/load_report.h"
+#include "plan/pod/web_pods.h"
+#include "plan/web/hold.h"
+#include "plan/web/schedules.h"
+
+namespace plan {
+namespace {
+
+constexpr std::chrono::seconds kDoublingPeriod{15};
+// Until the requests that piled up have drained and left the mean.
+constexpr auto kHoldAfterCause = Gauge::kMeanOver + std::chrono::seconds(5);
+constexpr std::chrono::seconds kCheckHoldEvery{3};
+
+// A value, because the gauge's digest keeps a copy.
+struct RequestTarget {
+    int64_t perPod;
+    int64_t least;
+    int64_t most;
+
+    int64_t bounded(int64_t pods) const { return std::max(least, std::min(pods, most)); }
+    int64_t podsFor(double requests) const {
+        return bounded(static_cast<int64_t>(std::ceil(requests / static_cast<double>(perPod))));
+    }
+    // It rises with the mean, and falls only with the peak.
+    int64_t nextFloor(int64_t floor, const Level& level) const {
+        return std::max(podsFor(level.mean),
+                        level.peak ? std::min(floor, podsFor(*level.peak)) : floor);
+    }
+};
+
+RequestTarget requestTargetOf(const api::ScalableApp& app) {
+    return {.perPod = *app.web.autoscaling->targetConcurrentRequests,
+            .least = leastPods(app),
+            .most = app.web.autoscaling->maxReplicas};
+}
+
+int64_t lastRequestFloor(const api::ScalableApp& app) {
+    return requestTargetOf(app).bounded(
+        base::intAt(app.remembered.scaling, "/requestMinReplicas").value_or(0));
+}
+
+std::optional<base::WallTime> rememberedTime(const api::ScalableApp& app, const char* pointer) {
+    base::WallTime time;
+    return base::parseTime(base::textAt(app.remembered.scaling, pointer), time)
+               ? std::optional(time)
+               : std::nullopt;
+}
+
+int64_t askedWebPods(const Observed& observed) {
+    int64_t out = 0;
+    for (const auto* child : childrenOf(observed, kWebTier)) {
+        out += base::viewAt(*child, "/kind") == "Deployment" ? countAt(child, "/spec/replicas") : 0;
+    }
+    return out;
+}
+
+// `status.web.scaling.held`; null: the floor may rise.
+base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, int64_t pods) {
+    if (const auto hold = scalingHold(app, observed, pods)) {
+        return {{"tier", hold->tier},
+                {"reason", hold->reason},
+                {"message", "requests pile up, but more web pods would not help: " + hold->tier +
+                                ": " + hold->message}};
+    }
+    const auto* before = base::at(app.remembered.scaling, "/held");
+    const auto clearedAt = rememberedTime(app, "/held/clearedAt").value_or(observed.now);
+    if (before == nullptr || observed.now >= clearedAt + kHoldAfterCause) {
+        return nullptr;
+    }
+    auto out = *before;
+    out["clearedAt"] = base::formatTime(clearedAt);
+    return out;
+}
+
+// Every rise starts the period anew, so that no 15 s have more than a doubling.
+int64_t riseTowards(int64_t wanted, const api::ScalableApp& app, const Observed& observed,
+                    WebFloor& out) {
+    const int64_t floor = lastRequestFloor(app);
+    const int64_t pods = std::max(floor, askedWebPods(observed));
+    if (auto held = heldSummary(app, observed, pods); !held.is_null()) {
+        out.summary["held"] = std::move(held);
+        sooner(out.requeueAfter, kCheckHoldEvery);
+        return floor;
+    }
+    auto raisedAt = rememberedTime(app, "/raisedAt");
+    const int64_t from = raisedAt && observed.now < *raisedAt + kDoublingPeriod
+                             ? base::intAt(app.remembered.scaling, "/raisedFrom").value_or(pods)
+                             : pods;
+    const int64_t raised = std::max(floor, std::min(wanted, 2 * from));
+    if (raised > floor) {
+        raisedAt = std::chrono::ceil<std::chrono::seconds>(observed.now);
+        out.summary["raisedAt"] = base::formatTime(*raisedAt);
+        out.summary["raisedFrom"] = from;
+    }
+    if (raised < wanted && raisedAt) {
+        sooner(out.requeueAfter, untilAfter(*raisedAt + kDoublingPeriod, observed.now));
+    }
+    return raised;
+}
+
+int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
+    for (const char* key : {"raisedAt", "raisedFrom"}) {
+        if (app.remembered.scaling.contains(key)) {
+            out.summary[key] = app.remembered.scaling.at(key);
+        }
+    }
+    const int64_t before = lastRequestFloor(app);
+    const auto level = observed.levels.find(kRequestsGauge);
+    if (level == observed.levels.end() || app.maintenance.enabled) {
+        return before;
+    }
+    const int64_t wanted = requestTargetOf(app).nextFloor(before, level->second);
+    const int64_t floor = wanted > before ? riseTowards(wanted, app, observed, out) : wanted;
+    if (floor != before) {
+        sooner(out.requeueAfter, std::chrono::seconds(1));  // the gauge's digest has the old one
+    }
+    return floor;
+}
+
+std::optional<int64_t> requestsIn(const PodAnswer& answer) {
+    const auto report = loadReportIn(answer);
+    return report ? std::optional(report->inFlight + report->queued) : std::nullopt;
+}
+
+}  // namespace
+
+bool hasFloor(const api::ScalableApp& app) {
+    return app.scalesByRequests() ||
+           (app.web.autoscaling && !app.web.autoscaling->schedules.empty());
+}
+
+std::optional<WebFloor> floorOf(const api::ScalableApp& app, const Observed& observed) {
+    if (!hasFloor(app)) {
+        return std::nullopt;
+    }
+    WebFloor out{.replicas = leastPods(app),
+                 .from = leastPods(app) > app.web.leastReplicas() ? "Zones" : "Spec"};
+    if (app.management == api::Management::Observe) {
+        out.summary = app.remembered.scaling;
+        out.summary.erase("held");
+    } else {
+        if (app.scalesByRequests()) {
+            const int64_t floor = requestFloor(app, observed, out);
+            out.summary["requestMinReplicas"] = floor;
+        }
+        auto scheduled = scheduledMinimum(app, observed);
+        if (scheduled.replicas > 0) {
+            out.summary["scheduleMinReplicas"] = scheduled.replicas;
+        }
+        sooner(out.requeueAfter, scheduled.requeueAfter);
+        out.problem = std::move(scheduled.problem);
+    }
+    const auto raise = [&](const char* pointer, const char* from) {
+        const auto pods =
+            std::min(base::intAt(out.summary, pointer).value_or(0), app.web.mostReplicas());
+        if (pods > out.replicas) {
+            out.replicas = pods;
+            out.from = from;
+        }
+    };
+    raise("/scheduleMinReplicas", "Schedule");
+    raise("/requestMinReplicas", "Requests");
+    return out;
+}
+
+int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const Handover& handover,
+                     const WebGroup& group) {
+    const auto zone = std::ranges::find(app.zones, group.zone, &api::Zone::name);
+    if (zone == app.zones.end()) {
+        return floor.replicas;
+    }
+    const auto parts = shares(floor.replicas, zoneWeights(app, handover.lost()));
+    return parts[static_cast<size_t>(zone - app.zones.begin())];
+}
+
+std::string floorRules(const api::ScalableApp& app) {
+    const auto& scaling = *app.web.autoscaling;
+    std::string out;
+    if (scaling.targetConcurrentRequests) {
+        out = std::to_string(*scaling.targetConcurrentRequests) + " requests in flight per pod";
+    }
+    for (const auto& schedule : scaling.schedules) {
+        out += (out.empty() ? "" : "; ") + std::to_string(schedule.minReplicas) + " pods for " +
+               std::to_string(schedule.minutes) + " minutes from " + schedule.start + " " +
+               schedule.timeZone;
+    }
+    return out;
+}
+
+void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out) {
+    const auto floor = floorOf(app, observed);
+    if (!floor) {
+        return;
+    }
+    if (!floor->summary.empty()) {
+        out.summary["scaling"] = floor->summary;
+    }
+    out.effective["minReplicas"] = floor->replicas;
+    out.effective["minReplicasFrom"] = floor->from;
+    sooner(out.requeueAfter, floor->requeueAfter);
+    const auto* held = base::at(floor->summary, "/held");
+    if (held == nullptr) {
+        return;
+    }
+    const auto message = base::textAt(*held, "/message");
+    out.conditions.push_back({.type = kScalingHeld,
+                              .value = true,
+                              .reason = base::textAt(*held, "/reason"),
+                              .message = message});
+    out.warnings.push_back({.reason = kScalingHeld, .message = message});
+    if (api::findCondition(app.conditions, kScalingHeld) == nullptr) {
+        out.events.push_back(
+            {.warning = true, .reason = kScalingHeld, .action = "Scale", .note = message});
+    }
+}
+
+std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& observed) {
+    // Without readings the floor stays, so the pods are still there when maintenance ends.
+    if (!app.scalesByRequests() || app.maintenance.enabled) {
+        return {};
+    }
+    const Gauge requests{
+        .name = kRequestsGauge,
+        .read = requestsIn,
+        .peakOver = std::chrono::seconds(app.web.autoscaling->scaleDownStabilizationSeconds),
+        .digest = [target = requestTargetOf(app),
+                   floor = lastRequestFloor(app)](const Level& level) {
+            return std::to_string(target.nextFloor(floor, level));
+        }};
+    auto out = holdPolls(app, observed);
+    for (auto& poll : loadPolls(observed)) {
+        poll.gauge = requests;
+        out.push_back(std::move(poll));
+    }
+    return out;
+}
+
+void recoverFloor(const api::ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    if (!app.scalesByRequests() || app.remembered.planned) {
+        return;
+    }
+    for (const auto* child : childrenOf(observed, kWebTier)) {
+        if (const auto total = loadMinimumOf(*child)) {
+            out.scaling["requestMinReplicas"] = *total;
+        }
+    }
+}
+
+}  // namespace plan

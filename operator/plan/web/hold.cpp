@@ -1,0 +1,115 @@
+#include "plan/web/hold.h"
+
+#include <algorithm>
+#include <array>
+
+#include "api/condition.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/polls.h"
+#include "plan/common/release.h"
+#include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
+#include "plan/loadbalancer/load_report.h"
+#include "plan/pooler/binding.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kWaitsPoll = "web/waits";
+
+// An older bundle answers with 404, or with Patroni's status, which has neither key.
+int64_t waitingFor(const char* pointer, const Observed& observed) {
+    constexpr int64_t kMostOfOnePod = 1'000'000;
+    int64_t out = 0;
+    for (const auto& [pod, answer] : answersTo(observed, kWaitsPoll)) {
+        if (const auto body = base::parseJson(answer->body)) {
+            out += std::clamp<int64_t>(base::intAt(*body, pointer).value_or(0), 0, kMostOfOnePod);
+        }
+    }
+    return out;
+}
+
+// These tiers also have the pods of Jobs.
+bool isReadyMember(const base::Json& child) {
+    const auto tier = tierOf(child);
+    return (tier == kDatabaseTier || tier.starts_with(kShardingTier)) &&
+           base::viewAt(child, "/metadata/ownerReferences/0/kind") == "StatefulSet" &&
+           !readyPodsOf({&child}).empty();
+}
+
+std::optional<ScalingHold> serverThatIsDown(const api::ScalableApp& app) {
+    struct Server {
+        const char* condition;
+        const char* tier;
+        const char* reason;
+    };
+    constexpr std::array kServers{Server{kDatabaseCondition, kDatabaseTier, "DatabaseNotServing"},
+                                  Server{"PoolerReady", kPoolerTier, "PoolerNotServing"},
+                                  Server{"CacheReady", "cache", "CacheNotServing"}};
+    for (const auto& server : kServers) {
+        const auto* condition = api::findCondition(app.conditions, server.condition);
+        if (condition != nullptr && condition->status == api::kFalse) {
+            return ScalingHold{
+                server.tier, server.reason,
+                std::string("it is not serving; the condition ") + server.condition + " says why"};
+        }
+    }
+    return std::nullopt;
+}
+
+bool anyBreakerIsOpen(const Observed& observed) {
+    return std::ranges::any_of(answersTo(observed, kLoadPoll), [](const auto& answer) {
+        const auto report = loadReportIn(*answer.second);
+        return report && report->breakerOpen;
+    });
+}
+
+}  // namespace
+
+std::vector<PodRequest> holdPolls(const api::ScalableApp& app, const Observed& observed) {
+    if (!app.database) {
+        return {};
+    }
+    auto pods = readyPodsOf(childrenOf(observed, kPoolerTier));
+    for (const auto& child : observed.children) {
+        if (isReadyMember(child)) {
+            pods.push_back(&child);
+        }
+    }
+    return pollEach(pods, {.id = kWaitsPoll,
+                           .port = kPatroniPort,
+                           .path = "/waits",
+                           .within = std::chrono::seconds(1),
+                           .every = std::chrono::minutes(5),
+                           .digest = ignoreBody});
+}
+
+std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observed& observed,
+                                       int64_t webPods) {
+    if (auto hold = serverThatIsDown(app)) {
+        return hold;
+    }
+    if (unfinishedMigration(observed) != nullptr) {
+        return ScalingHold{kMigrationTier, "MigrationRunning", "it is still running"};
+    }
+    const auto advise = "`kubectl scalableapp advise " + app.name + " -n " + app.namespace_ + "`";
+    // A few sessions of background work must not keep a large tier from growing.
+    if (waitingFor("/lockWaits", observed) >= webPods) {
+        return ScalingHold{kDatabaseTier, "LockWaits",
+                           "sessions wait for locks; " + advise + " shows who holds them"};
+    }
+    if (waitingFor("/clientsWaiting", observed) > 0) {
+        return ScalingHold{kDatabaseTier, "ClientsWaitAtPooler",
+                           "clients wait at the pooler for a connection; " + advise +
+                               " shows the slowest statements, and whether to raise "
+                               "`database.pooler.poolSize`"};
+    }
+    if (anyBreakerIsOpen(observed)) {
+        return ScalingHold{kBalancerTier, "CircuitOpen",
+                           "the circuit breaker is open; see what the web pods log"};
+    }
+    return std::nullopt;
+}
+
+}  // namespace plan

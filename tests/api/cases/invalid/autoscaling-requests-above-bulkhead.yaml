@@ -1,0 +1,9 @@
+# `web.autoscaling.targetConcurrentRequests` must not be greater than
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web:
+    image: "shop:1"
+    autoscaling: {maxReplicas: 5, targetConcurrentRequests: 8}
+  resilience: {bulkhead: {maxConcurrentRequests: 7}}

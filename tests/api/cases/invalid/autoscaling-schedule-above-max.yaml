@@ -1,0 +1,8 @@
+# `minReplicas` of a schedule must not be greater than `maxReplicas`
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web:
+    image: "shop:1"
+    autoscaling: {maxReplicas: 5, schedules: [{start: "0 8 * * *", minutes: 60, minReplicas: 6}]}
