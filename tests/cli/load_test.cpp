@@ -23,6 +23,7 @@ haproxy_frontend_http_responses_total{proxy="public",code="5xx"} 10
 haproxy_frontend_http_responses_total{proxy="admin",code="2xx"} 5000
 haproxy_backend_http_responses_total{proxy="retry",code="2xx"} 50
 haproxy_backend_http_responses_total{proxy="region.peer",code="2xx"} 40
+haproxy_backend_http_responses_total{proxy="bucket",code="5xx"} 30
 haproxy_backend_http_responses_total{proxy="z1",code="2xx"} 50
 haproxy_backend_http_responses_total{proxy="z2",code="5xx"} 4
 haproxy_backend_response_time_average_seconds{proxy="z1"} 0.250000

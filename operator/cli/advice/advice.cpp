@@ -137,13 +137,48 @@ std::string stepText(const Step& step, const AppView& view) {
            "'\n";
 }
 
+std::string slowStatementText(const load::SlowStatement& statement) {
+    const auto calls = std::max<int64_t>(statement.calls, 1);
+    return load::numberText(statement.milliseconds / 1000) + " s in " + std::to_string(calls) +
+           (calls == 1 ? " call, " : " calls, ") +
+           load::numberText(statement.milliseconds / static_cast<double>(calls)) +
+           " ms each\n    " + statement.text;
+}
+
+std::string lockWaitText(const load::LockWait& wait) {
+    return std::to_string(wait.sessions) + (wait.sessions == 1 ? " session" : " sessions") +
+           " waited up to " + load::numberText(wait.seconds) + " s\n    " + wait.text +
+           (wait.holder.empty() ? ""
+            : wait.holderIsIdle ? "\n    blocked by an idle session, whose last statement was: "
+                                : "\n    blocked by: ") +
+           wait.holder;
+}
+
+void addStatementsJson(const load::Statements& statements, base::Json& out) {
+    out["slowestStatements"] = base::Json::array();
+    out["lockWaits"] = base::Json::array();
+    for (const auto& statement : statements.slowest) {
+        out["slowestStatements"].push_back({{"statement", statement.text},
+                                            {"calls", statement.calls},
+                                            {"totalMilliseconds", statement.milliseconds}});
+    }
+    for (const auto& wait : statements.lockWaits) {
+        out["lockWaits"].push_back({{"statement", wait.text},
+                                    {"sessions", wait.sessions},
+                                    {"longestSeconds", wait.seconds},
+                                    {"blockedBy", wait.holder},
+                                    {"blockerIsIdle", wait.holderIsIdle}});
+    }
+}
+
 base::Json checkJson(const Check& check) {
     return {{"id", check.id}, {"pressure", check.pressure}, {"evidence", check.evidence}};
 }
 
 }  // namespace
 
-base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load) {
+base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
+                               load::Statements statements) {
     const auto app = api::parseScalableApp(status.app, api::UnknownFields::Ignore);
     if (!app) {
         return base::fail(app.error().message);
@@ -161,7 +196,12 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load) 
         }
     }
     noteUnknownCpu(load, out);
-    out.tooLittleTraffic = out.due.empty() && load.notMeasured.empty() && !hasTraffic(load);
+    out.tooLittleTraffic = out.due.empty() && load.notMeasured.empty() && !hasTraffic(load) &&
+                           statements.lockWaits.empty();
+    if (!statements.problem.empty()) {
+        out.notMeasured["slowest statements"] = statements.problem;
+    }
+    out.statements = std::move(statements);
     return out;
 }
 
@@ -195,6 +235,8 @@ std::string text(const Advice& advice) {
             out += "  " + line(item) + "\n";
         }
     };
+    list("Lock waits", advice.statements.lockWaits, lockWaitText);
+    list("Slowest statements, by total time", advice.statements.slowest, slowStatementText);
     if (!advice.tooLittleTraffic) {
         list("Within limits", advice.others, [](const Check& check) { return check.evidence; });
     }
@@ -235,6 +277,7 @@ base::Json json(const Advice& advice) {
     for (const auto& check : advice.others) {
         out["withinLimits"].push_back(checkJson(check));
     }
+    addStatementsJson(advice.statements, out);
     return out;
 }
 

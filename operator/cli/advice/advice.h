@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "cli/advice/checks.h"
+#include "cli/load/statements.h"
 #include "cli/status/status_reader.h"
 
 namespace cli::advice {
@@ -37,9 +38,11 @@ struct Advice {
     std::vector<Check> others = {};
     bool tooLittleTraffic = false;
     std::map<std::string, std::string> notMeasured = {};
+    load::Statements statements = {};
 };
 
-base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load);
+base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
+                               load::Statements statements = {});
 
 std::string text(const Advice& advice);
 base::Json json(const Advice& advice);

@@ -25,6 +25,7 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
     load::LoadReader loads(*session, globals, time);
     std::cerr << "measuring " << flags.name << " for " << flags.seconds << " s\n";
     loads.read(*status);  // starts the meters
+    load::StatementReader statements(Kubectl::find(globals, *session), status->pods, time);
     if (!sleepUnlessInterrupted(time)) {
         return exitCodeOfInterrupt();
     }
@@ -41,7 +42,11 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
         load = loads.read(*status);
     }
     load::noteMissingRates(load);
-    const auto advice = adviceFor(*status, load);
+    auto found = statements.finish();
+    if (interrupted()) {
+        return exitCodeOfInterrupt();
+    }
+    const auto advice = adviceFor(*status, load, std::move(found));
     if (!advice) {
         return complain(advice.error().message, kFailed);
     }

@@ -76,8 +76,9 @@ Values parseHaproxy(std::string_view text) {
             return name.find(label) != std::string::npos;
         };
         const double errors = has("code=\"5xx\"") ? value : 0;
-        // These backends lead to another part of HAProxy or to the other region, not to web pods.
-        if (has("proxy=\"retry\"") || has("proxy=\"release.") || has("proxy=\"region.")) {
+        // These backends lead to another part of HAProxy, the other region or the bucket.
+        if (has("proxy=\"retry\"") || has("proxy=\"release.") || has("proxy=\"region.") ||
+            has("proxy=\"bucket\"")) {
             continue;
         }
         if (has("proxy=\"public\"")) {
