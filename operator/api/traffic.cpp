@@ -130,6 +130,11 @@ void readBulkhead(Fields& from, Bulkhead& out) {
     from.integer("maxPendingRequests", out.maxPendingRequests, 0, 100000,
                  "Maximum number of requests waiting for a web pod; more are rejected immediately. "
                  "The limit is divided among the HAProxy pods.");
+    from.oneOf("order", out.fair, {{"Arrival", false}, {"Fair", true}},
+               "Which waiting request is served next. `Arrival`: the oldest. `Fair`: clients with "
+               "few requests in flight and a cookie or `Authorization` go first, and the others "
+               "get 429 before the queue is full. With `exposure: LoadBalancer`, it sets "
+               "`externalTrafficPolicy: Local`.");
 }
 
 void readRetry(Fields& from, Retry& out) {

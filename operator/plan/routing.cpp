@@ -115,7 +115,8 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
     if (app.loadBalancer.exposure == api::Exposure::LoadBalancer) {
         out["spec"]["type"] = "LoadBalancer";
         // Else a node hands requests on to others in its own name, and all its clients are one.
-        if (goesByAddress(app, entry)) {
+        const bool ranksByAddress = app.resilience.bulkhead && app.resilience.bulkhead->fair;
+        if (ranksByAddress || goesByAddress(app, entry)) {
             out["spec"]["externalTrafficPolicy"] = "Local";
         }
     }

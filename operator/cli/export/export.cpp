@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/common/yaml.h"
+#include "plan/common/served_bucket.h"
 
 namespace cli {
 namespace {
@@ -25,6 +26,19 @@ std::string withComments(const std::vector<Json>& documents) {
 
 std::string jsonText(const Json& document) {
     return base::dumpJsonPretty(document) + "\n";
+}
+
+// The first path that matches counts, so no broader rule can cache a signed response.
+api::ScalableApp withBucketPassed(api::ScalableApp app) {
+    if (const auto path = plan::servedBucketPath(app); !path.empty()) {
+        for (const auto& match : {path + "/*", path}) {
+            api::CdnPath passed;
+            passed.match = match;
+            passed.negativeTTLSeconds = 0;
+            app.cdn->paths.insert(app.cdn->paths.begin(), std::move(passed));
+        }
+    }
+    return app;
 }
 
 }  // namespace
@@ -64,8 +78,9 @@ bool keptForAll(const api::CdnPath& path) {
     return path.ttlSeconds > 0 && !path.cacheKey.hasHeader("Cookie");
 }
 
-Export exportCdn(const api::ScalableApp& app, const api::CdnProvider& provider,
+Export exportCdn(const api::ScalableApp& given, const api::CdnProvider& provider,
                  const ExportNames& names) {
+    const auto app = withBucketPassed(given);
     const auto& cdn = *app.cdn;
     Export out;
     switch (provider.type) {
@@ -96,6 +111,11 @@ Export exportCdn(const api::ScalableApp& app, const api::CdnProvider& provider,
                          .notes = googleCloudNotes(cdn)};
             break;
     }
+    if (!plan::servedBucketPath(app).empty()) {
+        out.notes.emplace_back(
+            "bucket.path: the provider limits the size and the duration of a request; upload large "
+            "files in parts");
+    }
     if (!cdn.purgeToken.empty() || provider.type != CdnProviderType::Fastly) {
         out.notes.emplace_back("purge: after a rollout, invalidate with the provider's own tool");
     }
@@ -107,7 +127,7 @@ std::optional<Export> exportAnswers(const api::ScalableApp& app, const api::CdnP
     if (provider.type != CdnProviderType::Cloudflare) {
         return std::nullopt;
     }
-    return Export{.text = jsonText(cloudflareAnswerRules(app, names)),
+    return Export{.text = jsonText(cloudflareAnswerRules(withBucketPassed(app), names)),
                   .howTo =
                       "PUT /zones/ZONE/rulesets/phases/http_response_cache_settings/"
                       "entrypoint, with the zone's other cache response rules added",

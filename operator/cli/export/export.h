@@ -40,7 +40,7 @@ struct Export {
     std::vector<std::string> notes;
 };
 
-Export exportCdn(const api::ScalableApp& app, const api::CdnProvider& provider,
+Export exportCdn(const api::ScalableApp& given, const api::CdnProvider& provider,
                  const ExportNames& names);
 // What a provider has in a second document: how long which answers are kept. None: it has one only.
 std::optional<Export> exportAnswers(const api::ScalableApp& app, const api::CdnProvider& provider,

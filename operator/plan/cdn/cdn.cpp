@@ -13,6 +13,7 @@
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
+#include "plan/common/served_bucket.h"
 #include "plan/common/timeouts.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
@@ -53,6 +54,8 @@ std::string configOf(const ScalableApp& app, const Observed& observed) {
                         .requestLogs = app.monitoring.requestLogs,
                         .ownHealthPath = app.loadBalancer.healthPath,
                         .marksSharedRequests = app.web.canary.has_value(),
+                        .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
+                        .bucketPath = servedBucketPath(app),
                         .cdn = *app.cdn});
 }
 

@@ -177,6 +177,27 @@ std::string listenOn(int64_t port) {
            number(port) + ".conf;\n";
 }
 
+// Only the web origin has the bucket, and no other origin may get a signed link.
+std::string bucketUpstream(const NginxModel& model) {
+    if (model.bucketPath.empty()) {
+        return "";
+    }
+    const auto& origins = model.cdn.origins;
+    const auto web = std::ranges::find_if(origins, &api::CdnOrigin::isWeb);
+    return nginx::upstream(
+        "bucket", nginx::member("origin-" + (web == origins.end() ? origins.front() : *web).name));
+}
+
+// These take precedence over the regular expressions of all cache rules.
+std::string bucketLocations(const NginxModel& model) {
+    if (model.bucketPath.empty()) {
+        return "";
+    }
+    const std::string rules = " {\n" + nginx::passed(model, "bucket") + "        }\n";
+    return "        location = " + model.bucketPath + rules + "        location ^~ " +
+           model.bucketPath + "/" + rules;
+}
+
 std::string publicServer(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) +
@@ -196,6 +217,7 @@ std::string publicServer(const NginxModel& model) {
         out += "        location = " + model.ownHealthPath +
                " {\n            access_log off;\n            return 200;\n        }\n";
     }
+    out += bucketLocations(model);
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         out += nginx::keptLocation(model, cdn.paths[i], number(static_cast<int64_t>(i)));
     }
@@ -252,7 +274,7 @@ Asked askedOf(const NginxModel& model, const api::CdnOrigin& origin) {
         return out;
     }
     out.path = model.healthPath;
-    out.headers += nginx::sharedRequestMark(model);
+    out.headers += nginx::sharedRequestMark(model) + nginx::priorityMark(model, "yes");
     for (const auto& header : model.healthHeaders) {
         std::string rule = "            proxy_set_header " + header.name + " ";
         if (nginx::lower(header.name) == "host") {
@@ -319,7 +341,7 @@ std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = headOf(model) + "http {\n" + commonPart(model) + commonMaps() +
                       nginx::requestLogFormat(model) + visitorMaps(model.behindController) +
-                      nginx::keptMaps(cdn);
+                      nginx::keptMaps(cdn) + nginx::priorityMaps(model);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }
@@ -333,7 +355,7 @@ std::string nginxConfig(const NginxModel& model) {
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);
     }
-    return out + publicServer(model) + adminServer(model) + "}\n";
+    return out + bucketUpstream(model) + publicServer(model) + adminServer(model) + "}\n";
 }
 
 }  // namespace plan

@@ -54,6 +54,8 @@ struct NginxModel {
     bool requestLogs = false;
     std::string ownHealthPath = {};    // that it answers itself on the serving port; empty: none
     bool marksSharedRequests = false;  // for a load balancer with a canary
+    bool marksPriority = false;        // for a load balancer with `bulkhead.order: Fair`
+    std::string bucketPath = {};       // where the load balancer serves the bucket; empty: nowhere
     api::Cdn cdn = {};
 };
 

@@ -219,7 +219,7 @@ std::set<std::string> ambiguousHeaders(const std::vector<api::CdnPath>& paths) {
 // What the origin is told of a request whose answer is for all who send the same key.
 std::string asked(const NginxModel& model, const api::CacheKey& key,
                   const std::set<std::string>& ambiguous) {
-    std::string out = forwarded(model) +
+    std::string out = forwarded(model) + priorityMark(model, "$edge_first") +
                       "            proxy_set_header Upgrade \"\";\n"
                       "            proxy_set_header Connection close;\n"
                       "            proxy_set_header X-Edge-Cache $upstream_cache_status;\n";

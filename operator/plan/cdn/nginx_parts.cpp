@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/common/canary.h"
+#include "plan/common/edge_priority.h"
 
 namespace plan::nginx {
 
@@ -77,6 +78,29 @@ std::string sharedRequestMark(const NginxModel& model) {
                : "";
 }
 
+std::string priorityMaps(const NginxModel& model) {
+    if (!model.marksPriority) {
+        return "";
+    }
+    // If every miss went first, a crawler of cached paths would take all pods from the visitors.
+    return R"(    map $http_cookie $edge_known {
+        "" "";
+        "~^scalableapp-canary=[^;]*$" "";
+        default yes;
+    }
+    map $upstream_cache_status $edge_first {
+        "~^(EXPIRED|STALE|UPDATING)$" yes;
+        default $edge_known;
+    }
+)";
+}
+
+std::string priorityMark(const NginxModel& model, const std::string& value) {
+    return model.marksPriority ? std::string("            proxy_set_header ") +
+                                     kEdgePriorityHeader + " " + value + ";\n"
+                               : "";
+}
+
 std::string forwarded(const NginxModel& model) {
     const std::string requestId =
         model.requestLogs ? "            proxy_set_header X-Request-Id $edge_request_id;\n" : "";
@@ -87,8 +111,9 @@ std::string forwarded(const NginxModel& model) {
            "            proxy_set_header X-Real-IP $edge_visitor;\n";
 }
 
-std::string passed(const NginxModel& model) {
-    return forwarded(model) + requestLog(model) + requestIdHeader(model) +
+std::string passed(const NginxModel& model, const std::string& upstream) {
+    return forwarded(model) + priorityMark(model, "\"\"") + requestLog(model) +
+           requestIdHeader(model) +
            "            proxy_set_header Upgrade $http_upgrade;\n"
            "            proxy_set_header Connection $edge_connection;\n"
            "            proxy_buffering off;\n"
@@ -96,7 +121,7 @@ std::string passed(const NginxModel& model) {
            "            proxy_intercept_errors off;\n"
            "            proxy_hide_header X-Edge-Cache-Control;\n"
            "            add_header X-Cache PASS always;\n" +
-           tally("pass", "") + "            proxy_pass http://origins-0$request_uri;\n";
+           tally("pass", "") + "            proxy_pass http://" + upstream + "$request_uri;\n";
 }
 
 }  // namespace plan::nginx

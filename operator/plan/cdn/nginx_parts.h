@@ -28,7 +28,7 @@ std::string tally(const char* name, const char* condition);
 // Who asked, for whom is asked.
 std::string forwarded(const NginxModel& model);
 // Hands a request and its answer on as they are, and keeps nothing.
-std::string passed(const NginxModel& model);
+std::string passed(const NginxModel& model, const std::string& upstream = "origins-0");
 
 // With `requestLogs`, else empty. nginx inherits no directive into a block that has one of the same
 // name, so each goes where the others of its name are.
@@ -52,5 +52,9 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
 // For requests on behalf of no single visitor, which the load balancer keeps from a canary.
 std::string sharedRequestMark(const NginxModel& model);
+
+// With `marksPriority`, else empty (common/edge_priority.h). The maps define `$edge_first`.
+std::string priorityMaps(const NginxModel& model);
+std::string priorityMark(const NginxModel& model, const std::string& value);
 
 }  // namespace plan::nginx

@@ -6,6 +6,7 @@
 #include "plan/adoption.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/common/served_bucket.h"
 #include "plan/pod/web_pods.h"
 #include "plan/routing.h"
 
@@ -164,8 +165,10 @@ Json routeOf(const ScalableApp& app, const Environment& environment) {
                  {"port", kPublicPort},
                  {"weight", 1}};
     Json rule{{"backendRefs", Json::array({std::move(backend)})}};
-    // The load balancer limits the wait for a response. A route's limit would also cut downloads.
-    if (app.resilience.timeoutSeconds && environment.gateway.routeTimeouts) {
+    // The load balancer limits the wait for a response. A route's limit would also cut downloads
+    // and uploads.
+    if ((app.resilience.timeoutSeconds || !servedBucketPath(app).empty()) &&
+        environment.gateway.routeTimeouts) {
         rule["timeouts"] = {{"request", "0s"}};
     }
     Json out = routeNamed(app, app.name, std::move(parents), std::move(rule));

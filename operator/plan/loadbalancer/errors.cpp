@@ -21,7 +21,11 @@ using namespace std::chrono_literals;
 constexpr const char* kResponsesPoll = "loadBalancer/responses";
 constexpr std::string_view kResponsesSeries =
     "haproxy_frontend_http_responses_total{proxy=\"public\",code=\"";
+constexpr std::string_view kBucketSeries =
+    "haproxy_backend_http_responses_total{proxy=\"bucket\",code=\"";
 constexpr int64_t kHighPercent = 5;
+// Room for the backends of 16 zones.
+constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
 constexpr int64_t kFewestErrors = 3;
 // The errors of a database failover stay in the counting window for up to 35 s.
 constexpr auto kSustained = 40s;
@@ -30,18 +34,25 @@ constexpr auto kKeptWithoutResponses = 60s;
 constexpr auto kWhileErrorsLast = 10s;
 constexpr auto kReleaseIsRecent = 15min;
 
-Counts responsesIn(std::string_view text) {
-    Counts out{{"responses", 0}, {"errors", 0}};
-    for (size_t at = text.find(kResponsesSeries); at != std::string_view::npos;
-         at = text.find(kResponsesSeries, at + 1)) {
-        auto rest = text.substr(at + kResponsesSeries.size());
+void addSeries(std::string_view text, std::string_view series, const char* responses,
+               const char* errors, Counts& out) {
+    for (size_t at = text.find(series); at != std::string_view::npos;
+         at = text.find(series, at + 1)) {
+        auto rest = text.substr(at + series.size());
         rest = rest.substr(0, rest.find('\n'));
         const auto digits = rest.substr(rest.rfind(' ') + 1);
         int64_t count = 0;
         std::from_chars(digits.data(), digits.data() + digits.size(), count);
-        out["responses"] += count;
-        out["errors"] += rest.starts_with("5xx") ? count : 0;
+        out[responses] += count;
+        out[errors] += rest.starts_with("5xx") ? count : 0;
     }
+}
+
+// The bucket's counters stay apart: a difference could fall, which would look like a restart.
+Counts responsesIn(std::string_view text) {
+    Counts out{{"responses", 0}, {"errors", 0}};
+    addSeries(text, kResponsesSeries, "responses", "errors", out);
+    addSeries(text, kBucketSeries, "bucketResponses", "bucketErrors", out);
     return out;
 }
 
@@ -50,10 +61,18 @@ int64_t counterIn(const Counts& counts, const char* name) {
     return found == counts.end() ? 0 : found->second;
 }
 
+int64_t webResponsesIn(const Counts& counts) {
+    return std::max<int64_t>(0,
+                             counterIn(counts, "responses") - counterIn(counts, "bucketResponses"));
+}
+
+int64_t webErrorsIn(const Counts& counts) {
+    return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors"));
+}
+
 int64_t errorPercentOf(const Counts& counts) {
-    const int64_t responses = counterIn(counts, "responses");
-    return responses == 0 ? 0
-                          : std::min<int64_t>(100, 100 * counterIn(counts, "errors") / responses);
+    const int64_t responses = webResponsesIn(counts);
+    return responses == 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
 }
 
 Counts countedByBalancers(const Observed& observed) {
@@ -73,7 +92,7 @@ std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
                                                const Observed& observed) {
     const auto& before = app.remembered.errors;
     const auto lately = countedByBalancers(observed);
-    if (counterIn(lately, "responses") == 0) {
+    if (webResponsesIn(lately) == 0) {
         return before && observed.now < before->seenAt + kKeptWithoutResponses ? before
                                                                                : std::nullopt;
     }
@@ -127,14 +146,16 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const api::RememberedE
 
 }  // namespace
 
-std::vector<PodRequest> errorPolls(const Observed& observed) {
+std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket) {
     auto pods = readyPodsOf(childrenOf(observed, kBalancerTier));
     std::erase_if(pods, [](const base::Json* pod) { return servesMaintenancePage(*pod); });
     return pollEach(pods, {.id = kResponsesPoll,
                            .port = kBalancerAdminPort,
-                           .path = "/metrics?scope=frontend",
+                           .path = withBucket ? "/metrics?scope=frontend&scope=backend"
+                                              : "/metrics?scope=frontend",
                            .within = 1s,
                            .expects = std::string(kResponsesSeries),
+                           .mostBytes = kMostMetricsBytes,
                            .digest = ignoreBody,
                            .hasCounts = true});
 }
@@ -148,7 +169,7 @@ std::map<std::string, Counts> responseCounts(const Observed& observed) {
 }
 
 bool hasHighErrorRate(const Counts& lately) {
-    return counterIn(lately, "errors") >= kFewestErrors && errorPercentOf(lately) >= kHighPercent;
+    return webErrorsIn(lately) >= kFewestErrors && errorPercentOf(lately) >= kHighPercent;
 }
 
 void reportErrors(const api::ScalableApp& app, const Observed& observed, TierState& out) {

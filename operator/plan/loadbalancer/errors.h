@@ -17,9 +17,10 @@ namespace plan {
 
 inline constexpr const char* kErrorRateCondition = "HighErrorRate";
 
-std::vector<PodRequest> errorPolls(const Observed& observed);
+std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket = false);
 
-// `responses` and `errors`, by pod.
+// `responses` and `errors`, by pod. `bucketResponses` and `bucketErrors` are the bucket's part of
+// them, which does not count for the condition.
 std::map<std::string, Counts> responseCounts(const Observed& observed);
 
 bool hasHighErrorRate(const Counts& lately);

@@ -11,16 +11,16 @@
 #include "plan/common/timeouts.h"
 #include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy_bucket.h"
 #include "plan/loadbalancer/haproxy_canary.h"
+#include "plan/loadbalancer/haproxy_fair.h"
+#include "plan/loadbalancer/haproxy_load.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
 #include "plan/loadbalancer/maintenance.h"
 
 namespace plan {
 namespace {
-
-// Marks an answer that HAProxy made itself, on the way to its final status.
-constexpr const char* kDegradedHeader = "x-scalableapp-degraded";
 
 // The relaxed parser of 2.6 would pass "Content-Length : 5" on, and a pod might then disagree with HAProxy
 // on where the request ends.
@@ -42,6 +42,18 @@ int64_t requestSeconds(const HaproxyModel& model) {
 
 bool zonesHaveWeights(const HaproxyModel& model) {
     return model.algorithm == api::Algorithm::WeightedRoundRobin;
+}
+
+std::vector<std::string> webBackends(const HaproxyModel& model) {
+    if (!zonesHaveWeights(model)) {
+        return {"web"};
+    }
+    std::vector<std::string> out;
+    out.reserve(model.pools.size());
+    for (const auto& pool : model.pools) {
+        out.push_back(pool.name);
+    }
+    return out;
 }
 
 std::string globalSection(const HaproxyModel& model) {
@@ -284,15 +296,8 @@ std::string addressRules(AddressFrom from) {
 std::string readinessRules(const HaproxyModel& model, const std::string& path) {
     const std::string asked = " if { path " + path + " }";
     std::string out;
-    const auto watch = [&](const std::string& backend) {
+    for (const auto& backend : webBackends(model)) {
         out += "    http-request set-var(proc.seen) int(1) if { nbsrv(" + backend + ") gt 0 }\n";
-    };
-    if (zonesHaveWeights(model)) {
-        for (const auto& pool : model.pools) {
-            watch(pool.name);
-        }
-    } else {
-        watch("web");
     }
     return out + "    http-request return status 200" + asked +
            " { var(proc.seen) -m int gt 0 }\n    http-request return status 503" + asked + "\n";
@@ -307,13 +312,18 @@ std::string ownHealthRules(const HaproxyModel& model) {
 
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
+    const bool fair = ordersFairly(resilience);
     std::string out = "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
                       (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
-                      kStrictHeaderNames + addressRules(model.addressFrom) +
+                      kStrictHeaderNames + (fair ? fairEdgeRules(model.addressFrom) : "") +
+                      addressRules(model.addressFrom) +
                       (model.maintenanceRetryAfter
                            ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
                            : "") +
-                      (model.forwarding ? forwardingRules(*model.forwarding) : "");
+                      (model.forwarding ? forwardingRules(*model.forwarding) : "") +
+                      (model.bucket ? bucketRequestRules(*model.bucket) : "") +
+                      (model.reportsLoad ? loadCountRule(model) : "") +
+                      (fair ? fairRankRules(model) : "");
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));
@@ -324,7 +334,8 @@ std::string frontendSection(const HaproxyModel& model) {
     out +=
         "    http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }\n";
     if (resilience.retry) {
-        out += budgetRules(*resilience.retry) + (model.canary ? canaryBudgetRules() : "");
+        out += budgetRules(*resilience.retry) + (model.canary ? canaryBudgetRules() : "") +
+               (model.bucket ? kBucketBudgetRule : "");
     }
     if (resilience.staticResponse) {
         std::string marked = std::string("{ res.hdr(") + kDegradedHeader + ") -m found }\n";
@@ -334,6 +345,7 @@ std::string frontendSection(const HaproxyModel& model) {
     }
     std::string backends = backendRules(model);
     const std::string first = std::string(model.forwarding ? kForwardingRoute : "") +
+                              (model.bucket ? kBucketRoute : "") +
                               (model.canary ? canaryFileRoute(resilience) : "");
     if (!waitsToRetry(resilience)) {
         return out + zoneRules(model) + first + backends + "\n";
@@ -365,11 +377,14 @@ std::string balanceOf(api::Algorithm algorithm) {
 
 std::string bulkheadRules(const HaproxyModel& model, const std::string& backend) {
     int64_t parts = model.balancers * (zonesHaveWeights(model) ? std::ssize(model.pools) : 1);
+    const int64_t pending = shareOf(model.resilience.bulkhead->maxPendingRequests, parts, 0);
+    const std::string order = ordersFairly(model.resilience)
+                                  ? fairQueueRules(backend, pending, requestSeconds(model))
+                                  : "";
     std::string full = " if { be_conn_free(" + backend + ") eq 0 } { queue(" + backend + ") ge " +
-                       number(shareOf(model.resilience.bulkhead->maxPendingRequests, parts, 0)) +
-                       " }\n";
+                       number(pending) + " }\n";
     // It says nothing of the pods: not for the breaker to judge.
-    return "    http-request set-var(txn.refused) int(1)" + full + "    http-request " +
+    return order + "    http-request set-var(txn.refused) int(1)" + full + "    http-request " +
            degradedAnswer(model.resilience.staticResponse, 1) +
            " if { var(txn.refused) -m found }\n";
 }
@@ -455,6 +470,13 @@ std::string adminSection(const HaproxyModel& model) {
     if (model.canary) {
         out += canaryReportRules();
     }
+    if (model.reportsLoad) {
+        auto backends = webBackends(model);
+        if (model.canary) {
+            backends.emplace_back(kCanaryBackend);
+        }
+        out += loadReportRules(model, backends);
+    }
     return out + "    http-request return status 404\n";
 }
 
@@ -475,6 +497,15 @@ std::string haproxyConfig(const HaproxyModel& model) {
     }
     if (model.forwarding) {
         out += forwardingBackends(*model.forwarding);
+    }
+    if (model.bucket) {
+        out += bucketBackend(*model.bucket, model.balancers);
+    }
+    if (ordersFairly(model.resilience)) {
+        out += fairClientTable();
+    }
+    if (model.reportsLoad) {
+        out += loadTable();
     }
     return out + adminSection(model);
 }

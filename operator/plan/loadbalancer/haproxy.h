@@ -55,6 +55,12 @@ struct HaproxyCanary {
     std::vector<api::NameValue> healthHeaders = {};
 };
 
+// The application's own bucket.
+struct HaproxyBucket {
+    std::string path;     // "/uploads"
+    std::string address;  // "shop-bucket.ns.svc.cluster.local:7070"
+};
+
 struct HaproxyModel {
     std::string app;
     std::vector<HaproxyPool> pools;
@@ -72,6 +78,9 @@ struct HaproxyModel {
     std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
     std::optional<int64_t> maintenanceRetryAfter = {};  // set: visitors get the maintenance page
     std::optional<HaproxyCanary> canary = {};
+    bool behindController = false;  // the exposure is an Ingress or a Gateway
+    bool reportsLoad = false;
+    std::optional<HaproxyBucket> bucket = {};
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

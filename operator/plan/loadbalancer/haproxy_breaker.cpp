@@ -15,6 +15,11 @@ std::string milliseconds(int64_t seconds) {
 
 }  // namespace
 
+std::string distinctHealthPath(const std::string& healthPath) {
+    const auto path = healthPath.substr(0, healthPath.find('?'));
+    return path.size() > 1 ? path : "";
+}
+
 std::string asArgument(const std::string& text) {
     std::string out = "\"";
     for (char c : text) {

@@ -16,6 +16,12 @@
 
 namespace plan {
 
+// Marks an answer that HAProxy made itself, on the way to its final status.
+inline constexpr const char* kDegradedHeader = "x-scalableapp-degraded";
+
+// The path of the pods' health check without its query. Empty if it is `/`, which visitors use too.
+std::string distinctHealthPath(const std::string& healthPath);
+
 // As one argument of a configuration line, whatever is in it.
 std::string asArgument(const std::string& text);
 

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 
+#include "plan/bucket/address.h"
 #include "plan/common/annotations.h"
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
@@ -143,6 +144,7 @@ HaproxyCanary canaryPoolOf(const ScalableApp& app) {
 
 std::string configOf(const ScalableApp& app, const ZonesServed& served, const Observed& observed) {
     auto check = servingHealthCheck(app, observed);
+    const auto exposure = app.loadBalancer.exposure;
     HaproxyModel model{.app = app.name,
                        .pools = {},
                        .healthPath = check.path,
@@ -155,7 +157,15 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, const Ob
                        .addressFrom = addressFrom(app, observed),
                        .forwarding = forwardingOf(app),
                        .requestLogs = app.monitoring.requestLogs,
-                       .ownHealthPath = app.loadBalancer.healthPath};
+                       .ownHealthPath = app.loadBalancer.healthPath,
+                       .behindController =
+                           exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
+                       .reportsLoad = app.scalesByRequests()};
+    if (hasOwnBucket(app)) {
+        model.bucket = HaproxyBucket{
+            .path = app.bucket->path,
+            .address = bucketHost(app) + ".cluster.local:" + std::to_string(kBucketPort)};
+    }
     if (app.maintenance.enabled) {
         model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
     }
@@ -320,7 +330,7 @@ bool balancersServe(const ScalableApp& app, const Observed& observed) {
 
 std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& observed) {
     auto out = circuitPolls(app, observed);
-    std::ranges::move(errorPolls(observed), std::back_inserter(out));
+    std::ranges::move(errorPolls(observed, hasOwnBucket(app)), std::back_inserter(out));
     return out;
 }
 

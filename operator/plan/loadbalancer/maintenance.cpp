@@ -12,7 +12,7 @@ std::string maintenancePage(const api::Maintenance& maintenance) {
 std::string maintenanceRules(int64_t retryAfterSeconds, const std::string& healthPath) {
     std::string out;
     // A cloud load balancer or an edge whose check failed would send its own error instead of the page.
-    if (const auto path = healthPath.substr(0, healthPath.find('?')); path.size() > 1) {
+    if (const auto path = distinctHealthPath(healthPath); !path.empty()) {
         out = "    http-request return status 200 if { path " + asArgument(path) + " }\n";
     }
     return out +

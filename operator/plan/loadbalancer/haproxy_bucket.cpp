@@ -1,0 +1,27 @@
+#include "plan/loadbalancer/haproxy_bucket.h"
+
+#include "plan/bucket/address.h"
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
+
+namespace plan {
+
+std::string bucketRequestRules(const HaproxyBucket& bucket) {
+    return "    http-request set-var(txn.bucket) int(1) if { path " + asArgument(bucket.path) +
+           " } || { path_beg " + asArgument(bucket.path + "/") +
+           " }\n"
+           "    http-request allow if { var(txn.bucket) -m found }\n";
+}
+
+std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
+    // The last quarter of the server's capacity is left for the application's own calls.
+    const int64_t connections = kBucketMostRequests * 3 / 4 / balancers;
+    return filled(withoutComments(kLoadbalancerBucketCfg),
+                  {{"address", bucket.address},
+                   {"connections", std::to_string(connections)},
+                   {"degraded", kDegradedHeader}}) +
+           "\n";
+}
+
+}  // namespace plan

@@ -1,0 +1,66 @@
+#include "plan/loadbalancer/haproxy_fair.h"
+
+#include "plan/common/edge_key.h"
+#include "plan/common/edge_priority.h"
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
+
+namespace plan {
+namespace {
+
+// The requests in flight that a light client may have; a browser opens six connections.
+constexpr int64_t kLightRank = 8;
+// HAProxy's timers and its wall clock may differ by a little.
+constexpr int64_t kClockMarginMilliseconds = 100;
+
+}  // namespace
+
+bool ordersFairly(const api::Resilience& resilience) {
+    return resilience.bulkhead && resilience.bulkhead->fair;
+}
+
+std::string fairEdgeRules(AddressFrom from) {
+    if (from == AddressFrom::Connection) {
+        return "";
+    }
+    const std::string header = kEdgePriorityHeader;
+    std::string out =
+        "    http-request set-var(txn.first) int(1) if { req.hdr(" + header + ") -m found }";
+    if (from == AddressFrom::HeaderOfEdges) {
+        out += std::string(" { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
+    }
+    return out + "\n    http-request del-header " + header + "\n";
+}
+
+std::string fairRankRules(const HaproxyModel& model) {
+    std::string out = "    http-request set-var(txn.client) src\n";
+    // A controller appends its client's address. Whatever stands before that is the client's claim.
+    if (model.behindController && model.addressFrom == AddressFrom::Connection) {
+        out += "    http-request set-var(txn.client) req.hdr_ip(x-forwarded-for,-1)\n";
+    }
+    // An outer load balancer would take a 429 for a failed health check.
+    if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
+        out += "    acl known path " + asArgument(path) + "\n";
+    }
+    out +=
+        filled(withoutComments(kLoadbalancerFairRankCfg), {{"light", std::to_string(kLightRank)}});
+    return model.canary ? out + withoutComments(kLoadbalancerFairCanaryCfg) : out;
+}
+
+std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t queueSeconds) {
+    return filled(withoutComments(kLoadbalancerFairQueueCfg),
+                  {{"backend", backend},
+                   {"light", std::to_string(kLightRank)},
+                   {"single", std::to_string(kLightRank + 1)},
+                   {"half", std::to_string(pending / 2)},
+                   {"most", std::to_string(pending * 3 / 4)},
+                   {"wait", std::to_string(queueSeconds * 1000 - kClockMarginMilliseconds)},
+                   {"degraded", kDegradedHeader}});
+}
+
+std::string fairClientTable() {
+    return "backend fair.clients\n    stick-table type ipv6 size 64k expire 1s store conn_cur\n\n";
+}
+
+}  // namespace plan

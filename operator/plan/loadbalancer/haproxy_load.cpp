@@ -1,0 +1,35 @@
+#include "plan/loadbalancer/haproxy_load.h"
+
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
+
+namespace plan {
+
+std::string loadCountRule(const HaproxyModel& model) {
+    const auto path = distinctHealthPath(model.healthPath);
+    return "    http-request track-sc0 int(1) table load.requests if !{ req.hdr(upgrade) -i "
+           "websocket }" +
+           (path.empty() ? "" : " !{ path " + asArgument(path) + " }") + "\n";
+}
+
+std::string loadTable() {
+    return "backend load.requests\n    stick-table type integer size 16 store conn_cur\n\n";
+}
+
+std::string loadReportRules(const HaproxyModel& model, const std::vector<std::string>& backends) {
+    std::string out =
+        "    http-request set-var(txn.queued) int(0)\n"
+        "    http-request set-var(txn.tripped) int(0)\n";
+    for (const auto& backend : backends) {
+        out += "    http-request set-var(txn.queued) queue(" + backend + "),add(txn.queued)\n";
+    }
+    if (model.resilience.circuitBreaker) {
+        out +=
+            "    http-request set-var(txn.tripped) int(1) if { var(proc.open_until) -m int gt 0 "
+            "}\n";
+    }
+    return out + withoutComments(kLoadbalancerLoadReportCfg);
+}
+
+}  // namespace plan
