@@ -88,7 +88,7 @@ cut_first_broken() {
 }
 
 give_up_data() {
-    if redis-check-aof "$manifest" 2>&1 | grep -q 'RDB format version'; then
+    if redis-check-aof "$manifest" 2>&1 | grep -qE 'RDB format version|Foreign RDB version'; then
         say "a newer Redis wrote this data: set cache.image back"
         return 1
     fi

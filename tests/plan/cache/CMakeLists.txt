@@ -4,3 +4,7 @@ target_compile_definitions(cache_test PRIVATE CACHE_SCRIPTS="${PROJECT_SOURCE_DI
 # For tests/bench/cache.
 add_executable(cache_writer EXCLUDE_FROM_ALL writer.cpp)
 target_link_libraries(cache_writer PRIVATE Threads::Threads)
+
+add_test(NAME unit.Valkey.DoesWhatRedisDoes
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/valkey $<TARGET_FILE:cache_test> --gtest_filter=CacheMembers.*:CacheClients.*:CacheRepair.*)
+set_tests_properties(unit.Valkey.DoesWhatRedisDoes PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)

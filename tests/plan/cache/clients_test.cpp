@@ -194,9 +194,12 @@ TEST_F(CacheClients, SlowScriptIsAnsweredWithEnoughPatience) {
         return members_->log(0).find("Server named2/sentinel2 is DOWN") != std::string::npos &&
                members_->ask(0, {"-p", "6380", "set", "before", "1"}) == "OK\n";
     }));
+    // Valkey stops the clock of TIME during a script, but goes on timing each command.
     const std::string script =
-        "local stop = redis.call('time')[1] + 8 "
-        "repeat until redis.call('time')[1] + 0 >= stop "
+        "local function spent() return tonumber(string.match(redis.call('info', 'everything'), "
+        "'cmdstat_info:calls=%d+,usec=(%d+)')) end "
+        "local stop = spent() + 6000000 "
+        "repeat until spent() >= stop "
         "return redis.call('set', 'slow', 1)";
     auto result = e2e::run({"/usr/bin/env", std::string("REDISCLI_AUTH=") + kPassword, "redis-cli",
                             "-h", members_->address(0), "-p", "6380", "eval", script, "0"});

@@ -91,6 +91,17 @@ TEST_F(CacheRepair, OnlyCopyIsNotGivenUp) {
     EXPECT_TRUE(fs::exists(base));
 }
 
+// Valkey reports the formats of later Redis versions in other words than Redis does.
+TEST_F(CacheRepair, DataOfANewerRedisIsNotTakenForCorrupted) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle({.appendOnly = true}));
+    members_->killRedis(0);
+    const auto base = file(0, ".base.rdb");
+    const auto content = support::contentOf(base);
+    std::ofstream(base) << "REDIS0079" << content.substr(9);
+    members_->startRedis(0);
+    EXPECT_TRUE(logs(0, "a newer Redis wrote this data: set cache.image back"));
+}
+
 // A replica leaves the file when it copies the primary.
 TEST_F(CacheRepair, MemberWithoutPersistenceIgnoresAnOldDump) {
     ASSERT_NO_FATAL_FAILURE(beginSingle());
