@@ -6,8 +6,10 @@ endif()
 pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET GLOBAL libpq)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET GLOBAL hiredis)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET GLOBAL librabbitmq)
+pkg_check_modules(SHOP_PICTURES REQUIRED IMPORTED_TARGET GLOBAL libcurl libpng libturbojpeg)
 sa_layer(NAME shop DIR examples/shop EXCLUDE main.cpp
-         LINK OpenSSL::Crypto Boost::headers CLI11::CLI11 PkgConfig::LIBPQ PkgConfig::HIREDIS PkgConfig::RABBITMQ)
+         LINK OpenSSL::Crypto Boost::headers CLI11::CLI11 PkgConfig::LIBPQ PkgConfig::HIREDIS PkgConfig::RABBITMQ
+              PkgConfig::SHOP_PICTURES)
 
 add_executable(shop main.cpp)
 target_link_libraries(shop PRIVATE sa_shop)

@@ -37,10 +37,38 @@ INSERT INTO products (id, name, cents)
     SELECT id, name, cents FROM json_to_recordset(')") +
            std::string(firstProducts()) + R"(') AS first(id int, name text, cents int)
     ON CONFLICT DO NOTHING;
-)";
+)" + std::string(catalogueTables());
 }
 
 }  // namespace
+
+// The details are apart from the products, whose rows change with every sale.
+std::string_view catalogueTables() {
+    return R"(
+CREATE TABLE IF NOT EXISTS product_details (
+    product int PRIMARY KEY REFERENCES products,
+    details jsonb NOT NULL CHECK (jsonb_typeof(details) = 'object')
+);
+CREATE INDEX IF NOT EXISTS product_details_index ON product_details USING gin (details jsonb_path_ops);
+CREATE TABLE IF NOT EXISTS pictures (
+    key text PRIMARY KEY,
+    product int NOT NULL REFERENCES products,
+    state text NOT NULL DEFAULT 'waiting',
+    problem text,
+    added_at timestamptz NOT NULL DEFAULT now()
+);
+DO $$ BEGIN
+    IF EXISTS (SELECT FROM products) THEN  -- a shard has none, and takes no writes to these tables
+        INSERT INTO product_details SELECT id, details::jsonb FROM products JOIN (VALUES
+            (1, '{"material": "brass", "socket": "E27"}'),
+            (2, '{"material": "oak", "seat": "45 cm"}'),
+            (3, '{"material": "stoneware", "volume": "300 ml"}'),
+            (4, '{"language": "English", "binding": "paperback"}')) first (id, details) USING (id)
+        ON CONFLICT DO NOTHING;
+    END IF;
+END $$;
+)";
+}
 
 std::string_view firstProducts() {
     return R"([{"id":1,"name":"Lamp","cents":2900},{"id":2,"name":"Chair","cents":7900},)"

@@ -19,6 +19,9 @@ namespace shop {
 // without one.
 std::string_view firstProducts();
 
+// SQL for the tables that the databases of earlier shops lack. It needs the table `products`.
+std::string_view catalogueTables();
+
 class Database {
   public:
     explicit Database(std::string url) : postgres_(std::move(url)) {}

@@ -73,7 +73,8 @@ int work(const shop::Options& options) {
         sigwait(&ends, &signal);
         stop.request_stop();
     });
-    std::cout << "shop worker handles orders" << std::endl;
+    std::cout << "shop worker handles " << (options.thumbnails ? "pictures" : "orders")
+              << std::endl;
     shop::workOff(options, hostname(), stop.get_token());
     std::cout << "shop worker stopped" << std::endl;
     return 0;

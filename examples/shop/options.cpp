@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "shop/stores/bucket.h"
 #include "shop/stores/postgres.h"
 #include "shop/stores/queue.h"
 #include "shop/stores/redis.h"
@@ -19,7 +20,9 @@ constexpr const char* kAboutStores =
     "  DATABASE_SHARD_URL          the same with {shard} in NAME, and DATABASE_SHARDS: orders\n"
     "  CACHE_URL                   redis://:PASSWORD@HOST:6379/0: products once read\n"
     "  SESSION_URL                 the same, for visitors\n"
-    "  QUEUE_URL                   amqp://USER:PASSWORD@HOST/: orders on their way to workers";
+    "  QUEUE_URL                   amqp://USER:PASSWORD@HOST/: orders on their way to workers\n"
+    "  BUCKET_ENDPOINT             with BUCKET_NAME, _REGION, _ACCESS_KEY_ID, _SECRET_ACCESS_KEY "
+    "and _URL: pictures";
 
 struct Variable {
     const char* name;
@@ -69,8 +72,39 @@ std::string read(Stores& stores) {
                : "DATABASE_SHARD_URL needs DATABASE_SHARDS: set it to a number from 1 to 256";
 }
 
+std::string read(BucketAccess& bucket) {
+    const char* endpoint = std::getenv("BUCKET_ENDPOINT");
+    if (endpoint == nullptr || *endpoint == '\0') {
+        return "";
+    }
+    for (const auto& [name, target] :
+         {std::pair{"BUCKET_ENDPOINT", &bucket.endpoint}, std::pair{"BUCKET_NAME", &bucket.name},
+          std::pair{"BUCKET_REGION", &bucket.region},
+          std::pair{"BUCKET_ACCESS_KEY_ID", &bucket.keyId},
+          std::pair{"BUCKET_SECRET_ACCESS_KEY", &bucket.secret},
+          std::pair{"BUCKET_URL", &bucket.url}}) {
+        const char* value = std::getenv(name);
+        if (value == nullptr || *value == '\0') {
+            return std::string("BUCKET_ENDPOINT needs ") + name + ": set it";
+        }
+        *target = value;
+    }
+    if (!Bucket::understands(bucket.endpoint)) {
+        return "BUCKET_ENDPOINT is no such address: write https://HOST";
+    }
+    return Bucket::understands(bucket.url)
+               ? ""
+               : "BUCKET_URL is no such address: write https://HOST/NAME";
+}
+
 std::string readAll(Options& options) {
     std::string mistake = read(options.stores);
+    if (mistake.empty()) {
+        mistake = read(options.stores.bucket);
+    }
+    if (mistake.empty() && options.thumbnails && !options.stores.bucket.given()) {
+        mistake = "thumbnails need a bucket: set BUCKET_ENDPOINT and the other BUCKET_ variables";
+    }
     if (mistake.empty() && options.worker &&
         (options.stores.database.empty() || options.stores.queue.empty())) {
         mistake = "a worker needs DATABASE_URL and QUEUE_URL: set both";
@@ -139,6 +173,9 @@ CommandLine parse(int argc, const char* const* argv) {
     app.add_subcommand("worker", "Handle orders from the queue, until SIGTERM")
         ->fallthrough()
         ->callback([&line] { line.options.worker = true; });
+    app.add_subcommand("thumbnails", "Make thumbnails of the pictures in the queue, until SIGTERM")
+        ->fallthrough()
+        ->callback([&line] { line.options.worker = line.options.thumbnails = true; });
     app.add_subcommand("migrate", "Prepare the database at DATABASE_URL for shards")
         ->callback([&line] { line.options.migrate = true; });
     try {

@@ -15,6 +15,18 @@
 
 namespace shop {
 
+// The variables BUCKET_*: all or none.
+struct BucketAccess {
+    std::string endpoint = {};
+    std::string name = {};
+    std::string region = {};
+    std::string keyId = {};
+    std::string secret = {};
+    std::string url = {};  // of the bucket, for browsers
+
+    bool given() const { return !endpoint.empty(); }
+};
+
 // Addresses of the stores, with their passwords: from the environment only, as everybody on a
 // machine sees the arguments of its processes. Empty: the shop does without.
 struct Stores {
@@ -25,6 +37,7 @@ struct Stores {
     std::string queue;
     std::string shard = {};  // with "{shard}" in place of the number
     int shards = 0;
+    BucketAccess bucket = {};
 };
 
 struct Options {
@@ -40,6 +53,7 @@ struct Options {
     std::chrono::seconds cacheTtl{300};
     std::chrono::milliseconds handling{0};  // what handling an order takes beside the database
     bool worker = false;                    // handles orders instead of taking them
+    bool thumbnails = false;                // a worker that handles pictures instead of orders
     bool migrate = false;
 };
 

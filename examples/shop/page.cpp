@@ -14,13 +14,18 @@ Route file(const std::string& name, const std::string& type, std::string_view te
 
 }  // namespace
 
-Response page() {
+Response page(const std::string& bucketOrigin) {
+    const std::string forPictures =
+        bucketOrigin.empty()
+            ? ""
+            : "; img-src 'self' " + bucketOrigin + "; connect-src 'self' " + bucketOrigin;
     return {.type = "text/html; charset=utf-8",
             .body = std::string(kPageIndexHtml),
             .headers = {{.name = "Vary", .value = "Accept"},
                         // Nothing from elsewhere, and no script that slipped into the page.
                         {.name = "Content-Security-Policy",
-                         .value = "default-src 'self'; base-uri 'none'; frame-ancestors 'none'"}}};
+                         .value = "default-src 'self'; base-uri 'none'; frame-ancestors 'none'" +
+                                  forPictures}}};
 }
 
 std::vector<Route> pageFiles() {

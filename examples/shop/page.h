@@ -7,13 +7,15 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "shop/routes.h"
 
 namespace shop {
 
-Response page();
+// `bucketOrigin`: where pictures come from and go to, if there is a bucket.
+Response page(const std::string& bucketOrigin = "");
 std::vector<Route> pageFiles();
 
 }  // namespace shop

@@ -6,6 +6,7 @@
 #include "shop/json.h"
 #include "shop/page.h"
 #include "shop/query.h"
+#include "shop/stores/bucket.h"
 #include "shop/trouble.h"
 
 namespace shop {
@@ -33,11 +34,14 @@ Response burnPage(const Request& request) {
 }
 
 // For people a page to click on, for programs the line that they have always had.
-std::function<Response(const Request&)> frontPage(Response forPrograms) {
+std::function<Response(const Request&)> frontPage(Response forPrograms,
+                                                  const BucketAccess& bucket) {
     forPrograms.headers.push_back({.name = "Vary", .value = "Accept"});
-    return [forPrograms = std::move(forPrograms)](const Request& request) {
+    return [forPrograms = std::move(forPrograms),
+            forBrowsers =
+                page(bucket.given() ? Bucket::originOf(bucket.url) : "")](const Request& request) {
         const bool isBrowser = request.accept.find("text/html") != std::string_view::npos;
-        return isBrowser ? page() : forPrograms;
+        return isBrowser ? forBrowsers : forPrograms;
     };
 }
 
@@ -46,7 +50,7 @@ std::function<Response(const Request&)> frontPage(Response forPrograms) {
 std::vector<Route> routes(const Options& options, const std::string& hostname,
                           const std::shared_ptr<Trouble>& trouble) {
     std::vector<Route> out{
-        {.path = "/", .answer = frontPage(whoAnswers(options, hostname))},
+        {.path = "/", .answer = frontPage(whoAnswers(options, hostname), options.stores.bucket)},
         // The same for everybody until the next rollout: what an edge may keep.
         {.path = "/static/version",
          .answer = [page = whoAnswers(options, hostname)](auto&) { return page; }},

@@ -26,6 +26,7 @@ struct Request {
     std::string_view accept = {};  // the headers of these names
     std::string_view cookie = {};
     std::string_view id = {};  // X-Request-Id
+    std::string_view host = {};
 };
 
 struct Header {

@@ -68,7 +68,8 @@ Request converted(const HttpRequest& request) {
             .body = request.body(),
             .accept = view(request[http::field::accept]),
             .cookie = view(request[http::field::cookie]),
-            .id = checkedRequestId(view(request["X-Request-Id"]))};
+            .id = checkedRequestId(view(request["X-Request-Id"])),
+            .host = view(request[http::field::host])};
 }
 
 bool allows(const Route& route, http::verb method) {

@@ -68,7 +68,8 @@ std::string Shards::condition(int shard) const {
 }
 
 Rows prepareForShards(Database& database) {
-    return database.run(kMigration);
+    // Every shard gets these tables too, so that the schemas stay the same.
+    return database.run(kMigration + std::string(catalogueTables()));
 }
 
 }  // namespace shop

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "shop/details.h"
 #include "shop/json.h"
 #include "shop/query.h"
 #include "shop/responses.h"
@@ -66,6 +67,9 @@ Shop::Shop(const Options& options, const std::string& hostname)
         outbox_ = std::make_unique<Outbox>(
             *orders_, Outbox::Options{.queue = stores.queue, .handling = options.handling});
     }
+    if (database_ && stores.bucket.given()) {
+        pictures_ = std::make_unique<Pictures>(*database_, stores);
+    }
     catalogue_ = std::make_unique<Catalogue>(Catalogue::Sources{.cache = cache_.get(),
                                                                 .keep = options.cacheTtl,
                                                                 .database = database_.get(),
@@ -94,7 +98,7 @@ std::vector<Route> Shop::routes() {
             return showcase_ ? answer(*showcase_, request) : withoutDatabase();
         });
     };
-    return {
+    std::vector<Route> out{
         shown("/bestseller", Method::Get, [](Showcase& of, auto&) { return of.bestseller(); }),
         shown("/wish", Method::Get, [](Showcase& of, auto& request) { return of.wish(request); }),
         shown("/wish", Method::Post,
@@ -105,7 +109,20 @@ std::vector<Route> Shop::routes() {
         route("/products", Method::Get, [this](auto&) { return products(); }),
         route("/orders", Method::Get, [this](auto& request) { return order(request); }),
         route("/orders", Method::Post, [this](auto& request) { return placeOrder(request); }),
+        route("/details", Method::Get,
+              [this](auto& request) {
+                  return database_ ? details(*database_, request) : withoutDatabase();
+              }),
     };
+    if (pictures_) {
+        out.push_back(route("/pictures/link", Method::Post,
+                            [this](auto& request) { return pictures_->beginUpload(request); }));
+        out.push_back(route("/pictures", Method::Post,
+                            [this](auto& request) { return pictures_->add(request); }));
+        out.push_back(route("/pictures", Method::Get,
+                            [this](auto& request) { return pictures_->list(request); }));
+    }
+    return out;
 }
 
 Route Shop::metricsRoute() {
@@ -116,7 +133,8 @@ Route Shop::metricsRoute() {
 
 // {"missing":["queue"],"visit":{"count":3,"pods":["shop-web-abc12"],"orders":[]}}
 Response Shop::visit(const Request& request) {
-    std::string body = "{\"missing\":" + missing_ + ",\"visit\":";
+    std::string body =
+        "{\"missing\":" + missing_ + (pictures_ ? ",\"pictures\":true" : "") + ",\"visit\":";
     const auto visit =
         visits_ ? visits_->enter(sessionOf(request.cookie), hostname_) : std::nullopt;
     if (!visit) {

@@ -17,6 +17,7 @@
 #include "shop/options.h"
 #include "shop/orders.h"
 #include "shop/outbox.h"
+#include "shop/pictures/pictures.h"
 #include "shop/routes.h"
 #include "shop/showcase.h"
 #include "shop/stores/redis.h"
@@ -48,6 +49,7 @@ class Shop {
     std::unique_ptr<Redis> sessions_;
     std::unique_ptr<Catalogue> catalogue_;
     std::unique_ptr<Showcase> showcase_;
+    std::unique_ptr<Pictures> pictures_;
     std::unique_ptr<Visits> visits_;
     std::unique_ptr<Orders> orders_;
     std::unique_ptr<Outbox> outbox_;

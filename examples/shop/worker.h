@@ -1,4 +1,4 @@
-// Handles orders from the queue, one after the other.
+// Handles orders, or with `thumbnails` pictures, from their queue, one after the other.
 //
 //   std::stop_source stop;                   // asked to stop by SIGTERM
 //   shop::workOff(options, "shop-worker-mailer-x7", stop.get_token());

@@ -11,11 +11,18 @@ target_include_directories(shop_test_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(shop_test_support PRIVATE SHOP_BINARY="$<TARGET_FILE:shop>")
 add_dependencies(shop_test_support shop)
 
-sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_test.cpp LINK shop_test_support sa_shop)
+sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_test.cpp thumbnail_test.cpp
+        LINK shop_test_support sa_shop PkgConfig::SHOP_PICTURES)
 
 # One test for ctest, not one each: PostgreSQL, Redis and RabbitMQ are started once for all of them.
-add_executable(shop_stores_test caching_test.cpp shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp)
-target_link_libraries(shop_stores_test PRIVATE shop_test_support sa_shop PkgConfig::RABBITMQ GTest::gtest GTest::gtest_main)
-add_test(NAME unit.ShopWithItsStores COMMAND shop_stores_test)
+add_executable(shop_stores_test caching_test.cpp shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp
+                                shop_pictures_test.cpp ../e2e/support/process.cpp)
+target_compile_definitions(shop_stores_test PRIVATE STORE_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server")
+target_link_libraries(shop_stores_test PRIVATE shop_test_support sa_shop PkgConfig::RABBITMQ PkgConfig::SHOP_PICTURES
+                                               GTest::gtest GTest::gtest_main)
+add_test(NAME unit.ShopWithItsStores COMMAND shop_stores_test --gtest_filter=-ShopPictures.*)
 set_tests_properties(unit.ShopWithItsStores PROPERTIES LABELS unit TIMEOUT 300 COST 100
                      SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
+# Its first run builds versitygw.
+add_test(NAME component.ShopWithItsBucket COMMAND shop_stores_test --gtest_filter=ShopPictures.*)
+set_tests_properties(component.ShopWithItsBucket PROPERTIES LABELS component TIMEOUT 900 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")

@@ -19,6 +19,8 @@
 #include <stdexcept>
 #include <thread>
 
+#include "e2e/support/process.h"
+#include "examples/shop_process.h"
 #include "shop/stores/postgres.h"
 #include "shop/stores/redis.h"
 
@@ -74,7 +76,7 @@ void become(const std::string& user) {
     _exit(127);
 }
 
-// What the operator does with the queue `orders`, which the shop only looks for.
+// What the operator does with the queues, which the shop only looks for.
 bool manageQueue(uint16_t port, const std::function<void(amqp_connection_state_t)>& manage) {
     amqp_connection_state_t connection = amqp_new_connection();
     amqp_socket_t* socket = amqp_tcp_socket_new(connection);
@@ -98,9 +100,11 @@ bool makeQueue(uint16_t port) {
         amqp_table_entry_t kind{.key = amqp_cstring_bytes("x-queue-type"), .value = {}};
         kind.value.kind = AMQP_FIELD_KIND_UTF8;
         kind.value.value.bytes = amqp_cstring_bytes("quorum");
-        amqp_queue_declare(connection, 1, amqp_cstring_bytes("orders"), 0, 1, 0, 0,
-                           {.num_entries = 1, .entries = &kind});
-        amqp_queue_purge(connection, 1, amqp_cstring_bytes("orders"));
+        for (const char* name : {"orders", "pictures"}) {
+            amqp_queue_declare(connection, 1, amqp_cstring_bytes(name), 0, 1, 0, 0,
+                               {.num_entries = 1, .entries = &kind});
+            amqp_queue_purge(connection, 1, amqp_cstring_bytes(name));
+        }
     });
 }
 
@@ -217,6 +221,25 @@ void Servers::startQueue() {
            "RABBITMQ_MNESIA_BASE=" + folder_ + "/rabbit", "RABBITMQ_LOG_BASE=" + folder_,
            "RABBITMQ_PID_FILE=" + folder_ + "/rabbit.pid",
            "RABBITMQ_ENABLED_PLUGINS_FILE=" + folder_ + "/plugins", "RABBITMQ_CONFIG_FILE="});
+}
+
+uint16_t Servers::bucketPort() {
+    if (bucketPort_ != 0 || !missing_.empty()) {
+        return bucketPort_;
+    }
+    const auto found = e2e::run({STORE_SERVER, "s3"}, "", std::chrono::minutes(10));
+    if (!found.ok()) {
+        throw std::runtime_error("versitygw is missing: " + found.err);
+    }
+    bucketPort_ = freePort();
+    const std::string address = "127.0.0.1:" + std::to_string(bucketPort_);
+    std::filesystem::create_directories(bucketFolder());
+    std::filesystem::create_directories(folder_ + "/attributes");
+    start({found.out.substr(0, found.out.find('\n')), "--port", address, "--region", "auto",
+           "--quiet", "posix", "--sidecar", folder_ + "/attributes", folder_ + "/buckets"},
+          "", {"ROOT_ACCESS_KEY=shop", "ROOT_SECRET_KEY=secret"});
+    waitUntil("versitygw", [this] { return HttpConnection(bucketPort_).connected(); });
+    return bucketPort_;
 }
 
 std::string Servers::newDatabase() {

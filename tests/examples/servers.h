@@ -27,10 +27,13 @@ class Servers {
     uint16_t databasePort() const { return databasePort_; }
     uint16_t redisPort() const { return redisPort_; }
     uint16_t queuePort() const { return queuePort_; }
+    // Starts versitygw at the first call: bucket `uploads`, region `auto`, key `shop` with `secret`.
+    uint16_t bucketPort();
+    std::string bucketFolder() const { return folder_ + "/buckets/uploads"; }
 
     // An empty database for one test; its name.
     std::string newDatabase();
-    // Redis without a key, and an empty queue `orders`.
+    // Redis without a key, and empty queues `orders` and `pictures`.
     void empty() const;
     // Until the next test.
     void removeQueue() const;
@@ -49,6 +52,7 @@ class Servers {
     uint16_t databasePort_ = 0;
     uint16_t redisPort_ = 0;
     uint16_t queuePort_ = 0;
+    uint16_t bucketPort_ = 0;
     int databases_ = 0;
     std::vector<pid_t> processes_;
 };

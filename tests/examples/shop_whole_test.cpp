@@ -1,6 +1,7 @@
 // The shop's binary with all its stores, as its pods run it: one takes orders, another handles them.
 #include "examples/shop_process.h"
 #include "examples/stores_test.h"
+#include "shop/database.h"
 
 namespace {
 
@@ -71,6 +72,62 @@ TEST_F(WholeShop, LostStoresCostAClearAnswerAndNothingElse) {
     queueWire.mend();
     EXPECT_TRUE(becomes([&] { return order(web, "product=1&key=0123456789").status == 201; }));
     EXPECT_TRUE(becomes([&] { return has(web, "/orders?key=0123456789", "\"queued\""); }));
+}
+
+TEST_F(WholeShop, ProductsAreFoundByAnyDetail) {
+    ShopProcess web({}, environment());
+    EXPECT_EQ(get(web, "/details?name=seat&value=45+cm").body,
+              R"({"details":{"2": {"seat": "45 cm", "material": "oak"}}})"
+              "\n");
+    EXPECT_EQ(get(web, "/details?name=seat&value=%22%7D%27").body, "{\"details\":{}}\n");
+    EXPECT_TRUE(has(web, "/details", "paperback"));
+    for (const std::string query : {"name=seat", "value=oak", "name=a&value=%ff", "name=%zz"}) {
+        EXPECT_EQ(get(web, "/details?" + query).status, 400) << query;
+    }
+}
+
+TEST_F(WholeShop, ALargeCatalogueIsSearchedThroughTheIndex) {
+    shop::Database database(databaseUrl());
+    ASSERT_TRUE(
+        database
+            .run("INSERT INTO products SELECT n, 'Screw', 10 FROM generate_series(5, 5000) n;"
+                 "INSERT INTO product_details SELECT n, jsonb_build_object('length', n || "
+                 "' mm') FROM generate_series(5, 5000) n")
+            .done());
+    ASSERT_TRUE(database.run("VACUUM ANALYZE product_details").done());
+    ShopProcess web({}, environment());
+    EXPECT_TRUE(has(web, "/details?name=length&value=4711+mm", "\"4711\":"));
+    web.stop();  // a session reports its statistics at the latest when it ends
+    EXPECT_TRUE(becomes([&] {
+        return !database
+                    .run(
+                        "SELECT FROM pg_stat_user_indexes "
+                        "WHERE indexrelname = 'product_details_index' AND idx_scan = 1")
+                    .values.empty();
+    }));
+}
+
+TEST_F(WholeShop, TheDatabaseOfAnEarlierShopGetsTheDetails) {
+    shop::Database database(databaseUrl());
+    ShopProcess web({}, environment());
+    ASSERT_EQ(order(web, "product=3&key=0123456789").status, 201);
+    ASSERT_TRUE(database.run("DROP TABLE product_details, pictures").done());
+    EXPECT_TRUE(has(web, "/details", "stoneware")) << "at first use";
+    ASSERT_TRUE(database.run("DROP TABLE product_details, pictures").done());
+    ASSERT_EQ(test::runShop({"migrate"}, environment()).exitCode, 0);
+    EXPECT_EQ(shop::Postgres(databaseUrl()).run("SELECT FROM product_details").values.size(), 4U)
+        << "by the migration";
+    EXPECT_EQ(get(web, "/orders?key=0123456789").status, 200);
+}
+
+TEST_F(WholeShop, WithoutABucketThereAreNoPictures) {
+    ShopProcess web({}, environment());
+    EXPECT_EQ(get(web, "/pictures").status, 404);
+    EXPECT_FALSE(has(web, "/visit", "pictures"));
+    auto partial = environment();
+    EXPECT_EQ(test::runShop({"thumbnails"}, partial).exitCode, 2);
+    partial.emplace_back("BUCKET_ENDPOINT=http://127.0.0.1:1");
+    EXPECT_EQ(test::runShop({}, partial).err, "shop: BUCKET_ENDPOINT needs BUCKET_NAME: set it\n");
 }
 
 TEST_F(WholeShop, WhatIsNoOrderIsRefused) {

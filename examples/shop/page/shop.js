@@ -61,6 +61,7 @@ function podOf(answer) {
 function showProducts(answer) {
   const cards = (answer.body.products ?? []).map((product) => {
     const card = document.createElement("article");
+    card.id = `product-${product.id}`;
     const picture = document.createElementNS("http://www.w3.org/2000/svg", "svg");
     const use = document.createElementNS("http://www.w3.org/2000/svg", "use");
     use.setAttribute("href", `/static/products.svg#p${product.id}`);
@@ -79,10 +80,82 @@ function showProducts(answer) {
   }
 }
 
+async function showDetails() {
+  const answer = await ask("/details");
+  for (const [id, details] of Object.entries(answer.body.details ?? {})) {
+    const card = byId(`product-${id}`);
+    const text = Object.entries(details).map(([name, value]) => `${name}: ${value}`).join(", ");
+    card?.querySelector(".details")?.remove();
+    card?.querySelector("button").before(make("p", text, "details quiet"));
+  }
+}
+
+async function showPictures() {
+  const answer = await ask("/pictures");
+  for (const [id, url] of Object.entries(answer.body.pictures ?? {})) {
+    const image = document.createElement("img");
+    image.alt = "";
+    image.src = url;
+    byId(`product-${id}`)?.querySelector("svg, img").replaceWith(image);
+  }
+}
+
+// The file goes straight to the bucket: no web pod waits for a slow connection. Returns what went wrong, if anything.
+async function upload(product, file) {
+  const link = await ask("/pictures/link", { method: "POST", body: new URLSearchParams({ bytes: file.size }) });
+  if (!link.ok) {
+    return link.body.error;
+  }
+  const { key, url } = link.body;
+  const stored = await ask(url, { method: "PUT", body: file });
+  if (!stored.ok) {
+    return `The bucket did not take the file (${stored.status || "no answer"}).`;
+  }
+  const added = await ask("/pictures", { method: "POST", body: new URLSearchParams({ product, key }) });
+  if (!added.ok) {
+    return added.body.error;
+  }
+  for (let tries = 1; tries <= 30; ++tries) {
+    const { state, problem } = (await ask(`/pictures?key=${key}`)).body;
+    if (state === "ready" || state === "refused") {
+      await showPictures();
+      return problem ?? "";
+    }
+    await pause(200 * tries);
+  }
+  return "The picture is still waiting for a worker.";
+}
+
+function offerUploads(products) {
+  for (const { id } of products) {
+    const input = document.createElement("input");
+    input.type = "file";
+    input.accept = "image/jpeg,image/png";
+    input.addEventListener("change", async () => {
+      if (input.files.length > 0) {
+        input.disabled = true;
+        complain(await upload(id, input.files[0]));
+        input.disabled = false;
+        input.value = "";
+      }
+    });
+    const label = make("label", "Add a picture", "upload");
+    label.append(input);
+    byId(`product-${id}`).append(label);
+  }
+}
+
 async function look() {
   const [products, visit, edge] = await Promise.all([ask("/products"), ask("/visit"), ask("/static/version")]);
   complain(products.ok ? "" : products.body.error);
   showProducts(products);
+  if (products.ok && products.body.from !== "program") {
+    showDetails();
+  }
+  if (products.ok && visit.body.pictures) {
+    offerUploads(products.body.products);
+    showPictures();
+  }
   const rows = [["Pod", podOf(visit)]];
   if (products.ok) {
     const fresh = products.body.from === "cache" ? `, which asks anew in ${products.body.freshAfter} s` : "";

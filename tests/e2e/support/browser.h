@@ -13,4 +13,8 @@ namespace e2e {
 [[nodiscard]] testing::AssertionResult buysInBrowser(const std::string& netns,
                                                      const std::string& address);
 
+// The shop needs a bucket behind its load balancer. shop_picture.py has the steps.
+[[nodiscard]] testing::AssertionResult uploadsInBrowser(const std::string& netns,
+                                                        const std::string& address);
+
 }  // namespace e2e
