@@ -101,6 +101,15 @@ TEST(Reconciler, LeavesAloneWhatOthersOwn) {
     EXPECT_EQ(world.server->mutations("/deployments/") + world.server->mutations("/services/"), 0U);
 }
 
+TEST(Reconciler, DoesNotLogTheValuesOfVariables) {
+    World world;
+    world.put(test::app({{"env", Json::array({{{"name", "TOKEN"}, {"value", "hunter2"}}})}}));
+    testing::internal::CaptureStderr();
+    world.settle();
+    EXPECT_THAT(testing::internal::GetCapturedStderr(),
+                testing::AllOf(HasSubstr("scalableapp.dev/releases"), Not(HasSubstr("hunter2"))));
+}
+
 TEST(Reconciler, MakesADeletedChildAgain) {
     World world;
     world.put(test::app());
