@@ -6140,6 +6140,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
+                      required:
+                      - number
                       properties:
                         number:
                           description: "For `release rollback --to`."
@@ -7460,12 +7462,18 @@ spec:
                       statements:
                         description: Statements of the running release that were seen.
                         type: integer
+                        format: int64
+                        minimum: 0
                       unchecked:
                         description: Those of them that could not be checked.
                         type: integer
+                        format: int64
+                        minimum: 0
                       periodSeconds:
                         description: The period in which they were seen.
                         type: integer
+                        format: int64
+                        minimum: 0
                       unenforced:
                         description: What was not guarded, and why.
                         type: string
@@ -7480,6 +7488,8 @@ spec:
                         x-kubernetes-list-type: atomic
                         items:
                           type: object
+                          required:
+                          - reason
                           properties:
                             run:
                               description: The attempt.
@@ -7504,23 +7514,28 @@ spec:
                 description: "The test of the desired release (`web.canary`)."
                 type: object
                 properties:
-                  phase:
+                  step:
                     description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`."
                     type: string
+                    maxLength: 63
                   release:
                     description: Digest of its image, command, arguments and environment.
                     type: string
+                    maxLength: 63
                   image:
                     description: Its image.
                     type: string
+                    maxLength: 512
                   reason:
                     description: Reason of the decision, in one word.
                     type: string
+                    maxLength: 63
                   message:
                     description: The decision in words.
                     type: string
+                    maxLength: 1024
                   since:
-                    description: When the phase began.
+                    description: When the step began.
                     type: string
                     format: date-time
                   replicas:
@@ -7555,7 +7570,7 @@ spec:
                     type: object
                     properties:
                       visitors:
-                        description: All.
+                        description: Number of visitors.
                         type: integer
                         format: int64
                         minimum: 0
@@ -7574,7 +7589,7 @@ spec:
                     type: object
                     properties:
                       visitors:
-                        description: All.
+                        description: Number of visitors.
                         type: integer
                         format: int64
                         minimum: 0
@@ -7591,9 +7606,11 @@ spec:
                   stableRelease:
                     description: The last release that was rolled out completely.
                     type: string
+                    maxLength: 63
                   previousRelease:
                     description: The one before it.
                     type: string
+                    maxLength: 63
               jobs:
                 description: The scheduled jobs.
                 type: object

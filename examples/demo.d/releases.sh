@@ -7,7 +7,7 @@ readyMessage() {
 }
 
 releaseIsWithdrawn() {
-    [ "$(inShop get scalableapp shop -o 'jsonpath={.status.canary.phase}' 2>/dev/null)" = Withdrawn ]
+    [ "$(inShop get scalableapp shop -o 'jsonpath={.status.canary.step}' 2>/dev/null)" = Withdrawn ]
 }
 
 migrationIsRefused() {

@@ -136,7 +136,7 @@ struct Remembered {
     RememberedRelease release;
     std::optional<RememberedErrors> errors;
     RememberedMigration migration;
-    base::Json canary = base::Json::object();  // `status.canary`
+    base::Json canary = base::Json::object();           // `status.canary`
     std::map<std::string, UnattendedQueue> unattended;  // by worker
     bool hadJobs = false;                               // scheduled, or finishing a run
 

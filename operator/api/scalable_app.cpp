@@ -251,7 +251,8 @@ void readSpec(Fields& spec, ScalableApp& out) {
     checkCanary(spec, out);
     checkGuard(spec, out.migration, out.database.has_value());
     // Not with `maintenance.enabled`: turning that off must always be accepted.
-    spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary || !saysHowBalancersAre(spec, out.loadBalancer),
+    spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary ||
+                  !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
               {"!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || "

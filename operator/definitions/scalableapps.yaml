@@ -170,6 +170,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       items:
                         type: object
+                        required: [number]
                         properties:
                           number: {<<: *count, description: "For `release rollback --to`."}
                           image: {description: "Its `web.image`.", type: string, maxLength: 512}
@@ -580,9 +581,9 @@ spec:
                         run: {description: "Identifies the latest attempt.", type: string, maxLength: 63}
                         step: {description: "`Arming`, `Waiting`, `Running`, `Disarming` or `Done`.", type: string, maxLength: 63}
                         since: {<<: *time, description: "When the step began."}
-                        statements: {description: "Statements of the running release that were seen.", type: integer}
-                        unchecked: {description: "Those of them that could not be checked.", type: integer}
-                        periodSeconds: {description: "The period in which they were seen.", type: integer}
+                        statements: {<<: *count, description: "Statements of the running release that were seen."}
+                        unchecked: {<<: *count, description: "Those of them that could not be checked."}
+                        periodSeconds: {<<: *count, description: "The period in which they were seen."}
                         unenforced: {description: "What was not guarded, and why.", type: string, maxLength: 512}
                         breaksPrevious: {description: "`accept` let a change through that breaks the previous release.", type: boolean}
                         findings:
@@ -592,6 +593,7 @@ spec:
                           x-kubernetes-list-type: atomic
                           items:
                             type: object
+                            required: [reason]
                             properties:
                               run: {description: "The attempt.", type: string, maxLength: 63}
                               database: {description: "Its database.", type: string, maxLength: 63}
@@ -602,12 +604,12 @@ spec:
                   description: "The test of the desired release (`web.canary`)."
                   type: object
                   properties:
-                    phase: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string}
-                    release: {description: "Digest of its image, command, arguments and environment.", type: string}
-                    image: {description: "Its image.", type: string}
-                    reason: {description: "Reason of the decision, in one word.", type: string}
-                    message: {description: "The decision in words.", type: string}
-                    since: {<<: *time, description: "When the phase began."}
+                    step: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string, maxLength: 63}
+                    release: {description: "Digest of its image, command, arguments and environment.", type: string, maxLength: 63}
+                    image: {description: "Its image.", type: string, maxLength: 512}
+                    reason: {description: "Reason of the decision, in one word.", type: string, maxLength: 63}
+                    message: {description: "The decision in words.", type: string, maxLength: 1024}
+                    since: {<<: *time, description: "When the step began."}
                     replicas: {<<: *pods, description: "Desired canary pods."}
                     interruptions: {<<: *pods, description: "How often they all became unready."}
                     percent: {<<: *pods, description: "Share of visitors in the test."}
@@ -618,12 +620,12 @@ spec:
                       description: "Visitors of the new release."
                       type: object
                       properties:
-                        visitors: {<<: *count, description: "All."}
+                        visitors: {<<: *count, description: "Number of visitors."}
                         failed: {<<: *count, description: "Those with an error."}
                         slow: {<<: *count, description: "Those with a slow response."}
                     old: {<<: *visitors, description: "Visitors of the old release."}
-                    stableRelease: {description: "The last release that was rolled out completely.", type: string}
-                    previousRelease: {description: "The one before it.", type: string}
+                    stableRelease: {description: "The last release that was rolled out completely.", type: string, maxLength: 63}
+                    previousRelease: {description: "The one before it.", type: string, maxLength: 63}
                 jobs:
                   description: "The scheduled jobs."
                   type: object

@@ -142,7 +142,8 @@ class Statements(WithUsers):
             self.assertIn('column "age" is required', self.refused("ALTER TABLE users ADD age int NOT NULL DEFAULT 0; "
                                                                    "ALTER TABLE users ALTER age DROP DEFAULT"))
         self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBreaksRelease", False)])
-        self.assertRegex(findings[0].message, r"^column .* \(\d calls?\)$")
+        # A migration tool stops at its first refusal. Of these six, the guard keeps the one that it polls first.
+        self.assertRegex(findings[0].message, r"^(column|relation|function) .* \(\d calls?\)$")
         self.assertEqual(self.dump(), before)
         self.assertIn("app-migration", self.psql(MIGRATION, "SELECT").stderr)  # the login is closed
 

@@ -31,8 +31,8 @@ tests:
     input_series:
       - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x30'}
       - {series: 'scalableapp_ready{namespace="ns", name="tested"}', values: '0x30'}
-      - {series: 'scalableapp_canary_phase{namespace="ns", name="tested", phase="Testing"}', values: '1x30'}
-      - {series: 'scalableapp_canary_phase{namespace="ns", name="bad", phase="Withdrawn"}', values: '1x30'}
+      - {series: 'scalableapp_canary_step{namespace="ns", name="tested", step="Testing"}', values: '1x30'}
+      - {series: 'scalableapp_canary_step{namespace="ns", name="bad", step="Withdrawn"}', values: '1x30'}
     promql_expr_test:
       - expr: 'count by (alertname, name) (ALERTS{alertstate="firing"})'
         eval_time: 20m

@@ -17,8 +17,8 @@ constexpr const char* kDeployment = "/apis/apps/v1/namespaces/ns/deployments/sho
 
 class CanaryVerbs : public testing::Test {
   protected:
-    e2e::RunResult run(const std::string& phase, const std::vector<std::string>& args) {
-        shop_["status"]["canary"]["phase"] = phase;
+    e2e::RunResult run(const std::string& step, const std::vector<std::string>& args) {
+        shop_["status"]["canary"]["step"] = step;
         cluster_.answer(cli_test::kShopPath, {{200, shop_}});
         cluster_.answer(kDeployment, {{200,
                                        {{"apiVersion", "apps/v1"},
@@ -50,13 +50,14 @@ TEST_F(CanaryVerbs, StatusShowsBothSidesAndTheVerbsThatApply) {
                       ContainsRegex("old +40 +0 +1"), HasSubstr("release retry shop -n ns"),
                       Not(HasSubstr("abort"))));
     EXPECT_THAT(run("Testing", {"release", "status", "shop", "-o", "json"}).out,
-                HasSubstr(R"("phase": "Testing")"));
+                HasSubstr(R"("step": "Testing")"));
 }
 
 TEST_F(CanaryVerbs, ARequestNamesTheReleaseAndLeavesTheSpecAlone) {
-    for (const auto& [phase, verb] :
+    for (const auto& [step, verb] :
          {std::pair{"Testing", "abort"}, {"Testing", "promote"}, {"Withdrawn", "retry"}}) {
-        const auto done = run(phase, {"release", verb, "shop"});
+        const auto done = run(step, {"release", verb, "shop", "-o", "json"});
+        EXPECT_TRUE(base::parseJson(done.out).ok()) << done.out;
         EXPECT_EQ(done.exitCode, 0) << done.err;
         EXPECT_THAT(patches(), HasSubstr(std::string("canary-request\":\"") + verb + " abc"));
     }
@@ -64,9 +65,9 @@ TEST_F(CanaryVerbs, ARequestNamesTheReleaseAndLeavesTheSpecAlone) {
 }
 
 TEST_F(CanaryVerbs, ARequestThatCannotActIsRefusedWithARemedy) {
-    const auto refusal = [&](const char* phase, const char* verb) {
-        const auto done = run(phase, {"release", verb, "shop"});
-        EXPECT_EQ(done.exitCode, 1) << phase << " " << verb;
+    const auto refusal = [&](const char* step, const char* verb) {
+        const auto done = run(step, {"release", verb, "shop"});
+        EXPECT_EQ(done.exitCode, 1) << step << " " << verb;
         return done.err;
     };
     EXPECT_THAT(refusal("Promoting", "abort"), HasSubstr("release rollback shop"));
@@ -81,8 +82,8 @@ TEST_F(CanaryVerbs, ARequestThatCannotActIsRefusedWithARemedy) {
 }
 
 TEST_F(CanaryVerbs, RotateRefusesWhileTheOldPodsAreHeld) {
-    for (const char* phase : {"Testing", "Withdrawn"}) {
-        const auto done = run(phase, {"rotate", "shop"});
+    for (const char* step : {"Testing", "Withdrawn"}) {
+        const auto done = run(step, {"rotate", "shop"});
         EXPECT_EQ(done.exitCode, 1);
         EXPECT_THAT(done.err, HasSubstr("would miss the new passwords"));
     }

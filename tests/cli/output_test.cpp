@@ -210,7 +210,17 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"chaos abort", {"run"}}};
     // These pass a program's output on, or need a server: remote_verbs_test.cpp and
     // the tests in e2e/servers and e2e/regions read their JSON.
+    // Those of releases need a status of their own: release_verbs_test.cpp and
+    // canary_command_test.cpp.
     const std::set<std::string> elsewhere{"run",
+                                          "maintenance on",
+                                          "maintenance off",
+                                          "release list",
+                                          "release rollback",
+                                          "release status",
+                                          "release promote",
+                                          "release abort",
+                                          "release retry",
                                           "open",
                                           "advise",
                                           "psql",

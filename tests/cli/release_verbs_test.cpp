@@ -96,6 +96,17 @@ TEST_F(ReleaseVerbs, AMaintenancePageMustBeShortUtf8) {
     EXPECT_THAT(patches(), HasSubstr(R"("page":"<p>soon")"));
 }
 
+TEST_F(ReleaseVerbs, EachPrintsOneJsonDocument) {
+    shop_["status"]["conditions"].push_back({{"type", "Ready"}, {"status", "True"}});
+    for (const auto& [group, verb] : {std::pair{"release", "list"},
+                                      {"release", "rollback"},
+                                      {"maintenance", "on"},
+                                      {"maintenance", "off"}}) {
+        const auto done = run({group, verb, "shop", "-o", "json"});
+        EXPECT_TRUE(base::parseJson(done.out).ok()) << verb << ": " << done.out << done.err;
+    }
+}
+
 TEST_F(ReleaseVerbs, APausedApplicationIsRefusedMaintenance) {
     shop_["spec"]["management"] = "Observe";
     EXPECT_THAT(run({"maintenance", "on", "shop"}).err, HasSubstr("resume it first"));

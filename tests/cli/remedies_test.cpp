@@ -155,14 +155,22 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "Placed",
                              "ShardMoved",
                              "Migrated",
-                             "PrimaryRegionChanged"}) {
+                             "PrimaryRegionChanged",
+                             "CanaryStarted",
+                             "CanarySkipped",
+                             "Passed",
+                             "ReleasePromoted",
+                             "HighErrorRate",
+                             "ErrorRateNormal",
+                             "MaintenanceStarted"}) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning :
          {"DatabaseExposed", "EarlierDatabase", "EdgeConfigOutdated", "ForwardedInClearText",
           "ImportNeedsAttention", "NoResourceRequests", "ParameterOverridden", "Reindexing",
-          "ReservedName", "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce"}) {
+          "ReservedName", "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce",
+          "PartiallyEnforced", "WorkerNotStopped"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

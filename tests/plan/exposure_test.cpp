@@ -362,6 +362,7 @@ TEST(Exposure, AtRestItChangesNothing) {
         exposed(kSafeGateway,
                 {.gatewayApi = true, .gatewayClass = "envoy", .tlsSecret = plan::Presence::There});
     auto status = cluster.last.status;
+    cluster.app.remember(status);
     cluster.seen.now += 1h;
     EXPECT_FALSE(cluster.step());
     EXPECT_EQ(cluster.last.status, status);

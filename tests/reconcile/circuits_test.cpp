@@ -39,13 +39,14 @@ void say(test::World& world, const char* state) {
 }
 
 void silence(test::World& world) {
-    world.answers.clear();
+    world.answers.erase("loadBalancer/circuit/lb");
     world.reconciler.wake({"ns", "shop"});
 }
 
 // An application with a load balancer that can be asked.
 void runBalanced(test::World& world, const Json& spec) {
     world.servePods();
+    world.answers["loadBalancer/responses/lb"] = {200, ""};
     Json app = test::app();
     app["spec"].update(spec);
     world.put(app);
@@ -101,7 +102,7 @@ TEST(Circuits, AreNotPolledForAnApplicationThatHasNoPlan) {
     EXPECT_FALSE(world.polling);
 }
 
-TEST(Circuits, WithoutABreakerNobodyIsAskedAndTheAppRests) {
+TEST(Circuits, WithoutABreakerTheAppRests) {
     test::World world;
     runBalanced(world, {{"loadBalancer", {{"algorithm", "RoundRobin"}}}});
     world.settle();

@@ -168,9 +168,10 @@ void mirrorImages(World& world, const std::string& mirror) {
                 return std::nullopt;
             }
             auto changed = request;
-            size_t at = changed.body.find("\"shop:");
+            const std::string field = R"("image":")";
+            size_t at = changed.body.find(field + "shop:");
             if (at != std::string::npos) {
-                changed.body.insert(at + 1, mirror);
+                changed.body.insert(at + field.size(), mirror);
             }
             *within = true;
             auto answer = server->send(changed, {});

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "api/labels.h"
+#include "plan/release_record.h"
 #include "reconcile/resources.h"
 #include "support/relist.h"
 
@@ -224,6 +225,10 @@ std::vector<base::Json> World::children() const {
         for (auto object : server->all(type)) {
             strip(object);
             object.erase("status");
+            // It is a history, so it depends on the way to the spec.
+            if (base::at(object, "/metadata/annotations") != nullptr) {
+                object["metadata"]["annotations"].erase(plan::kReleasesAnnotation);
+            }
             dropEmptied(object);
             // The order of keys, which depends on what was there before, says nothing.
             out.emplace_back(nlohmann::json(object));

@@ -14,7 +14,7 @@ spec:
     - name: scalableapp-applications
       rules:
         - alert: ScalableAppNotReady
-          expr: max by (namespace, name) (scalableapp_ready) == 0 unless on (namespace, name) scalableapp_canary_phase{phase="Testing"}
+          expr: max by (namespace, name) (scalableapp_ready) == 0 unless on (namespace, name) scalableapp_canary_step{step="Testing"}
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -30,7 +30,7 @@ spec:
             description: "Retries will not fix it. Correct the spec, or the dependency that the Stalled condition names."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppStalled") | nindent 12 }}
         - alert: ScalableAppReleaseWithdrawn
-          expr: max by (namespace, name) (scalableapp_canary_phase{phase="Withdrawn"}) == 1
+          expr: max by (namespace, name) (scalableapp_canary_step{step="Withdrawn"}) == 1
           for: 1m
           labels: {severity: warning}
           annotations:

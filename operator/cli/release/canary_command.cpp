@@ -41,12 +41,12 @@ std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
     if (record.release.empty()) {
         return app.key.name + ": no release to test\n";
     }
-    std::string out = app.key.name + ": " + base::oneLine(record.image) + ": " + record.phase;
+    std::string out = app.key.name + ": " + base::oneLine(record.image) + ": " + record.step;
     out += record.reason.empty() ? "\n" : " (" + record.reason + ")\n";
     if (!record.message.empty()) {
         out += base::oneLine(record.message) + "\n";
     }
-    if (record.phase == plan::canary_phase::kTesting) {
+    if (record.step == plan::canary_step::kTesting) {
         out += std::to_string(record.percent) + " % of the visitors get it; the test ends at " +
                base::formatTime(record.endsAt) + "\n";
     }
@@ -62,7 +62,7 @@ std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
     }
     std::string next;
     for (const std::string verb : {"promote", "abort", "retry"}) {
-        if (plan::canaryRequestApplies(verb, record.phase)) {
+        if (plan::canaryRequestApplies(verb, record.step)) {
             next += "to " + verb + " it: " + canaryVerbLine(app, verb) + "\n";
         }
     }
@@ -88,11 +88,11 @@ std::string whyNotRequest(const NamedApp& app, const CanaryRecord& record,
         base::intAt(app.json, "/metadata/generation")) {
         return "the operator has not seen the last change of the spec yet: try again in a moment";
     }
-    if (plan::canaryRequestApplies(verb, record.phase)) {
+    if (plan::canaryRequestApplies(verb, record.step)) {
         return "";
     }
-    const bool tooLate = verb == "abort" && plan::canary_phase::isAccepted(record.phase);
-    return "there is no release to " + verb + " in the phase " + record.phase +
+    const bool tooLate = verb == "abort" && plan::canary_step::isAccepted(record.step);
+    return "there is no release to " + verb + " in the step " + record.step +
            (tooLate ? "; to go back: " + canaryVerbLine(app, "rollback")
                     : "; see: " + canaryVerbLine(app, "status"));
 }

@@ -208,10 +208,10 @@ void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& 
 
 int rotateCommand(const Globals& globals, const RotateFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
-        if (const auto phase = base::textAt(target.app.remembered.canary, "/phase");
-            !phase.empty() && phase != plan::canary_phase::kIdle &&
-            !plan::canary_phase::isAccepted(phase)) {
-            return complain(flags.name + " has a release in the canary phase " + phase +
+        if (const auto step = base::textAt(target.app.remembered.canary, "/step");
+            !step.empty() && step != plan::canary_step::kIdle &&
+            !plan::canary_step::isAccepted(step)) {
+            return complain(flags.name + " has a release in the canary step " + step +
                                 ", and the pods of the previous one would miss the new passwords: "
                                 "wait for the promotion, or go back with `kubectl scalableapp "
                                 "release rollback " +

@@ -30,8 +30,8 @@ bool startsSameProgram(const Json& wanted, const Json& running) {
 
 }  // namespace
 
-bool canary_phase::isAccepted(std::string_view phase) {
-    return phase == kPromoting || phase == kPromoted || phase == kSkipped;
+bool canary_step::isAccepted(std::string_view step) {
+    return step == kPromoting || step == kPromoted || step == kSkipped;
 }
 
 std::string canaryName(const api::ScalableApp& app) {
@@ -83,7 +83,7 @@ bool heldByCanary(const api::ScalableApp& app, const Observed& observed) {
     }
     const auto& recorded = app.remembered.canary;
     return base::viewAt(recorded, "/release") != canaryReleaseId(app) ||
-           !canary_phase::isAccepted(base::viewAt(recorded, "/phase"));
+           !canary_step::isAccepted(base::viewAt(recorded, "/step"));
 }
 
 bool mayReplacePods(const api::ScalableApp& app, const Observed& observed) {
@@ -91,9 +91,9 @@ bool mayReplacePods(const api::ScalableApp& app, const Observed& observed) {
 }
 
 bool canaryTakesVisitors(const api::ScalableApp& app) {
-    const auto phase = base::viewAt(app.remembered.canary, "/phase");
-    return app.web.canary && (phase == canary_phase::kStarting || phase == canary_phase::kTesting ||
-                              phase == canary_phase::kWithdrawing);
+    const auto step = base::viewAt(app.remembered.canary, "/step");
+    return app.web.canary && (step == canary_step::kStarting || step == canary_step::kTesting ||
+                              step == canary_step::kWithdrawing);
 }
 
 HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed) {

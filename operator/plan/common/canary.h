@@ -29,8 +29,8 @@ inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
 inline constexpr const char* kTestingRelease = "TestingRelease";
 inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
 
-// The values of `status.canary.phase`.
-namespace canary_phase {
+// The values of `status.canary.step`.
+namespace canary_step {
 inline constexpr const char* kIdle = "Idle";
 inline constexpr const char* kWaiting = "Waiting";  // for the migration
 inline constexpr const char* kStarting = "Starting";
@@ -42,8 +42,8 @@ inline constexpr const char* kWithdrawing = "Withdrawing";
 inline constexpr const char* kWithdrawn = "Withdrawn";
 
 // Whether the release may replace the running one.
-bool isAccepted(std::string_view phase);
-}  // namespace canary_phase
+bool isAccepted(std::string_view step);
+}  // namespace canary_step
 
 // Of the canary's Deployment and of its headless Service.
 std::string canaryName(const api::ScalableApp& app);

@@ -110,7 +110,7 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
 }
 
 void recoverWithdrawal(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (base::at(out.canary, "/phase") != nullptr) {
+    if (base::at(out.canary, "/step") != nullptr) {
         return;
     }
     if (const auto* deployment = findChild(observed, "Deployment", canaryName(app))) {
@@ -132,13 +132,13 @@ std::vector<TierRow> canaryRows(const Json& app) {
     if (record.replicas == 0 && !record.isWithdrawn()) {
         return {};
     }
-    return {{.title = "Canary", .engine = record.image + ", " + record.phase}};
+    return {{.title = "Canary", .engine = record.image + ", " + record.step}};
 }
 
-std::map<std::string, double> phaseMetric(const Json& status) {
-    const auto phase = base::textAt(status, "/canary/phase");
-    return phase.empty() ? std::map<std::string, double>()
-                         : std::map<std::string, double>{{phase, 1}};
+std::map<std::string, double> stepMetric(const Json& status) {
+    const auto step = base::textAt(status, "/canary/step");
+    return step.empty() ? std::map<std::string, double>()
+                        : std::map<std::string, double>{{step, 1}};
 }
 
 template <int64_t VisitorCounts::*Count>
@@ -166,9 +166,9 @@ Tier canaryTier() {
             .recover = recoverWithdrawal,
             .probePort = kWebPort,
             .polls = canaryPolls,
-            .statusMetrics = {{"scalableapp_canary_phase",
-                               "1 for the phase of the ScalableApp's canary; absent without one",
-                               "phase", phaseMetric},
+            .statusMetrics = {{"scalableapp_canary_step",
+                               "1 for the step of the ScalableApp's canary; absent without one",
+                               "step", stepMetric},
                               {"scalableapp_canary_visitors",
                                "Visitors of the new and the old release in the last test",
                                "release", visitorMetric<&VisitorCounts::visitors>},

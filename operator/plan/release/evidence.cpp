@@ -75,7 +75,7 @@ std::string applicableRequest(const api::ScalableApp& app, const Json& deploymen
     const auto recorded = canaryRecordIn(app.remembered.canary);
     const bool applies = text == verb + " " + recorded.release &&
                          recorded.release == canaryReleaseId(app) &&
-                         canaryRequestApplies(verb, recorded.phase);
+                         canaryRequestApplies(verb, recorded.step);
     return applies ? verb : "";
 }
 

@@ -31,7 +31,7 @@ struct CanaryEvidence {
     std::vector<ShareReport> reports;
     bool allReport = false;  // all that are ready, and visitors pass through them
 
-    std::string request;  // the verb of a request that applies to the recorded phase
+    std::string request;  // the verb of a request that applies to the recorded step
 
     bool shareInForce() const;
     bool anyReachesCanary() const;

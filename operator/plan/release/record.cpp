@@ -8,9 +8,9 @@ namespace plan {
 namespace {
 
 using base::Json;
-using namespace canary_phase;
+using namespace canary_step;
 
-constexpr std::array kRecordTexts{std::pair{"phase", &CanaryRecord::phase},
+constexpr std::array kRecordTexts{std::pair{"step", &CanaryRecord::step},
                                   std::pair{"release", &CanaryRecord::release},
                                   std::pair{"image", &CanaryRecord::image},
                                   std::pair{"reason", &CanaryRecord::reason},
@@ -31,11 +31,11 @@ Json countsJson(const VisitorCounts& counts) {
 }  // namespace
 
 bool CanaryRecord::isWithdrawn() const {
-    return phase == kWithdrawing || phase == kWithdrawn;
+    return step == kWithdrawing || step == kWithdrawn;
 }
 
 bool CanaryRecord::hasShare() const {
-    return (phase == kTesting || phase == kPromoting) && shareUntil != base::WallTime();
+    return (step == kTesting || step == kPromoting) && shareUntil != base::WallTime();
 }
 
 int64_t CanaryRecord::test() const {
@@ -95,10 +95,10 @@ std::string countsText(const CanaryRecord& record) {
     return out;
 }
 
-bool canaryRequestApplies(const std::string& verb, const std::string& phase) {
-    const bool undecided = phase == kStarting || phase == kTesting;
-    return (verb == "promote" && (undecided || phase == kWithdrawing || phase == kWithdrawn)) ||
-           (verb == "abort" && undecided) || (verb == "retry" && phase == kWithdrawn);
+bool canaryRequestApplies(const std::string& verb, const std::string& step) {
+    const bool undecided = step == kStarting || step == kTesting;
+    return (verb == "promote" && (undecided || step == kWithdrawing || step == kWithdrawn)) ||
+           (verb == "abort" && undecided) || (verb == "retry" && step == kWithdrawn);
 }
 
 }  // namespace plan

@@ -20,12 +20,12 @@ namespace plan {
 inline constexpr const char* kCanaryRequestAnnotation = "scalableapp.dev/canary-request";
 
 struct CanaryRecord {
-    std::string phase = canary_phase::kIdle;
+    std::string step = canary_step::kIdle;
     std::string release = {};
     std::string image = {};
     std::string reason = {};  // of the decision
     std::string message = {};
-    base::WallTime since = {};  // of the phase
+    base::WallTime since = {};  // of the step
     int64_t replicas = 0;
     int64_t interruptions = 0;  // how often all canary pods became unready during the test
 
@@ -52,7 +52,7 @@ base::Json toJson(const CanaryRecord& record);
 // "9 of 12 visitors of the new release failed, and 0 of 40 of the old one"
 std::string countsText(const CanaryRecord& record);
 
-// Whether `verb` ("promote", "abort", "retry") can change a release in this phase.
-bool canaryRequestApplies(const std::string& verb, const std::string& phase);
+// Whether `verb` ("promote", "abort", "retry") can change a release in this step.
+bool canaryRequestApplies(const std::string& verb, const std::string& step);
 
 }  // namespace plan

@@ -11,7 +11,7 @@ namespace plan {
 namespace {
 
 using api::ScalableApp;
-using namespace canary_phase;
+using namespace canary_step;
 
 constexpr const char* kWaitingForBalancers = "WaitingForBalancers";
 constexpr const char* kBalancersText =
@@ -66,41 +66,41 @@ void describeWithdrawal(const ScalableApp& app, const CanaryRecord& record, Tier
                           releaseCommand(app, "retry")};
 }
 
-void describePhase(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
-                   base::WallTime now, TierState& out) {
-    if (record.phase == kWaiting) {
+void describeStep(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
+                  base::WallTime now, TierState& out) {
+    if (record.step == kWaiting) {
         out.doing = "WaitingForMigration";
         out.progress = record.image + " is tested after its migration";
-    } else if (record.phase == kStarting) {
+    } else if (record.step == kStarting) {
         describeStart(record, seen, out);
         const auto deadline = record.since + std::chrono::seconds(app.progressDeadlineSeconds);
         if (deadline > now) {
             sooner(out.requeueAfter, untilAfter(deadline, now));
         }
-    } else if (record.phase == kTesting) {
+    } else if (record.step == kTesting) {
         describeTest(app, record, seen, now, out);
     } else if (record.isWithdrawn()) {
         describeWithdrawal(app, record, out);
-    } else if (record.phase == kIdle) {
+    } else if (record.step == kIdle) {
         out.progress = "no release to test";
     } else {
-        out.doing = record.phase == kPromoting ? "PromotingRelease" : "";
-        out.progress = record.image + (record.phase == kSkipped ? " was " : " was promoted: ") +
-                       record.message;
+        out.doing = record.step == kPromoting ? "PromotingRelease" : "";
+        out.progress =
+            record.image + (record.step == kSkipped ? " was " : " was promoted: ") + record.message;
     }
 }
 
-void addPhaseEvent(const CanaryRecord& record, const CanaryRecord& before, TierState& out) {
-    if (record.phase == before.phase && record.release == before.release) {
+void addStepEvent(const CanaryRecord& record, const CanaryRecord& before, TierState& out) {
+    if (record.step == before.step && record.release == before.release) {
         return;
     }
     // The cause of a withdrawal already becomes an event.
     std::string reason;
-    if (record.phase == kTesting) {
+    if (record.step == kTesting) {
         reason = "CanaryStarted";
-    } else if (record.phase == kPromoting) {
+    } else if (record.step == kPromoting) {
         reason = record.reason == "Passed" ? "ReleasePromoted" : record.reason;
-    } else if (record.phase == kSkipped) {
+    } else if (record.step == kSkipped) {
         reason = "CanarySkipped";
     } else {
         return;
@@ -119,19 +119,18 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.serving = true;
     out.summary = toJson(record);
-    describePhase(app, record, seen, observed.now, out);
+    describeStep(app, record, seen, observed.now, out);
     if (out.doing.empty() && heldByCanary(app, observed)) {
         out.doing = "RollingOut";  // from the next plan on
     }
     out.settled = out.doing.empty();
-    addPhaseEvent(record, before, out);
-    if (!out.settled && record.phase != kWithdrawn && record.phase != kIdle) {
+    addStepEvent(record, before, out);
+    if (!out.settled && record.step != kWithdrawn && record.step != kIdle) {
         reportObserved(
-            app,
-            {.kind = "Release", .set = app.name, .step = record.phase, .message = record.image},
+            app, {.kind = "Release", .set = app.name, .step = record.step, .message = record.image},
             observed.now, out);
     }
-    if (record.phase != before.phase) {
+    if (record.step != before.step) {
         sooner(out.requeueAfter, 100ms);
     }
     if (record.hasShare()) {

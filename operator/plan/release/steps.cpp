@@ -9,7 +9,7 @@
 namespace plan {
 namespace {
 
-using namespace canary_phase;
+using namespace canary_step;
 using std::chrono::seconds;
 
 constexpr int64_t kEnoughVisitors = 100;
@@ -38,7 +38,7 @@ class CanarySteps {
         if (app_.management == api::Management::Observe) {
             return record_;
         }
-        if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.phase))) {
+        if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.step))) {
             reset(seen_.isNew ? kWaiting : kIdle);
         }
         if (!followRequest()) {
@@ -50,36 +50,36 @@ class CanarySteps {
 
   private:
     void advance() {
-        const auto phase = record_.phase;
-        if (phase == kWaiting && mayRollOut(app_, observed_)) {
+        const auto step = record_.step;
+        if (step == kWaiting && mayRollOut(app_, observed_)) {
             begin();
-        } else if (phase == kStarting) {
+        } else if (step == kStarting) {
             start();
-        } else if (phase == kTesting) {
+        } else if (step == kTesting) {
             test();
-        } else if (phase == kPromoting) {
+        } else if (step == kPromoting) {
             finishPromotion();
-        } else if (phase == kWithdrawing && !seen_.shareInForce()) {
+        } else if (step == kWithdrawing && !seen_.shareInForce()) {
             enter(kWithdrawn);
             record_.replicas = 0;
         }
     }
 
-    void enter(const char* phase) {
-        record_.phase = phase;
+    void enter(const char* step) {
+        record_.step = step;
         record_.since = now_;
     }
 
-    void decide(const char* phase, const char* reason, const std::string& message) {
+    void decide(const char* step, const char* reason, const std::string& message) {
         constexpr size_t kLongest = 1024;  // that the CRD takes
-        enter(phase);
+        enter(step);
         record_.reason = reason;
         record_.message = message.substr(0, kLongest);
     }
 
-    void reset(const char* phase) {
-        const bool idle = phase == std::string_view(kIdle);
-        record_ = {.phase = phase,
+    void reset(const char* step) {
+        const bool idle = step == std::string_view(kIdle);
+        record_ = {.step = step,
                    .release = idle ? "" : release_,
                    .image = idle ? "" : app_.web.image,
                    .since = idle ? base::WallTime() : now_,
@@ -96,7 +96,7 @@ class CanarySteps {
             resize();
             return true;
         }
-        if (record_.phase == kTesting) {
+        if (record_.step == kTesting) {
             record_ = counted();
         }
         const auto counts = record_.percent > 0 ? ": " + countsText(record_) : "";
@@ -132,7 +132,7 @@ class CanarySteps {
                    base::boolAt(migration.guard, "/breaksPrevious") == true) {
             skip("PreviousReleaseBroken", "its migration breaks the previous release");
         }
-        return record_.phase == kSkipped;
+        return record_.step == kSkipped;
     }
 
     void begin() {

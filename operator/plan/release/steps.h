@@ -4,7 +4,7 @@
 //      |          `----------`------> Withdrawing -> Withdrawn
 //      `-> Skipped
 //
-// Other tiers act on the recorded phase, so a promotion is in the status before any pod is
+// Other tiers act on the recorded step, so a promotion is in the status before any pod is
 // replaced. Thread safety: pure functions.
 #pragma once
 

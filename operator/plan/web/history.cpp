@@ -82,7 +82,7 @@ std::string releaseOutcome(const ScalableApp& app, const Observed& observed, boo
     if (!std::ranges::all_of(liveWebDeployments(observed),
                              [&](const Json* one) { return runsRequestedRelease(app, *one); })) {
         const auto& canary = app.remembered.canary;
-        return base::viewAt(canary, "/phase") == canary_phase::kWithdrawn &&
+        return base::viewAt(canary, "/step") == canary_step::kWithdrawn &&
                        base::viewAt(canary, "/release") == canaryReleaseId(app)
                    ? "Withdrawn"
                    : "RollingOut";

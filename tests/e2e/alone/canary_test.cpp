@@ -32,8 +32,8 @@ class Canary : public VisitedTest {
         return field("scalableapp", "shop", "/status/canary/" + name);
     }
 
-    testing::AssertionResult reaches(const std::string& phase) const {
-        return eventually(180s, "the phase " + phase, [&] { return said("phase") == phase; })
+    testing::AssertionResult reaches(const std::string& step) const {
+        return eventually(180s, "the step " + step, [&] { return said("step") == step; })
                << field("scalableapp", "shop", "/status/canary");
     }
 
@@ -153,7 +153,7 @@ TEST_F(Canary, RequestsAndAWithdrawalOutlastTheOperator) {
     ASSERT_TRUE(emptied.ok()) << emptied.err;
     change(R"({"spec":{"web":{"replicas":3}}})");
     EXPECT_TRUE(eventually(90s, "three old pods", [&] { return readyPods("shop").size() == 3; }));
-    EXPECT_EQ(said("phase"), "Withdrawn");
+    EXPECT_EQ(said("step"), "Withdrawn");
     EXPECT_THAT(field("deployment", "shop-web", "/spec/template"), testing::Not(HasSubstr("good")));
 
     ASSERT_TRUE(plugin({"release", "retry", "shop"}).ok());

@@ -71,6 +71,7 @@ class Fields : public ClusterTest {
             }
         }
         out["annotations"].erase("deployment.kubernetes.io/revision");
+        out["annotations"].erase("scalableapp.dev/releases");
         if (out.contains("spec")) {
             for (const char* given : {"clusterIP", "clusterIPs", "healthCheckNodePort"}) {
                 out["spec"].erase(given);

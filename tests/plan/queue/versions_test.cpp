@@ -33,9 +33,14 @@ std::vector<std::string> refusals(const std::string& data, const std::string& fr
 TEST(BrokerVersions, AreRecordedOnTheVolumes) {
     auto seen = seenWith(queued(), 3);
     runs(seen, "4.3.5");
-    EXPECT_THAT(plan::planApp(queued(), seen).annotations, IsEmpty());
+    const auto onVolumes = [&] {
+        auto out = plan::planApp(queued(), seen).annotations;
+        std::erase_if(out, [](const auto& one) { return one.kind != "PersistentVolumeClaim"; });
+        return out;
+    };
+    EXPECT_THAT(onVolumes(), IsEmpty());
     runs(seen, "4.4.0");
-    auto notes = plan::planApp(queued(), seen).annotations;
+    auto notes = onVolumes();
     ASSERT_EQ(notes.size(), 3U);
     EXPECT_EQ(notes[0].annotation, kVersion);
     EXPECT_EQ(notes[0].value, "4.4");

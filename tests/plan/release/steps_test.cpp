@@ -50,7 +50,7 @@ class CanarySteps : public testing::Test {
     void test(const std::string& image = "shop:2") {
         release(image);
         steps();
-        ASSERT_EQ(phase(), "Testing") << base::dumpJson(cluster_.last.status);
+        ASSERT_EQ(recordedStep(), "Testing") << base::dumpJson(cluster_.last.status);
     }
 
     void withdraw() {
@@ -58,7 +58,7 @@ class CanarySteps : public testing::Test {
         new_ = {.visitors = 5, .failed = 4};
         old_ = {.visitors = 15};
         steps();
-        ASSERT_EQ(phase(), "Withdrawn");
+        ASSERT_EQ(recordedStep(), "Withdrawn");
         new_ = {};
     }
 
@@ -101,7 +101,7 @@ class CanarySteps : public testing::Test {
     std::string said(const std::string& field) const {
         return textAt(cluster_.last.status, "/canary/" + field);
     }
-    std::string phase() const { return said("phase"); }
+    std::string recordedStep() const { return said("step"); }
     std::string reason() const { return condition(cluster_.last, "Ready")->reason; }
     bool stalled() const { return condition(cluster_.last, "Stalled") != nullptr; }
     std::string share() {
@@ -186,10 +186,10 @@ class CanarySteps : public testing::Test {
 
 TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
     begin();
-    EXPECT_EQ(phase(), "Idle") << "the first release is not tested";
+    EXPECT_EQ(recordedStep(), "Idle") << "the first release is not tested";
     release("shop:2");
     step();
-    EXPECT_EQ(phase() + share(), "Starting");
+    EXPECT_EQ(recordedStep() + share(), "Starting");
     EXPECT_NE(reason(), "Ready");
     steps();
     EXPECT_EQ(reason(), "TestingRelease");
@@ -202,7 +202,7 @@ TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
     EXPECT_EQ(images(), "shop:1 shop:1 shop:1");
     cluster_.pass(10s);
     step();
-    EXPECT_EQ(phase(), "Promoting");
+    EXPECT_EQ(recordedStep(), "Promoting");
     EXPECT_EQ(images(), "shop:1 shop:1 shop:1") << "the step is recorded first";
     step();
     step();
@@ -210,7 +210,7 @@ TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
     EXPECT_EQ(replicas("shop-canary"), 2);
     EXPECT_NE(share(), "");
     steps();
-    EXPECT_EQ(phase() + " " + said("reason") + " " + reason(), "Promoted Passed Ready");
+    EXPECT_EQ(recordedStep() + " " + said("reason") + " " + reason(), "Promoted Passed Ready");
     EXPECT_EQ(replicas("shop-canary"), -1);
     EXPECT_EQ(share(), "");
     EXPECT_THAT(events_, AllOf(Contains("CanaryStarted"), Contains("ReleasePromoted")));
@@ -245,10 +245,10 @@ TEST_F(CanarySteps, AFailingReleaseLosesItsShareAtOnceAndItsPodsAfterwards) {
     new_ = {.visitors = 5, .failed = 3};
     old_ = {.visitors = 15};
     step();
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     new_.failed = 4;
     step();
-    EXPECT_EQ(phase(), "Withdrawing");
+    EXPECT_EQ(recordedStep(), "Withdrawing");
     EXPECT_EQ(share(), "");
     EXPECT_EQ(replicas("shop-canary"), 2);
     steps();
@@ -267,10 +267,10 @@ TEST_F(CanarySteps, SlowVisitorsWithdrawItAndTroubleOnBothSidesDoesNot) {
     new_ = {.visitors = 100, .failed = 70};
     old_ = {.visitors = 300, .failed = 210};
     steps();
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     new_.slow = 4;
     steps();
-    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn VisitorsSlow");
+    EXPECT_EQ(recordedStep() + " " + said("reason"), "Withdrawn VisitorsSlow");
 }
 
 TEST_F(CanarySteps, PodsThatCrashOrNeverGetReadyWithdrawIt) {
@@ -278,15 +278,15 @@ TEST_F(CanarySteps, PodsThatCrashOrNeverGetReadyWithdrawIt) {
     podsReady_ = false;
     release("shop:2");
     pass(590s);
-    EXPECT_EQ(phase() + share(), "Starting");
+    EXPECT_EQ(recordedStep() + share(), "Starting");
     pass(20s);
-    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn PodsNotReady");
+    EXPECT_EQ(recordedStep() + " " + said("reason"), "Withdrawn PodsNotReady");
     podsReady_ = true;
     restarts_ = 1;
     test("shop:3");
     restarts_ = 2;
     steps();
-    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn PodsCrashed");
+    EXPECT_EQ(recordedStep() + " " + said("reason"), "Withdrawn PodsCrashed");
 }
 
 TEST_F(CanarySteps, PodsThatKeepBecomingUnreadyWithdrawIt) {
@@ -297,7 +297,7 @@ TEST_F(CanarySteps, PodsThatKeepBecomingUnreadyWithdrawIt) {
         pass(40s);
         podsReady_ = true;
         steps();
-        EXPECT_EQ(phase(), expected);
+        EXPECT_EQ(recordedStep(), expected);
     }
 }
 
@@ -308,15 +308,15 @@ TEST_F(CanarySteps, TheLossOfItsNodeStartsTheCountsAgain) {
     reachable_ = false;
     new_ = {.visitors = 20, .failed = 20};
     pass(10s);
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     cluster_.seen.overdueNodes = {"node-canary"};
     steps();
-    EXPECT_EQ(phase() + share(), "Starting");
+    EXPECT_EQ(recordedStep() + share(), "Starting");
     cluster_.seen.overdueNodes = {};
     reachable_ = true;
     new_ = {};
     steps();
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     EXPECT_NE(said("startedAt"), first);
 }
 
@@ -331,9 +331,9 @@ TEST_F(CanarySteps, AShareThatCannotBeJudgedExpiresAndItsTimeDoesNotCount) {
     silent_ = false;
     steps();
     pass(60s);
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     pass(10s);
-    EXPECT_EQ(phase(), "Promoted");
+    EXPECT_EQ(recordedStep(), "Promoted");
 }
 
 TEST_F(CanarySteps, AWithdrawnReleaseStaysOutThroughScalingNodeLossAndALostStatus) {
@@ -359,7 +359,7 @@ TEST_F(CanarySteps, AWithdrawnReleaseStaysOutThroughScalingNodeLossAndALostStatu
 
     release("shop:1");
     steps();
-    EXPECT_EQ(phase() + " " + reason(), "Idle Ready");
+    EXPECT_EQ(recordedStep() + " " + reason(), "Idle Ready");
     EXPECT_EQ(replicas("shop-canary"), -1);
 }
 
@@ -482,16 +482,16 @@ TEST_F(CanarySteps, RequestsActOnceAndOnlyOnTheirRelease) {
     auto& notes = (*cluster_.find("Deployment", "shop-canary"))["metadata"]["annotations"];
     notes[plan::kCanaryRequestAnnotation] = "promote 0123456789";
     steps();
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     request("abort");
-    EXPECT_EQ(phase() + " " + said("reason"), "Withdrawn Aborted");
+    EXPECT_EQ(recordedStep() + " " + said("reason"), "Withdrawn Aborted");
     request("retry");
-    EXPECT_EQ(phase(), "Testing");
+    EXPECT_EQ(recordedStep(), "Testing");
     new_ = {.visitors = 9, .failed = 9};
     steps();
-    EXPECT_EQ(phase(), "Withdrawn");
+    EXPECT_EQ(recordedStep(), "Withdrawn");
     request("promote");
-    EXPECT_EQ(phase() + " " + image(), "Promoted shop:2");
+    EXPECT_EQ(recordedStep() + " " + image(), "Promoted shop:2");
 }
 
 TEST_F(CanarySteps, OnlyAChangeOfTheProgramIsARelease) {
@@ -508,7 +508,7 @@ TEST_F(CanarySteps, OnlyAChangeOfTheProgramIsARelease) {
         begin();
         cases[i].first(cluster_.app);
         steps();
-        EXPECT_EQ(phase(), cases[i].second) << i;
+        EXPECT_EQ(recordedStep(), cases[i].second) << i;
     }
 }
 
@@ -518,7 +518,7 @@ TEST_F(CanarySteps, SettingTheFieldTestsOnlyAReleaseThatComesWithIt) {
         cluster_.app.web.canary.emplace();
         release(image);
         steps();
-        EXPECT_EQ(phase(), expected);
+        EXPECT_EQ(recordedStep(), expected);
     }
 }
 
@@ -554,13 +554,13 @@ TEST_F(CanarySteps, WaitsForTheMigrationAndIsSkippedIfThatBreaksTheOldRelease) {
         cluster_.app.migration.emplace().command = {"migrate"};
         release("shop:2");
         steps();
-        EXPECT_EQ(phase(), "Waiting");
+        EXPECT_EQ(recordedStep(), "Waiting");
         auto* job = cluster_.find("Job", plan::migrationName(cluster_.app));
         ASSERT_NE(job, nullptr);
         (*job)["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
         cluster_.app.remembered.migration.guard = {{"breaksPrevious", breaks}};
         steps();
-        EXPECT_EQ(phase() + " " + image(), breaks ? "Skipped shop:2" : "Testing shop:1");
+        EXPECT_EQ(recordedStep() + " " + image(), breaks ? "Skipped shop:2" : "Testing shop:1");
         EXPECT_TRUE(plan::mayRollOut(cluster_.app, cluster_.seen)) << "shards may move meanwhile";
     }
 }
@@ -570,7 +570,7 @@ TEST_F(CanarySteps, APausedOperatorDecidesNothing) {
     test();
     cluster_.app.management = api::Management::Observe;
     pass(60s);
-    EXPECT_EQ(phase() + " " + image(), "Testing shop:1");
+    EXPECT_EQ(recordedStep() + " " + image(), "Testing shop:1");
 }
 
 TEST_F(CanarySteps, EdgesKeepTheirEpochUntilThePromotion) {
