@@ -1,3 +1,8 @@
+add_test(NAME unit.Readme.TheFirstMinutePrintsWhatItShows
+         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_minute_test.py ${PROJECT_SOURCE_DIR}/README.md
+                 $<TARGET_FILE_DIR:kubectl-scalableapp>)
+set_tests_properties(unit.Readme.TheFirstMinutePrintsWhatItShows PROPERTIES LABELS unit TIMEOUT 60)
+
 if(NOT TARGET shop)
   return()
 endif()
