@@ -90,7 +90,7 @@ std::vector<RecordedRelease> parseReleases(const std::string& text) {
 Json releaseSettings(const api::ScalableApp& app) {
     auto out = Json::object();
     const auto put = [&](const std::string& path, Json value) {
-        if (!value.empty() && value != "") {
+        if (value.is_string() ? !base::viewAt(value, "").empty() : !value.empty()) {
             out[path] = std::move(value);
         }
     };

@@ -102,7 +102,8 @@ base::Result<SettingsRollback> planRollback(const Json& app,
     }
     const auto now = plan::releaseSettings(*parsed);
     std::string known;
-    for (auto release = releases.rbegin(); release != releases.rend(); ++release) {
+    for (size_t count = releases.size(); count > 0; --count) {
+        const auto* release = &releases[count - 1];
         known += (known.empty() ? "" : ", ") + std::to_string(release->number);
         const auto outcome = outcomeOfRelease(app, release->number);
         if (number == 0 ? !outcome.empty() && outcome != "Released" : release->number != number) {

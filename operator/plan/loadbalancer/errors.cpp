@@ -20,7 +20,7 @@ using namespace std::chrono_literals;
 
 constexpr const char* kResponsesPoll = "loadBalancer/responses";
 constexpr std::string_view kResponsesSeries =
-    "haproxy_frontend_http_responses_total{proxy=\"public\",code=\"";
+    R"(haproxy_frontend_http_responses_total{proxy="public",code=")";
 constexpr int64_t kHighPercent = 5;
 constexpr int64_t kFewestErrors = 3;
 // The errors of a database failover stay in the counting window for up to 35 s.
