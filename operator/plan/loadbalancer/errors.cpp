@@ -20,9 +20,9 @@ using namespace std::chrono_literals;
 
 constexpr const char* kResponsesPoll = "loadBalancer/responses";
 constexpr std::string_view kResponsesSeries =
-    "haproxy_frontend_http_responses_total{proxy=\"public\",code=\"";
+    R"(haproxy_frontend_http_responses_total{proxy="public",code=")";
 constexpr std::string_view kBucketSeries =
-    "haproxy_backend_http_responses_total{proxy=\"bucket\",code=\"";
+    R"(haproxy_backend_http_responses_total{proxy="bucket",code=")";
 constexpr int64_t kHighPercent = 5;
 // Room for the backends of 16 zones.
 constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
