@@ -101,9 +101,11 @@ TEST_P(BucketInHaproxy, SlowUploadsTakeNoSlotAndHaveNoTimeout) {
     const S3Server s3;
     const Balancer balancer(withBucketAt(s3.port()), {{"web", pods(1)}});
     const EdgeProcess edge(cachingEverything(), balancer.port());
+    const std::string half(50000, 'a');  // an edge buffers a body below 10 kB
     std::list<Upload> uploads;
     for (int i = 0; i < 12; ++i) {
-        uploads.emplace_back(edge.port(), putHead("/uploads/" + std::to_string(i)), 2).write("a");
+        uploads.emplace_back(edge.port(), putHead("/uploads/" + std::to_string(i)), 2 * half.size())
+            .write(half);
     }
     ASSERT_TRUE(soon([&] {
         return balancer.admin("/metrics?scope=backend")
@@ -113,10 +115,10 @@ TEST_P(BucketInHaproxy, SlowUploadsTakeNoSlotAndHaveNoTimeout) {
     EXPECT_TRUE(soon([&] { return loadOf(balancer) == plan::LoadReport{}; }));
     std::this_thread::sleep_for(1500ms);  // past timeoutSeconds
     for (const auto& upload : uploads) {
-        upload.write("b");
+        upload.write(half);
         EXPECT_EQ(upload.status(), 200);
     }
-    EXPECT_EQ(s3.content("uploads/11"), "ab");
+    EXPECT_EQ(s3.content("uploads/11"), half + half);
 }
 
 TEST_P(BucketInHaproxy, ItsErrorsAreNotRetriedAndAreNotThoseOfTheWebTier) {

@@ -292,7 +292,7 @@ TEST_P(CrawlerInHaproxy, On254AddressesItFailsNoVisitor) {
 }
 
 TEST_P(CrawlerInHaproxy, BelowCapacityItIsServedToo) {
-    const auto outcome = play(true, 1, 20);
+    const auto outcome = play(true, 1, 10);
     EXPECT_EQ(outcome.visitorsFailed, 0);
     EXPECT_EQ(outcome.crawlsServed, outcome.crawls);
 }

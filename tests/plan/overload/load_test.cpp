@@ -25,7 +25,8 @@ INSTANTIATE_TEST_SUITE_P(With, LoadInHaproxy, everyWay(), nameOfWay);
 TEST_P(LoadInHaproxy, RequestsCountOnceAndWebSocketsNever) {
     const Balancer balancer(byArrival(3), busyPod());
     EXPECT_EQ(loadOf(balancer), LoadReport{});
-    send(balancer.port(), {.headers = "Upgrade: WebSocket\r\nConnection: upgrade\r\n"});
+    send(balancer.port(), {.headers = "Upgrade: WebSocket\r\nConnection: upgrade\r\n"
+                                      "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"});
     ASSERT_TRUE(soon([&] { return pod(0).atOnce() == 1; }));
     EXPECT_EQ(loadOf(balancer), LoadReport{});
     for (int i = 0; i < 5; ++i) {
