@@ -1,5 +1,6 @@
-// Writes crds/*.yaml and docs/fields.md: from the code that reads each field, and from the parts
-// beside this file. Not installed; the build runs it as the target `definitions`.
+// Writes crds/*.yaml, docs/fields.md and docs/status-fields.md: from the code that reads each
+// field, and from the parts beside this file. Not installed; the build runs it as the target
+// `definitions`.
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <fstream>
@@ -31,6 +32,8 @@ constexpr Kind kKinds[] = {
     {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
     {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}};
 
+constexpr const char* kStatusSchema = "/spec/versions/0/schema/openAPIV3Schema/properties/status";
+
 std::string contentOf(const fs::path& path) {
     std::ostringstream text;
     text << std::ifstream(path).rdbuf();
@@ -41,6 +44,7 @@ std::string contentOf(const fs::path& path) {
 base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::path& tree) {
     std::vector<std::pair<fs::path, std::string>> out;
     std::vector<std::pair<std::string, base::Json>> schemas;
+    std::vector<std::pair<std::string, base::Json>> statuses;
     api::Problem problem;
     const std::string common = contentOf(tree / "operator/definitions/common.yaml");
     for (const auto& kind : kKinds) {
@@ -52,6 +56,9 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
         }
         auto& definition = documents->front().value;
         definition.erase("common");
+        if (const auto* status = base::at(definition, kStatusSchema)) {
+            statuses.emplace_back(kind.name, *status);
+        }
         schemas.emplace_back(kind.name, kind.describe(problem));
         auto crd = definitions::definitionOf(definition, schemas.back().second);
         if (kind.nearSizeLimit) {
@@ -66,6 +73,7 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
     }
     schemas.pop_back();  // nobody writes a ChaosRun
     out.emplace_back("docs/fields.md", definitions::pageOf(schemas));
+    out.emplace_back("docs/status-fields.md", definitions::statusPageOf(statuses));
     return out;
 }
 

@@ -204,6 +204,35 @@ class Page {
     std::map<std::string, Json> shared_;
 };
 
+constexpr const char* kStatusHead =
+    "\n| field | type | meaning |\n"
+    "|---|---|---|\n";
+
+std::string statusTypeOf(const Json& field) {
+    if (base::textAt(field, "/format") == "date-time") {
+        return "time";
+    }
+    const bool scalars = field.contains("items") && insideOf(field) == nullptr;
+    return scalars ? "list of " + base::textAt(field, "/items/type") + "s" : typeOf(field);
+}
+
+std::string statusRow(const std::string& path, const Json& field) {
+    const std::string values = field.contains("enum") ? " Values: " + boundsOf(field) + "." : "";
+    return "| `" + path + "` | " + statusTypeOf(field) + " | " +
+           cell(base::textAt(field, "/description") + values) + " |\n";
+}
+
+std::string statusRowsBelow(const std::string& path, const Json& field) {
+    std::string out;
+    if (const auto* inside = insideOf(field)) {
+        const std::string prefix = path + (field.contains("items") ? "[]." : ".");
+        for (const auto& [name, child] : inside->at("properties").items()) {
+            out += statusRow(prefix + name, child) + statusRowsBelow(prefix + name, child);
+        }
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string pageOf(const std::vector<std::pair<std::string, Json>>& kinds) {
@@ -213,6 +242,29 @@ std::string pageOf(const std::vector<std::pair<std::string, Json>>& kinds) {
     }
     page.shared();
     return page.text;
+}
+
+std::string statusPageOf(const std::vector<std::pair<std::string, Json>>& kinds) {
+    std::string text =
+        "<!-- Made from operator/definitions: cmake --build build/dev --target definitions -->\n"
+        "# Status fields\n"
+        "Every field of `status`. Fields that do not apply are absent. [Status](status.md) "
+        "explains the conditions and their reasons.\n";
+    for (const auto& [kind, status] : kinds) {
+        std::string sections;
+        text += "\n## " + kind + "\n" + kStatusHead;
+        for (const auto& [name, field] : status.at("properties").items()) {
+            if (insideOf(field) == nullptr) {
+                text += statusRow(name, field);
+                continue;
+            }
+            sections.append("\n### ").append(kind).append(": ").append(name).append("\n");
+            sections += base::textAt(field, "/description") + "\n" + kStatusHead +
+                        statusRowsBelow(name, field);
+        }
+        text += sections;
+    }
+    return text;
 }
 
 }  // namespace definitions

@@ -1,4 +1,4 @@
-// docs/fields.md: every field of every kind in tables, for people who write manifests.
+// docs/fields.md and docs/status-fields.md: every field of every kind in tables.
 //
 //   page = definitions::pageOf({{"ScalableApp", api::describeScalableApp(problem)}});
 //
@@ -15,5 +15,8 @@ namespace definitions {
 
 // Kinds with their schemas.
 std::string pageOf(const std::vector<std::pair<std::string, base::Json>>& kinds);
+
+// Kinds with the schemas of their `status`.
+std::string statusPageOf(const std::vector<std::pair<std::string, base::Json>>& kinds);
 
 }  // namespace definitions
