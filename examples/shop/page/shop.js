@@ -72,6 +72,10 @@ function showProducts(answer) {
     buy.addEventListener("click", () => order(product, buy));
     const sold = product.sold === undefined ? "" : ` · ${product.sold} sold`;
     card.append(picture, make("h3", product.name), make("p", money.format(product.cents / 100) + sold, "quiet"), buy);
+    if (!buy.disabled) {
+      // Filled later; reserving the room keeps the button from moving under the pointer.
+      buy.before(make("p", "", "details quiet"));
+    }
     return card;
   });
   if (answer.ok) {
@@ -83,10 +87,8 @@ function showProducts(answer) {
 async function showDetails() {
   const answer = await ask("/details");
   for (const [id, details] of Object.entries(answer.body.details ?? {})) {
-    const card = byId(`product-${id}`);
     const text = Object.entries(details).map(([name, value]) => `${name}: ${value}`).join(", ");
-    card?.querySelector(".details")?.remove();
-    card?.querySelector("button").before(make("p", text, "details quiet"));
+    byId(`product-${id}`)?.querySelector(".details").replaceChildren(text);
   }
 }
 
