@@ -78,7 +78,7 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
-            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || has(self.web.canary)"
+            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests))"
               message: "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: remove it, and let the cloud load balancer check `web.health.path`"
             - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
               message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
@@ -88,9 +88,23 @@ spec:
               message: "`web.canary` may not be combined with `loadBalancer.algorithm: SourceIPHash`, because visitors would lose their pod: choose another algorithm"
             - rule: "!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions)"
               message: "`web.canary` may not be combined with `geo.regions`, because requests with a cookie go to the writable region: remove `web.canary`"
+            - rule: "!has(self.web.autoscaling) || !has(self.web.autoscaling.targetConcurrentRequests) || !has(self.resilience) || !has(self.resilience.bulkhead) || self.web.autoscaling.targetConcurrentRequests <= self.resilience.bulkhead.maxConcurrentRequests"
+              message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of that"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions)"
+              message: "`geo.regions` needs `bucket.external`: the operator's bucket is not copied to the other region"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || !self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
+              message: "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that rule, or choose another `bucket.path`"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || !(self.loadBalancer.healthPath + '/').startsWith(self.bucket.path + '/')"
+              message: "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them"
+            - rule: has(self.copy) == has(oldSelf.copy)
+              message: "`copy` can be set only when the resource is created, and may not be removed: make a new one with `kubectl scalableapp copy`"
+            - rule: "!has(self.copy) || !(self.copy.streamed || (has(self.copy.mask) && size(self.copy.mask) > 0)) || (has(self.database) && !has(self.database.external) && !has(self.database.sharding) && !has(self.database.__import__))"
+              message: "`copy.mask` and `copy.streamed` need a `database` without `external`, `sharding` or `import`: remove one of them"
+            - rule: "!has(self.copy) || !self.copy.streamed || !has(self.database) || !has(self.database.restore)"
+              message: "`copy.streamed` may not be set together with `database.restore`: remove one of them"
             - rule: "!has(self.migration) || !has(self.migration.guard) || (has(self.database) && !has(self.database.external))"
               message: "`migration.guard` needs a `database` that the operator runs, because it works inside the database's pods: remove `migration.guard`"
-            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
+            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests)) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
               message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights"
@@ -1050,13 +1064,15 @@ spec:
                     minimum: 0
                     maximum: 1000
                   autoscaling:
-                    description: Scales the number of pods by CPU utilization.
+                    description: Scales the number of pods by CPU utilization, requests in flight and time.
                     type: object
                     required:
                     - maxReplicas
                     x-kubernetes-validations:
                     - rule: "self.minReplicas <= self.maxReplicas"
                       message: "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower `minReplicas`"
+                    - rule: "!has(self.schedules) || self.schedules.all(one, one.minReplicas <= self.maxReplicas)"
+                      message: "`minReplicas` of a schedule must not be greater than `maxReplicas`: raise `maxReplicas` or lower the schedule's `minReplicas`"
                     properties:
                       minReplicas:
                         description: Minimum number of pods.
@@ -1078,6 +1094,53 @@ spec:
                         minimum: 1
                         maximum: 100
                         default: 70
+                      targetConcurrentRequests:
+                        description: Target number of requests in flight for each pod, about 70 % of its threads. Implies the load balancer, which counts them. CPU utilization still applies.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 100000
+                      schedules:
+                        description: Times with a higher minimum number of pods. The highest minimum counts.
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          required:
+                          - start
+                          - minutes
+                          - minReplicas
+                          properties:
+                            start:
+                              description: "Cron expression for the start, such as `30 8 * * MON-FRI`."
+                              type: string
+                              minLength: 1
+                              maxLength: 100
+                              x-kubernetes-validations:
+                              - rule: "self.matches('^(@(yearly|annually|monthly|weekly|daily|midnight|hourly)|(?i: *([*?]|(0*[1-5]?[0-9])(-(0*[1-5]?[0-9]))?)(/0*[1-9][0-9]*)?(,([*?]|(0*[1-5]?[0-9])(-(0*[1-5]?[0-9]))?)(/0*[1-9][0-9]*)?)* +([*?]|(0*(1?[0-9]|2[0-3]))(-(0*(1?[0-9]|2[0-3])))?)(/0*[1-9][0-9]*)?(,([*?]|(0*(1?[0-9]|2[0-3]))(-(0*(1?[0-9]|2[0-3])))?)(/0*[1-9][0-9]*)?)* +([*?]|(0*([1-9]|[12][0-9]|3[01]))(-(0*([1-9]|[12][0-9]|3[01])))?)(/0*[1-9][0-9]*)?(,([*?]|(0*([1-9]|[12][0-9]|3[01]))(-(0*([1-9]|[12][0-9]|3[01])))?)(/0*[1-9][0-9]*)?)* +([*?]|(0*([1-9]|1[0-2])|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0*([1-9]|1[0-2])|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?(,([*?]|(0*([1-9]|1[0-2])|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(-(0*([1-9]|1[0-2])|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?)* +([*?]|(0*[0-6]|sun|mon|tue|wed|thu|fri|sat)(-(0*[0-6]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?(,([*?]|(0*[0-6]|sun|mon|tue|wed|thu|fri|sat)(-(0*[0-6]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?)* *))$')"
+                                message: "`start` must be a cron expression with minute (0-59), hour (0-23), day of month (1-31), month (1-12) and day of week (0-6), for example `30 8 * * 1-5`"
+                            minutes:
+                              description: How long it lasts, in minutes.
+                              type: integer
+                              format: int32
+                              minimum: 1
+                              maximum: 10080
+                            minReplicas:
+                              description: Minimum number of pods while it lasts.
+                              type: integer
+                              format: int32
+                              minimum: 1
+                              maximum: 1000
+                            timeZone:
+                              description: "IANA time zone of `start`, such as `Europe/Berlin`. Default: `UTC`."
+                              type: string
+                              minLength: 1
+                              maxLength: 64
+                              x-kubernetes-validations:
+                              - rule: "self.matches('^[A-Z][-+_A-Za-z0-9]*(/[A-Z][-+_A-Za-z0-9]*)*$')"
+                                message: "`timeZone` must be the name of an IANA time zone, such as Europe/Berlin"
                       scaleDownStabilizationSeconds:
                         description: How long load must stay low before a scale-down, in seconds.
                         type: integer
@@ -1728,6 +1791,13 @@ spec:
                         minimum: 0
                         maximum: 100000
                         default: 100
+                      order:
+                        description: "Which waiting request is served next. `Arrival`: the oldest. `Fair`: clients with few requests in flight and a cookie or `Authorization` go first, and the others get 429 before the queue is full. With `exposure: LoadBalancer`, it sets `externalTrafficPolicy: Local`."
+                        type: string
+                        enum:
+                        - Arrival
+                        - Fair
+                        default: Arrival
                   retry:
                     description: "Retries a request on another web pod after a 500, 502, 503 or 504, or if the connection closes without a response. Applies only to GET, HEAD, OPTIONS, PUT, DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that does not accept the connection is skipped immediately, for every method."
                     type: object
@@ -3292,8 +3362,8 @@ spec:
                         x-kubernetes-validations:
                         - rule: "[has(self.application), has(self.s3), has(self.gcs), has(self.azure)].exists_one(isSet, isSet)"
                           message: "`from` needs either `application` or `s3`, `gcs` or `azure`"
-                        - rule: "(has(self.s3) || has(self.gcs) || has(self.azure)) == has(self.encryptionSecretName)"
-                          message: "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`, and only then: it names the Secret with the passphrase of the backups"
+                        - rule: "!(has(self.s3) || has(self.gcs) || has(self.azure)) || has(self.encryptionSecretName)"
+                          message: "`encryptionSecretName` must be set with `s3`, `gcs` or `azure`: it names the Secret with the passphrase of the backups"
                         properties:
                           application:
                             description: A ScalableApp in this namespace that has its backups on a volume.
@@ -3440,7 +3510,7 @@ spec:
                                 - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
                                   message: "`path` must be folder names separated by '/', with no '/' at either end"
                           encryptionSecretName:
-                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket."
+                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket. With `application`, the files of `bucket` need it if the source has set its own."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -4181,6 +4251,209 @@ spec:
                     - name
                   overrides:
                     description: "Labels, annotations, placement, pull secrets and a patch for the brokers' pods. Same fields as `spec.web.overrides`."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                            value:
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
+                      serviceAccountName:
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      imagePullSecrets:
+                        type: array
+                        minItems: 0
+                        maxItems: 8
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                        x-kubernetes-list-map-keys:
+                        - name
+                      podTemplatePatch:
+                        maxLength: 16384
+                        pattern: "^(\\s*\\{|$)"
+                        x-kubernetes-preserve-unknown-fields: true
+              bucket:
+                description: "An S3 bucket for the application's files. Unless it is `external`, the operator runs it in one pod on a PVC."
+                type: object
+                minProperties: 0
+                x-kubernetes-validations:
+                - rule: "!has(self.external) || !(has(self.resources) || has(self.overrides))"
+                  message: "an `external` bucket has no pod: remove `resources` and `overrides`"
+                properties:
+                  external:
+                    description: "Binds an existing bucket instead. `path` and `storage` then have no effect."
+                    type: object
+                    required:
+                    - secretName
+                    properties:
+                      secretName:
+                        description: "Secret with the keys `endpoint`, `name`, `region`, `access-key-id`, `secret-access-key` and `url`."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        x-kubernetes-validations:
+                        - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                          message: "`secretName` must be the name of a Secret in this namespace"
+                  path:
+                    description: "Path under which the load balancer serves the bucket. Without the `/`, it is the bucket's name. Changing it keeps the files."
+                    type: string
+                    minLength: 1
+                    maxLength: 64
+                    default: /uploads
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^/[a-z0-9][-a-z0-9]+[a-z0-9]$')"
+                      message: "`path` must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', such as /uploads"
+                  storage:
+                    description: The PVC with the files.
+                    type: object
+                    minProperties: 0
+                    properties:
+                      sizeGiB:
+                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65536
+                        default: 10
+                        x-kubernetes-validations:
+                        - rule: "self >= oldSelf"
+                          message: "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
+                      storageClassName:
+                        description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                        default: ""
+                        x-kubernetes-validations:
+                        - rule: self == oldSelf
+                          message: "`storageClassName` may not change: volumes stay where they are; set the class that it had"
+                    default: {}
+                  resources:
+                    description: "Resources of the bucket's pod. Same fields as `spec.web.initContainers.resources`."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      requests:
+                        type: object
+                        minProperties: 0
+                        maxProperties: 8
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                          x-kubernetes-int-or-string: true
+                      limits:
+                        type: object
+                        minProperties: 0
+                        maxProperties: 8
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
+                          x-kubernetes-int-or-string: true
+                  overrides:
+                    description: "Further settings of the bucket's pod. Same fields as `spec.web.overrides`."
                     type: object
                     minProperties: 0
                     properties:
@@ -5913,6 +6186,40 @@ spec:
                     description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it. A change rolls out their pods."
                     type: boolean
                     default: false
+              copy:
+                description: "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it. Until its data is loaded and masked, it has only its servers."
+                type: object
+                minProperties: 0
+                x-kubernetes-validations:
+                - rule: "!has(self.expiresAt) || (has(oldSelf.expiresAt) && self.expiresAt == oldSelf.expiresAt)"
+                  message: "`expiresAt` can be set only when the resource is created: leave it as it is, or remove it"
+                - rule: "self.streamed == oldSelf.streamed && (!has(oldSelf.mask) || size(oldSelf.mask) == 0 || (has(self.mask) && size(self.mask) > 0))"
+                  message: "`mask` may not be removed, and `streamed` may not change: delete the copy and make a new one"
+                properties:
+                  expiresAt:
+                    description: "When the copy's pods and PVCs are removed, such as `2027-01-31T09:30:00Z`. The resource stays, with the condition `Expired`."
+                    type: string
+                    minLength: 1
+                    maxLength: 20
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^2[01][0-9]{2}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')"
+                      message: "`expiresAt` must be a time in UTC, such as 2027-01-31T09:30:00Z"
+                    - rule: "size(self) != 20 || timestamp(self) > timestamp('1999-01-01T00:00:00Z')"
+                      message: "`expiresAt` must be a date that exists"
+                  mask:
+                    description: "Command that changes the copied data, in the application's image. It must succeed before the migration or any other pod gets the data."
+                    type: array
+                    minItems: 0
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: string
+                      minLength: 0
+                      maxLength: 4096
+                  streamed:
+                    description: "If true, the copy waits for `kubectl scalableapp copy --load`."
+                    type: boolean
+                    default: false
               imagePullSecrets:
                 description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes. A change replaces the pods."
                 type: array
@@ -5943,9 +6250,9 @@ spec:
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in force. `RestartPending`: servers still have the pod template of an earlier operator version."
+                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in force. `RestartPending`: servers still have the pod template of an earlier operator version. `BucketReady`: the bucket serves. `CopyReady`: a copy has its data, masked if it has a mask. `Expired`: a copy has expired. `ScalingHeld`: requests pile up, but more web pods would not help."
                 type: array
-                maxItems: 32
+                maxItems: 48
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
@@ -6133,6 +6440,49 @@ spec:
                     description: The image that is being rolled out.
                     type: string
                     maxLength: 512
+                  scaling:
+                    description: "What raises the autoscaler's minimum, with `targetConcurrentRequests` or `schedules`."
+                    type: object
+                    properties:
+                      requestMinReplicas:
+                        description: Pods for the requests in flight.
+                        type: integer
+                        format: int32
+                        minimum: 0
+                      scheduleMinReplicas:
+                        description: Pods of the highest schedule that is active.
+                        type: integer
+                        format: int32
+                        minimum: 0
+                      raisedAt:
+                        description: "When `requestMinReplicas` last rose."
+                        type: string
+                        format: date-time
+                      raisedFrom:
+                        description: "Until 15 s after `raisedAt`, it rises to at most twice this."
+                        type: integer
+                        format: int32
+                        minimum: 0
+                      held:
+                        description: "Why `requestMinReplicas` does not rise although requests pile up."
+                        type: object
+                        properties:
+                          tier:
+                            description: The tier that is the cause.
+                            type: string
+                            maxLength: 32
+                          reason:
+                            description: "The reason of `ScalingHeld`."
+                            type: string
+                            maxLength: 64
+                          message:
+                            description: Its message.
+                            type: string
+                            maxLength: 512
+                          clearedAt:
+                            description: When the cause ended. The hold ends 15 s later.
+                            type: string
+                            format: date-time
                   releases:
                     description: The last releases, oldest first.
                     type: array
@@ -6571,6 +6921,61 @@ spec:
                 description: The backups of the database.
                 type: object
                 properties:
+                  files:
+                    description: "The copies of the files of the application's own bucket."
+                    type: object
+                    properties:
+                      running:
+                        description: True while the files are being copied.
+                        type: boolean
+                      count:
+                        description: Number of copies of the present volume.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      earliest:
+                        description: When the oldest of them began.
+                        type: string
+                        maxLength: 64
+                      earlierUntil:
+                        description: When the last copy of an earlier volume began. Such copies do not expire.
+                        type: string
+                        maxLength: 64
+                      missedSince:
+                        description: The first scheduled run that has not led to a copy yet.
+                        type: string
+                        maxLength: 64
+                      last:
+                        description: The newest copy.
+                        type: object
+                        properties:
+                          name:
+                            description: Its snapshot in restic.
+                            type: string
+                            maxLength: 64
+                          startedAt:
+                            description: When it began.
+                            type: string
+                            maxLength: 64
+                          finishedAt:
+                            description: When it ended.
+                            type: string
+                            maxLength: 64
+                          files:
+                            description: Number of files.
+                            type: integer
+                            format: int64
+                            minimum: 0
+                          bytes:
+                            description: Size of the files.
+                            type: integer
+                            format: int64
+                            minimum: 0
+                          storedBytes:
+                            description: Size that it added to the repository.
+                            type: integer
+                            format: int64
+                            minimum: 0
                   location:
                     description: The bucket and folder, or the PVC.
                     type: string
@@ -7073,6 +7478,48 @@ spec:
                           description: "The backups of the database. Same fields as `status.backup`."
                           type: object
                           properties:
+                            files:
+                              type: object
+                              properties:
+                                running:
+                                  type: boolean
+                                count:
+                                  type: integer
+                                  format: int64
+                                  minimum: 0
+                                earliest:
+                                  type: string
+                                  maxLength: 64
+                                earlierUntil:
+                                  type: string
+                                  maxLength: 64
+                                missedSince:
+                                  type: string
+                                  maxLength: 64
+                                last:
+                                  type: object
+                                  properties:
+                                    name:
+                                      type: string
+                                      maxLength: 64
+                                    startedAt:
+                                      type: string
+                                      maxLength: 64
+                                    finishedAt:
+                                      type: string
+                                      maxLength: 64
+                                    files:
+                                      type: integer
+                                      format: int64
+                                      minimum: 0
+                                    bytes:
+                                      type: integer
+                                      format: int64
+                                      minimum: 0
+                                    storedBytes:
+                                      type: integer
+                                      format: int64
+                                      minimum: 0
                             location:
                               type: string
                               maxLength: 512
@@ -7611,6 +8058,68 @@ spec:
                     description: The one before it.
                     type: string
                     maxLength: 63
+              bucket:
+                description: The bucket for uploads.
+                type: object
+                properties:
+                  summary:
+                    description: "Ready and desired pods, or `external`."
+                    type: string
+                    maxLength: 64
+                  secretName:
+                    description: "Secret with the application's binding."
+                    type: string
+                    maxLength: 253
+                  url:
+                    description: Value of BUCKET_URL.
+                    type: string
+                    maxLength: 400
+                  usedPercent:
+                    description: Used share of the volume, rounded down to a multiple of 5.
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  restored:
+                    description: "What `database.restore` brought back. Without `copy`, the source had no copy of files."
+                    type: object
+                    properties:
+                      copy:
+                        description: "The copy's snapshot in restic."
+                        type: string
+                        maxLength: 64
+                      takenAt:
+                        description: When that copy began.
+                        type: string
+                        maxLength: 64
+                      gapSeconds:
+                        description: "From `targetTime` to `takenAt`; negative if the copy is older."
+                        type: integer
+                        format: int64
+                        minimum: -9007199254740991
+                      files:
+                        description: Number of files in the copy.
+                        type: integer
+                        format: int64
+                        minimum: 0
+              copy:
+                description: Present in a copy of another application.
+                type: object
+                properties:
+                  step:
+                    description: How far the copy is.
+                    type: string
+                    maxLength: 63
+                  masked:
+                    description: "Whether `copy.mask` has succeeded on its data."
+                    type: boolean
+                  job:
+                    description: "The Job that runs `copy.mask`."
+                    type: string
+                    maxLength: 63
+                  expiresAt:
+                    description: When its pods and PVCs are removed.
+                    type: string
+                    format: date-time
               jobs:
                 description: The scheduled jobs.
                 type: object
@@ -7668,10 +8177,18 @@ spec:
                         format: int32
                         minimum: 0
                       minReplicas:
-                        description: "Minimum number of pods, if `autoscaling.minReplicas` is too low for the zones."
+                        description: "Minimum number of pods, if zones, requests or a schedule raise `autoscaling.minReplicas`."
                         type: integer
                         format: int32
                         minimum: 0
+                      minReplicasFrom:
+                        description: "Which minimum counts, with `targetConcurrentRequests` or `schedules`."
+                        type: string
+                        enum:
+                        - Spec
+                        - Zones
+                        - Requests
+                        - Schedule
                       cpuRequest:
                         description: CPU request that autoscaling measures against, if none is set.
                         type: string
