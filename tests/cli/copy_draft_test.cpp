@@ -48,6 +48,7 @@ constexpr const char* kProduction = R"yaml(
   database:
     durability: Synchronous
     storage: {sizeGiB: 50}
+    resources: {limits: {memory: 16Gi}}
     parameters: [{name: shared_buffers, value: 8GB}, {name: timezone, value: UTC}]
     serviceAccount: {annotations: [{name: role-arn, value: writes-backups}]}
     databases: [{name: billing}]
@@ -160,6 +161,16 @@ TEST(CopyDraft, GetsWhatIsAskedForButNeverTheKeysToTheSourcesData) {
     for (const char* word : {"shop-database", "shop-backup", "replica.example", "writes-backups"}) {
         EXPECT_THAT(base::dumpJson(copy.manifest), Not(HasSubstr(word)));
     }
+}
+
+TEST(CopyDraft, RefusesASourceWhoseServersCannotBePlanned) {
+    const auto refused = tryDraft(R"yaml(
+  web: {image: "shop:1"}
+  database: {backup: {}, parameters: [{name: shared_buffers, value: 8GB}]}
+)yaml",
+                                  {});
+    ASSERT_FALSE(refused.ok());
+    EXPECT_THAT(refused.error().message, HasSubstr("correct the spec of shop first"));
 }
 
 TEST(CopyDraft, LeadsItsVariablesToItsOwnServersAndHost) {

@@ -196,6 +196,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"purge", {"shop"}},
         {"switchover", {"shop", "--to", "shop-pg-0"}},
         {"restore", {"shop"}},
+        {"copy", {"shop", "--name", "pr-1", "--empty"}},
         {"export cdn", {"shop"}},
         {"export dns", {"shop"}},
         {"check", {}},

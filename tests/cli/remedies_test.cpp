@@ -170,7 +170,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
          {"DatabaseExposed", "EarlierDatabase", "EdgeConfigOutdated", "ForwardedInClearText",
           "ImportNeedsAttention", "NoResourceRequests", "ParameterOverridden", "Reindexing",
           "ReservedName", "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce",
-          "PartiallyEnforced", "WorkerNotStopped"}) {
+          "PartiallyEnforced", "WorkerNotStopped", "BucketNotServed", "EarlierFiles",
+          "NoFilesRestored", "UploadsNotSynced", "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

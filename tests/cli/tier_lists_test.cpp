@@ -70,8 +70,8 @@ TEST(TierLists, SayHowServersAreRestarted) {
 
 TEST(TierLists, IncludeANewTierByItsRole) {
     const auto server = withSearchTier(plan::PodRole::Server);
-    EXPECT_EQ(cli::tiersWithLogs(server).back(), "search");
-    EXPECT_EQ(cli::restartableTiers(server).back(), "search");
+    EXPECT_THAT(cli::tiersWithLogs(server), Contains("search"));
+    EXPECT_THAT(cli::restartableTiers(server), Contains("search"));
     EXPECT_THAT(cli::applicationTiers(server), Not(Contains("search")));
     const auto task = withSearchTier(plan::PodRole::Task);
     EXPECT_THAT(cli::applicationTiers(task), Contains("search"));

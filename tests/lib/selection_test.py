@@ -116,7 +116,7 @@ class OfThisTree(unittest.TestCase):
     def test_a_tier_selects_its_own_tests_and_no_others(self) -> None:
         self.assertEqual(self.found.of_path("operator/plan/cache/pods.cpp"), {"cache"})
         self.assertEqual(self.found.of_test("e2e.Cache.KeepsItsDataWhileMembersGo"), {"cache"})
-        self.assertEqual(self.found.of_path("operator/plan/database/pods.cpp"), {"database", "backup", "shards", "regions"})
+        self.assertEqual(self.found.of_path("operator/plan/database/pods.cpp"), {"database", "backup", "copies", "shards", "regions"})
         self.assertEqual(self.found.of_path("operator/plan/stateful/volumes.cpp"), {areas.SHARED})
 
 

@@ -397,6 +397,8 @@ bool countsWithAnswersOnly(const SpecField& field) {
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
            // They count while a release is tested: tests/plan/release.
            field.path.starts_with("web.canary.") ||
+           // They count once the database has its PVC: tests/plan/copy.
+           field.path == "copy.mask" || field.path == "copy.streamed" ||
            // They go to the members while a migration runs: tests/plan/database/guard_test.cpp.
            field.path.starts_with("migration.guard.") ||
            // The walk changes the other region's entry, which counts only there.

@@ -78,6 +78,7 @@ class Separation {
         fresh.remember(Json::object());
         const auto planned =
             plan::planApp(fresh, {.children = {}, .now = {}, .assumeServing = true});
+        refusals_ = planned.refusals;
         for (const auto& secret : planned.secrets) {
             generated_.insert(textAt(secret.object, "/metadata/name"));
         }
@@ -94,6 +95,11 @@ class Separation {
     }
 
     base::Status separate(Json& spec) {
+        // The Services of a refused tier are unknown, so variables would still lead to the source.
+        if (!refusals_.empty()) {
+            return base::fail("correct the spec of " + source_.name +
+                              " first: " + refusals_.front());
+        }
         for (const auto& text : flags_.env) {
             const auto equals = text.find('=');
             if (equals == 0 || equals == std::string::npos) {
@@ -293,6 +299,7 @@ class Separation {
     std::set<std::string> withKeys_;
     std::set<std::string> generated_;
     std::set<std::string> services_;
+    std::vector<std::string> refusals_;
     std::set<std::string> bound_;  // the variables of the bindings
     std::map<std::string, std::string> given_;
 };

@@ -7,7 +7,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, data_directory, network
+from .. import contract, data_directory, http_api, network
 from ..backup import request
 from . import convert, job, old_programs
 
@@ -38,7 +38,7 @@ def check(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
         return  # the way back has to work when nothing else does
     rehearse(settings, member["postgresql"]["data_dir"])
     try:
-        logging.info("took the backup %s", request.back_up(settings.backup, full=False)["name"])
+        logging.info("took the backup %s", request.back_up(settings.backup, http_api.PORT, full=False)["name"])
     except OSError as error:
         raise job.Refusal(f"the backup failed: {error}") from None
 

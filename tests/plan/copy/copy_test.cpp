@@ -34,7 +34,14 @@ class Copy : public testing::Test {
             "loadBalancer": {"algorithm": "RoundRobin", "exposure": "Ingress", "host": "a.example"},
             "copy": )" + copy + "}");
         app_.createdAt = "2027-01-15T07:00:00Z";
-        seen_ = database_test::running(app_, {{.role = "leader"}});
+        runDatabase(true);
+    }
+
+    // running() creates every planned object, but the tests start and end the mask themselves.
+    void runDatabase(bool ready) {
+        seen_ = database_test::running(app_, {{.role = "leader", .condition = {.ready = ready}}});
+        std::erase_if(seen_.children,
+                      [](const Json& one) { return plan::tierOf(one) == plan::kCopyTier; });
     }
 
     plan::Plan plan() const { return plan::planApp(app_, seen_); }
@@ -131,7 +138,7 @@ TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
 TEST_F(Copy, DoesNotMaskBeforeItsDatabaseServes) {
     start(R"({"mask": ["bin/mask"]})");
     ASSERT_EQ(step(), "Masking");
-    seen_ = database_test::running(app_, {{.role = "leader", .condition = {.ready = false}}});
+    runDatabase(false);
     EXPECT_EQ(step(), "WaitingForServers");
     EXPECT_THAT(tiers(), ElementsAre("database"));
 }
