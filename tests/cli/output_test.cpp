@@ -196,7 +196,6 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"purge", {"shop"}},
         {"switchover", {"shop", "--to", "shop-pg-0"}},
         {"restore", {"shop"}},
-        {"copy", {"shop", "--name", "pr-1", "--empty"}},
         {"export cdn", {"shop"}},
         {"export dns", {"shop"}},
         {"check", {}},
@@ -214,6 +213,8 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
     // Those of releases need a status of their own: release_verbs_test.cpp and
     // canary_command_test.cpp.
     const std::set<std::string> elsewhere{"run",
+                                          "copy",  // copy_command_test.cpp
+
                                           "maintenance on",
                                           "maintenance off",
                                           "release list",

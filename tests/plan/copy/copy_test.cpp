@@ -39,7 +39,8 @@ class Copy : public testing::Test {
 
     // running() creates every planned object, but the tests start and end the mask themselves.
     void runDatabase(bool ready) {
-        seen_ = database_test::running(app_, {{.role = "leader", .condition = {.ready = ready}}});
+        seen_ = database_test::running(
+            app_, {{.role = ready ? "leader" : "replica", .condition = {.ready = ready}}});
         std::erase_if(seen_.children,
                       [](const Json& one) { return plan::tierOf(one) == plan::kCopyTier; });
     }
