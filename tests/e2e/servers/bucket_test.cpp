@@ -81,7 +81,7 @@ class Uploads : public e2e::InsideTest {
 
 TEST_F(Uploads, NoneThatWasAcknowledgedIsLostWhenTheBucketsPodIsKilled) {
     apply(appYaml("shop", "replicas: 1") +
-          "  loadBalancer: {algorithm: RoundRobin, replicas: 1}\n"
+          "  loadBalancer: {algorithm: RoundRobin, replicas: 2}\n"
           "  bucket: {storage: {sizeGiB: 1}}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     EXPECT_THAT(base::dumpJson(get("scalableapp", "shop").value_or(base::Json())),
