@@ -59,7 +59,10 @@ TEST_F(MaintenanceMode, StopsVisitorsWorkersAndJobsAndLetsAMigrationRun) {
     change(base::dumpJson({{"spec", {{"maintenance", {{"page", page}}}}}}));
     const auto on = plugin({"maintenance", "on", "shop"}, 120s);
     ASSERT_TRUE(on.ok()) << on.out << on.err;
-    EXPECT_TRUE(list("pods", "scalableapp.dev/tier=workers").empty());
+    // The kubelet removes a pod's object a moment after its containers have ended.
+    for (const auto& pod : list("pods", "scalableapp.dev/tier=workers")) {
+        EXPECT_THAT(base::textAt(pod, "/status/phase"), testing::AnyOf("Succeeded", "Failed"));
+    }
     EXPECT_EQ(get("cronjob", "shop-job-report").value()["spec"]["suspend"], true);
     const auto entry = service("shop");
     ASSERT_TRUE(eventually(10s, "the node follows", [&] { return ask(entry).status == 503; }));

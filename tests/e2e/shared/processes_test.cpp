@@ -130,7 +130,8 @@ TEST_F(Processes, ARunWithoutANodeIsNamedAndEndsAtItsDeadline) {
     ASSERT_TRUE(kubectl({"create", "job", "now", "--from=cronjob/shop-job-report"}).ok());
     EXPECT_TRUE(says("JobsSucceeded", "run now cannot start"));
     EXPECT_TRUE(says("JobsSucceeded", "did not finish within `jobs[].timeoutSeconds`"));
-    EXPECT_TRUE(list("pods", "scalableapp.dev/tier=jobs").empty());
+    EXPECT_TRUE(eventually(30s, "its pod is removed",
+                           [&] { return list("pods", "scalableapp.dev/tier=jobs").empty(); }));
 }
 
 TEST_F(Processes, TheAdviceForAQuotaOnLimitsWorks) {
