@@ -62,43 +62,61 @@ def check_manifests() -> None:
         assert f'/{case.name}"' in said, f"{case.name} was accepted"
 
 
-def paths_to_resources(schema: dict[str, Any]) -> Iterator[list[str | int]]:
+def paths_to_owners(schema: dict[str, Any], key: str) -> Iterator[list[str | int]]:
     if "items" in schema:
-        yield from ([0, *path] for path in paths_to_resources(schema["items"]))
+        yield from ([0, *path] for path in paths_to_owners(schema["items"], key))
     for name, field in schema.get("properties", {}).items():
-        if "requests" in field.get("properties", {}):
+        if key in field.get("properties", {}):
             yield [name]
         else:
-            yield from ([name, *path] for path in paths_to_resources(field))
+            yield from ([name, *path] for path in paths_to_owners(field, key))
 
 
-def with_resources(path: list[str | int], request: str) -> dict[str, Any]:
+def places_with(key: str) -> list[list[str | int]]:
+    """The policy names the tiers itself, so it is tried at every place that the CRD has."""
+    crd = json.loads(run("kubectl", "get", "crd", "scalableapps.scalableapp.dev", "-o", "json"))
+    paths = list(paths_to_owners(crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"], key))
+    assert len(paths) > 10
+    return paths
+
+
+def with_value(path: list[str | int], value: dict[str, Any]) -> dict[str, Any]:
     def containers() -> dict[str, Any]:
         return {"initContainers": [{"name": "prepare", "args": ["x"]}], "sidecars": [{"name": "beside", "args": ["x"]}]}
 
     spec: dict[str, Any] = {
         "web": {"image": "shop:1", **containers()}, "loadBalancer": {"algorithm": "RoundRobin"},
-        "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 60}]},
+        "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 60}]}, "cache": {}, "bucket": {},
         "database": {"pooler": {}, "backup": {}}, "queue": {"queues": [{"name": "orders"}]}, "migration": {"command": ["migrate"]},
         "workers": [{"name": "orders", "args": ["worker"], **containers()}],
         "jobs": [{"name": "sum", "schedule": "@daily", "command": ["x"]}]}
     owner: Any = spec
     for step in path[:-1]:
         owner = owner[step]
-    owner[path[-1]] = {"requests": {"cpu": request}, "limits": {"cpu": 2}}
+    owner[path[-1]] = value
     return app("shop", spec)
 
 
+def with_resources(path: list[str | int], request: str) -> dict[str, Any]:
+    return with_value(path, {"requests": {"cpu": request}, "limits": {"cpu": 2}})
+
+
 def check_requests_fit_limits_everywhere() -> None:
-    """The policy names the tiers itself, so it is tried at every place that the CRD has."""
-    crd = json.loads(run("kubectl", "get", "crd", "scalableapps.scalableapp.dev", "-o", "json"))
-    paths = list(paths_to_resources(crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]))
-    assert len(paths) > 10
+    paths = places_with("requests")
     said = refusal([with_resources(path, "2000m") for path in paths])
     assert not said, said
     said = refusal([with_resources(path, f"{2001 + number}m") for number, path in enumerate(paths)])
     for number, path in enumerate(paths):
         assert re.search(rf"{ABOVE_LIMIT}.*\(cpu {2001 + number}m > 2\)", said), f"{path}: {said}"
+
+
+def check_patches_are_forbidden_everywhere() -> None:
+    run("helm", "upgrade", "scalableapp", "charts/scalableapp", "-n", "scalableapp-system", "--set", "admission.podTemplatePatch=false")
+    patched = [with_value(path, {"podTemplatePatch": {"spec": {}}}) for path in places_with("podTemplatePatch")]
+    deadline = time.monotonic() + 30
+    while (said := refusal(patched)).count("`podTemplatePatch` is not allowed") != len(patched):
+        assert time.monotonic() < deadline, f"not all {len(patched)} are refused: {said}"
+        time.sleep(0.5)
 
 
 if __name__ == "__main__":
@@ -107,3 +125,5 @@ if __name__ == "__main__":
     check_policies_deny()
     check_manifests()
     check_requests_fit_limits_everywhere()
+    if sys.argv[1] == "helm":
+        check_patches_are_forbidden_everywhere()

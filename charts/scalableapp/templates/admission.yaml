@@ -40,7 +40,7 @@ spec:
     - name: overrides
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
-        object.spec.?database.?overrides, object.spec.?cache.?overrides, object.spec.?queue.?overrides,
+        object.spec.?database.?overrides, object.spec.?cache.?overrides, object.spec.?queue.?overrides, object.spec.?bucket.?overrides,
         object.spec.?migration.?overrides, object.spec.?database.?pooler.?overrides, object.spec.?database.?backup.?overrides]
         + object.spec.?workers.orValue([]).map(each, each.?overrides) + object.spec.?jobs.orValue([]).map(each, each.?overrides))
         .filter(each, each.hasValue()).map(each, each.value())
@@ -52,7 +52,7 @@ spec:
     # Not a rule of the CRD: there, Kubernetes 1.31 to 1.33 overestimate its cost and refuse the CRD.
     - name: requestsAboveLimits
       expression: >-
-        ([object.spec.?web, object.spec.?loadBalancer, object.spec.?cdn, object.spec.?database, object.spec.?queue,
+        ([object.spec.?web, object.spec.?loadBalancer, object.spec.?cdn, object.spec.?database, object.spec.?queue, object.spec.?bucket,
         object.spec.?migration, object.spec.?database.?pooler, object.spec.?database.?backup].map(each, each.orValue({}))
         + object.spec.?jobs.orValue([]) + object.spec.?workers.orValue([]))
         .map(tier, ([tier] + tier.?initContainers.orValue([]) + tier.?sidecars.orValue([]))
