@@ -1,7 +1,6 @@
 // The part of Applier that changes single fields: annotations, JSON patches and replica counts.
 #include "base/json.h"
 #include "base/log.h"
-#include "plan/release_record.h"
 #include "reconcile/apply.h"
 #include "reconcile/apply/errors.h"
 #include "reconcile/resources.h"
@@ -24,12 +23,9 @@ bool Applier::annotate(const kube::Meta& app, const plan::AnnotationPatch& note,
     auto written = client_.patch(*type, key, kube::PatchType::MergePatch, patch, context.stop);
     if (written) {
         context.wrote(Observer::scope(*type, key.namespace_), (*written)->meta().resourceVersion);
-        // The record of releases holds the values of environment variables.
-        const bool isPrivate = note.annotation == plan::kReleasesAnnotation;
+        // Without the value, which can hold users' text such as environment variables.
         base::logInfo("noted",
-                      {{"kind", type->kind},
-                       {"object", key.str()},
-                       {"note", isPrivate ? note.annotation : note.annotation + "=" + note.value}});
+                      {{"kind", type->kind}, {"object", key.str()}, {"note", note.annotation}});
         return true;
     }
     // Gone meanwhile, perhaps with a successor of the same name: the caches will tell.
