@@ -11,7 +11,8 @@ const std::vector<topology::Tier>& topology::tiers() {
     static const std::vector<Tier> all{{"Web", "web"},           {"LoadBalancer", "loadBalancer"},
                                        {"CDN", "cdn"},           {"Database", "database", true},
                                        {"Cache", "cache", true}, {"Queue", "queue", true},
-                                       {"Workers", "workers"},   {"Pooler", "pooler"}};
+                                       {"Workers", "workers"},   {"Pooler", "pooler"},
+                                       {"Bucket", "bucket"}};
     return all;
 }
 

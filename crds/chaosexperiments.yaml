@@ -102,6 +102,7 @@ spec:
                     - Queue
                     - Workers
                     - Pooler
+                    - Bucket
                     default: Web
                   role:
                     description: "Targets only pods with this role; empty means any. `Database`, `Cache` and `Queue` have the roles `Primary` and `Replica`; other tiers have none. The queue's primary is the broker that leads the first of `queues`. `OperatorKill` accepts `Leader` (the default), `Standby` or `Any`."

@@ -25,8 +25,8 @@ class Fields;
 struct Problem;
 
 // What a fault can aim at (chaos/registry.cpp says how).
-inline constexpr std::array kChaosTiers{"Web",   "LoadBalancer", "CDN",     "Database",
-                                        "Cache", "Queue",        "Workers", "Pooler"};
+inline constexpr std::array kChaosTiers{"Web",   "LoadBalancer", "CDN",    "Database", "Cache",
+                                        "Queue", "Workers",      "Pooler", "Bucket"};
 
 // Ended runs of earlier generations of an experiment.
 inline constexpr int64_t kDefaultRunsHistory = 20;

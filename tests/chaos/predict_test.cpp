@@ -50,6 +50,22 @@ TEST(Prediction, TheDisruptionBudgetIsTheMinimumWhereThereIsOne) {
     EXPECT_EQ(tight.refusal->reason, "BelowMinimum");
 }
 
+TEST(Prediction, TheOnlyPodOfTheBucketIsKilledOnlyIfAnOutageIsExpected) {
+    auto pods = fake::pods(3);
+    pods.push_back(fake::pod(10));
+    pods.back().tier = "bucket";
+    auto spec = fake::usualSpec();
+    spec.target.tier = "Bucket";
+    spec.safety.maxTargetsPercent = 100;
+    const auto guarded = podKill(spec, fake::usualApp(3), pods, std::nullopt, 7);
+    ASSERT_TRUE(guarded.refusal);
+    EXPECT_EQ(guarded.refusal->reason, "BelowMinimum");
+    spec.safety.expectOutage = true;
+    const auto allowed = podKill(spec, fake::usualApp(3), pods, std::nullopt, 7);
+    ASSERT_FALSE(allowed.refusal) << allowed.refusal->message;
+    EXPECT_EQ(allowed.targets.at(0).name, pods.back().name);
+}
+
 TEST(Prediction, OtherTiersThanWebAreHitAndCountedByThemselves) {
     auto pods = fake::pods(6);
     for (int i = 0; i < 3; ++i) {

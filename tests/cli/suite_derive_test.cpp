@@ -222,6 +222,17 @@ TEST(SuiteDerive, NodeAndZoneFaultsAvoidTheOnlyPodOfATier) {
     }
 }
 
+TEST(SuiteDerive, TheOwnBucketIsASinglePointOfFailureThatZoneFaultsAvoid) {
+    const std::string zones = "zones: [{name: z1}, {name: z2}], ";
+    const auto own = appWithTiers(zones + "bucket: {}");
+    auto pods = webPodsInThreeZones();
+    pods.push_back(podInZone("bucket", "z1"));
+    EXPECT_THAT(outlineOf(own, pods), testing::Contains("bucket-pod: SinglePointOfFailure"));
+    EXPECT_EQ(base::textAt(derived(own, "zone", pods).spec, "/target/zone"), "z2");
+    EXPECT_THAT(outlineOf(appWithTiers(zones + "bucket: {external: {secretName: files}}")),
+                testing::Each(testing::Not(HasSubstr("bucket"))));
+}
+
 TEST(SuiteDerive, ExpectsNoLostWriteUnlessTheDatabaseIsAsynchronous) {
     const auto limit = [](const std::string& database, const char* name) {
         const auto spec = derived(appWithTiers("database: {" + database + "}"), name).spec;

@@ -87,6 +87,13 @@ void addServers(const chaos::topology::App& seen, Subject& out) {
     if (app.queue) {
         out.groups.push_back(replicatedGroup(seen, "queue", "Queue", "set queue.replicas to 3"));
     }
+    if (app.bucket && app.bucket->isOwn()) {
+        out.groups.push_back({.name = "bucket",
+                              .tier = "Bucket",
+                              .size = 1,
+                              .remedy = "use bucket.external",
+                              .startupSeconds = kProxyStartupSeconds});
+    }
 }
 
 Group workerGroup(const api::ScalableApp& app, const base::Json& object) {
