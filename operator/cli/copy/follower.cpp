@@ -126,6 +126,11 @@ void Follower::renewHold() {
     }
 }
 
+base::Status Follower::liftHold() {
+    return std::exchange(holds_, false) ? annotateClaims({{plan::kCopyHoldAnnotation, nullptr}})
+                                        : base::Status();
+}
+
 base::Result<Container> Follower::primary() const {
     const auto endpoint = awaitEndpoint(copy_, serverOf(copy_.app, plan::kDatabaseTier).value(),
                                         std::chrono::seconds(kDefaultWaitSeconds));
@@ -213,10 +218,8 @@ base::Status Follower::migrate() {
         watching = where ? watch.emplace(*where, databases()).awaitStart()
                          : base::fail(where.error().message);
     }
-    if (std::exchange(holds_, false)) {
-        if (auto lifted = annotateClaims({{plan::kCopyHoldAnnotation, nullptr}}); !lifted) {
-            return lifted;
-        }
+    if (auto lifted = liftHold(); !lifted) {
+        return lifted;
     }
     auto done = await([&] { return textAt(condition("Migrated"), "/status") == "True"; }, false);
     const auto job = textAt(seen_, "/status/migration/job");

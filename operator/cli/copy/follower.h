@@ -26,6 +26,8 @@ class Follower {
 
     base::Status load(const Target& source, SourceJob& job);
     base::Status finish();
+    // Lets the operator release the data, which it would otherwise do only when the hold expires.
+    base::Status liftHold();
 
     // The application's pods may have the data.
     bool isReleased() const { return released_; }
