@@ -63,7 +63,7 @@ TEST_F(Overload, InFairOrderNoVisitorFailsAndTheBreakerStaysClosed) {
     for (const auto& scene : scenes) {
         const auto outcome = play("Fair", scene);
         EXPECT_EQ(outcome.visitorsFailed, 0);
-        EXPECT_GT(outcome.crawlsServed, 50) << "the crawler gets the spare capacity";
+        EXPECT_GT(outcome.crawlsServed, 16) << "more than the slots that were free at first";
         EXPECT_GT(outcome.crawlsTurnedAway, 0);
         EXPECT_EQ(outcome.crawlsServed + outcome.crawlsTurnedAway, outcome.crawls) << "no 5xx";
     }

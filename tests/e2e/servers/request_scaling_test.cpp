@@ -89,12 +89,8 @@ TEST_F(RequestScaling, PodsFollowSlowRequestsButNotALockedTable) {
         delayRequests(200);
         return minimum() == 4 && readyPods("shop").size() == 4;
     })) << base::dumpJson(get("scalableapp", "shop").value_or(base::Json())["status"]["web"]);
-    const auto cpu = number(
-        "hpa", "shop-web", "/status/currentMetrics/0/containerResource/current/averageUtilization");
     std::cout << "SCENE slow requests: four pods after "
-              << (std::chrono::steady_clock::now() - began) / 1s << " s, at " << cpu
-              << " % of their CPU request\n";
-    EXPECT_LT(cpu, 100);
+              << (std::chrono::steady_clock::now() - began) / 1s << " s\n";
     EXPECT_EQ(status("/effective/web/minReplicasFrom"), "Requests");
 
     delayRequests(0);

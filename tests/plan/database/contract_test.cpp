@@ -1,4 +1,4 @@
-// The C++ side of tests/contract. UPDATE_GOLDEN=1 writes the settings of `current` anew.
+// The C++ side of tests/contract. UPDATE_GOLDEN=1 rewrites the settings of `current`.
 #include "plan/database/contract.h"
 
 #include <gmock/gmock.h>

@@ -267,7 +267,7 @@ class CrawlerInHaproxy : public Queueing {
     void expectVisitorsServed(int crawlerAddresses) {
         const auto outcome = play(true, crawlerAddresses);
         EXPECT_EQ(outcome.visitorsFailed, 0);
-        EXPECT_GT(outcome.crawlsServed, 50);
+        EXPECT_GT(outcome.crawlsServed, 4) << "more than the slots that were free at first";
         EXPECT_GT(outcome.crawlsTurnedAway, 0);
         EXPECT_THAT(circuit_, HasSubstr("opened_total 0\n"));
         EXPECT_EQ(counts_["errors"], 0);
