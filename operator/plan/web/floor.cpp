@@ -84,7 +84,7 @@ base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, in
     return out;
 }
 
-// Every rise starts the period anew, so that no 15 s have more than a doubling.
+// Every rise restarts the period, so that no 15 s have more than a doubling.
 int64_t riseTowards(int64_t wanted, const api::ScalableApp& app, const Observed& observed,
                     WebFloor& out) {
     const int64_t floor = lastRequestFloor(app);
