@@ -166,7 +166,7 @@ void tellOfPreparation(const ScalableApp& app, const Observed& observed, TierSta
         out.progress = "`copy.mask` runs";
         out.cause =
             progress.present == nullptr ? std::nullopt : whyNotStarted(*progress.present, observed);
-    } else {
+    } else if (progress.present != nullptr) {
         const auto exit = exitOf(podsOfJob(*progress.present, observed));
         out.progress = "`copy.mask` has failed";
         out.cause = finalCause(kMaskFailed,
