@@ -17,7 +17,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   maxUnavailable: 1
@@ -37,7 +37,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -50,7 +50,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -64,7 +64,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -85,7 +85,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -100,7 +100,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -146,7 +146,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -161,7 +161,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -248,7 +248,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -267,7 +267,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -286,7 +286,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -306,7 +306,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -326,7 +326,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -346,7 +346,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -366,7 +366,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -386,7 +386,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -406,7 +406,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -426,7 +426,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -445,7 +445,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -464,7 +464,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 1
@@ -480,7 +480,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: chaos
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: chaos
@@ -496,11 +496,11 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: chaos
-          image: scalableapp-operator:0.3.0
+          image: scalableapp-operator:0.4.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-chaos]
           args:
-            - --probe-image=scalableapp-operator:0.3.0
+            - --probe-image=scalableapp-operator:0.4.0
             - --log-format=json
             - --log-level=info
             - --listen=:8080
@@ -560,7 +560,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 2
@@ -576,7 +576,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -592,7 +592,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: scalableapp-operator:0.3.0
+          image: scalableapp-operator:0.4.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-operator]
           args:
@@ -600,8 +600,8 @@ spec:
             - --replicas=2
             - --gateway-http-port=80
             - --gateway-https-port=443
-            - --patroni-image=scalableapp-patroni:0.3.0
-            - --bucket-image=scalableapp-bucket:0.3.0
+            - --patroni-image=scalableapp-patroni:0.4.0
+            - --bucket-image=scalableapp-bucket:0.4.0
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json
@@ -662,7 +662,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -754,7 +754,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -781,7 +781,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -820,7 +820,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
@@ -834,7 +834,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-databases
@@ -848,7 +848,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-chaos
