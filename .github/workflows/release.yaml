@@ -1,0 +1,62 @@
+# UNTESTED: this workflow passes actionlint, but has not run on GitHub yet.
+# A tag vVERSION publishes the images, the chart and the plugin. It needs the repository variables IMAGE_PREFIX (HOST/PATH) and
+# REGISTRY_USER, and the secret REGISTRY_PASSWORD.
+name: Release
+on:
+  push:
+    tags: ["v*"]
+permissions:
+  contents: read
+env:
+  IMAGE_PREFIX: ${{ vars.IMAGE_PREFIX }}
+  REGISTRY_USER: ${{ vars.REGISTRY_USER }}
+jobs:
+  test:
+    uses: ./.github/workflows/test.yaml
+  files:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: .ci/release files
+      - uses: actions/upload-artifact@v5
+        with:
+          name: release-files
+          path: build/release-files
+          if-no-files-found: error
+  images:
+    needs: [test, files]
+    strategy:
+      matrix:
+        include:  # native runners, because compiling under emulation is many times slower
+          - {architecture: amd64, runner: ubuntu-24.04}
+          - {architecture: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: .ci/release images ${{ matrix.architecture }}
+        env:
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
+  publish:
+    needs: images
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write  # creates the release
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v6
+        with:
+          name: release-files
+          path: build/release-files
+      - run: .ci/release publish
+        env:
+          GH_TOKEN: ${{ github.token }}
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
