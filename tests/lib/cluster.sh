@@ -13,6 +13,7 @@ operatorImage=${OPERATOR_IMAGE:-scalableapp-operator:$version}
 shopImage=${SHOP_IMAGE:-shop:1}
 patroniImage=scalableapp-patroni:$version
 bucketImage=scalableapp-bucket:$version
+ourImages=(operator shop patroni bucket)
 binaries=(scalableapp-operator scalableapp-chaos scalableapp-probe scalableapp-ledger)
 
 # The words that start kubectl and helm: a path of the local cluster's command, or of what people have. The file goes by the
@@ -59,25 +60,43 @@ buildId() {
     done | sha256sum | cut -c1-12
 }
 
-# makeImages BUILD: the operator's image, the shop's, Patroni's and the bucket's, as archives in BUILD/images.
-makeImages() {
-    local name paths=()
-    mkdir -p "$1/images"
-    for name in "${binaries[@]}"; do
-        paths+=("$(built "$name" "$1")")
-    done
-    tests/cluster/image --strip --name "$operatorImage" --entrypoint /usr/bin/scalableapp-operator \
-        --out "$1/images/operator.tar" "${paths[@]}" &&
-        tests/cluster/image --strip --name "$shopImage" --entrypoint /usr/bin/shop \
-            --out "$1/images/shop.tar" "$(built shop "$1")" &&
-        tests/cluster/images/patroni "$patroniImage" "$1/images/patroni.tar" &&
-        tests/cluster/images/bucket "$bucketImage" "$1/images/bucket.tar"
+# makeImage BUILD NAME
+makeImage() {
+    local out=$1/images/$2.tar name paths=()
+    case $2 in
+        operator)
+            for name in "${binaries[@]}"; do
+                paths+=("$(built "$name" "$1")")
+            done
+            tests/cluster/image --strip --name "$operatorImage" --entrypoint /usr/bin/scalableapp-operator \
+                --copy /usr/share/zoneinfo --out "$out" "${paths[@]}" ;;
+        shop)
+            tests/cluster/image --strip --name "$shopImage" --entrypoint /usr/bin/shop \
+                --copy /etc/ssl/certs/ca-certificates.crt --out "$out" "$(built shop "$1")" ;;
+        patroni) tests/cluster/images/patroni "$patroniImage" "$out" ;;
+        bucket) tests/cluster/images/bucket "$bucketImage" "$out" ;;
+    esac
 }
 
-# loadImages BUILD: what makeImages made, into every node.
+# makeImages BUILD [NAME...]: these images, or all of ours, as archives in BUILD/images.
+makeImages() {
+    local name
+    [ $# -gt 1 ] || set -- "$1" "${ourImages[@]}"
+    mkdir -p "$1/images"
+    for name in "${@:2}"; do
+        makeImage "$1" "$name" || return
+    done
+}
+
+# loadImages BUILD [NAME...]: loads these images into every node. Without names it loads what the default tests use: all of
+# ours, and the PostgreSQL that a major upgrade starts from.
 loadImages() {
     local name
-    for name in operator shop patroni bucket; do
+    if [ $# = 1 ]; then
+        "$cluster" load-oldest postgres || return
+        set -- "$1" "${ourImages[@]}"
+    fi
+    for name in "${@:2}"; do
         "$cluster" load-image "$1/images/$name.tar" || return
     done
 }

@@ -7,11 +7,18 @@ caches_filled() {
 
 build_caches() {
     mkdir -p "$CACHE"
-    together binaries_build images_build
-    pki_build
+    together control_plane_build images_build
     store_build
     prune_caches
 }
+
+# tests/cluster/api-server fills these caches too, without the cluster's lock.
+control_plane_build() (
+    exec 9>"$CACHE/api-server.lock"
+    flock 9
+    binaries_build
+    pki_build
+)
 
 # together CMD...: side by side; the packages of images wait more than they work. When one fails the others still end: what
 # they made is there for the next time.

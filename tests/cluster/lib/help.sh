@@ -8,7 +8,7 @@ show_help() {
         component) help_component ;;
         network-policies) help_network_policies ;;
         exec | kubectl | helm | kubeconfig | netns | forward) help_access ;;
-        load-image) help_load_image ;;
+        load-image | load-oldest) help_load_image ;;
         *) help_small "${1:-}" ;;
     esac
 }
@@ -27,10 +27,12 @@ help_verbs() {
 	  cluster kubectl ARGS...            cluster helm ARGS...
 	  cluster exec -- CMD                run CMD where the API server and the pods can be reached
 	  cluster forward PORT               let this machine reach a port that a command of exec has on 127.0.0.1
+	  cluster forward PORT ADDRESS:PORT  let this machine reach a Service
 	  cluster kubeconfig                 print the path of the kubeconfig (for use with exec)
 	  cluster netns NODE                 print the path of a node's network namespace
 	  cluster images                     print the images of the current servers, as "postgres postgres:17.12"
 	  cluster load-image FILE.tar        an OCI or docker archive into every node
+	  cluster load-oldest SERVER...      build and load the oldest supported version of a server
 	  cluster logs [-f] COMPONENT        of the control plane or of NODE/DAEMON
 
 	  cluster node off|on|freeze|thaw|cut|heal NODE...       power, pause and cable of nodes
@@ -136,6 +138,7 @@ help_access() {
 	On a node Services answer as well, by their addresses:
 
 	  nsenter --net=\$(cluster netns kn1) curl http://SERVICE-ADDRESS/
+	  cluster forward 8080 SERVICE-ADDRESS:80      for a browser, through any node that is on
 	TEXT
 }
 
@@ -149,9 +152,13 @@ help_load_image() {
 	  tests/cluster/image --name shop:1 --entrypoint /usr/bin/shop --out shop.tar build/dev/examples/shop/shop
 	  cluster load-image shop.tar
 
-	Images every node has from the start: those of "cluster images"; the oldest supported servers
-	postgres:15 redis:7.0 rabbitmq:3.10 haproxy:2.6 nginx:1.22; pgbouncer:1; and
+	Images every node has from the start: those of "cluster images", and
 	for tests base:1 (a Debian), tools:1 (dig, ping, tcpdump), web:1 (a tiny web server), pause:1.
+
+	cluster load-oldest SERVER...      ($OLDEST_SERVERS)
+
+	Builds the oldest supported version of each server, once per machine, and loads it:
+	postgres:15 redis:7.0 rabbitmq:3.10 haproxy:2.6 nginx:1.22 pgbouncer:1.
 	TEXT
 }
 

@@ -10,17 +10,21 @@ NEEDED_TO_BUILD="debootstrap:debootstrap gcc:gcc python3:python3 apt-get:apt"
 NEEDED_DISK_MB_COLD=9000
 NEEDED_DISK_MB_WARM=1500
 NEEDED_MEMORY_MB=4000
+NEEDED_SUITES="bookworm trixie forky experimental"
+WITHOUT_CLUSTER="run plain tests/run, which needs no Kubernetes, or give a cluster of yours to tests/run or examples/demo with --kubeconfig FILE"
 
 preflight() {
     LACKING=
     MISSING_PACKAGES=
-    preflight_root || return 1
+    # After one of these, further findings would only be its consequences.
+    preflight_system && preflight_capabilities && preflight_root && preflight_namespaces || return 1
     preflight_commands
     preflight_cgroups
     preflight_folders
     preflight_disk
     preflight_memory
     preflight_kernel
+    preflight_mirror
     preflight_strangers
     [ -z "$LACKING" ]
 }
@@ -30,10 +34,58 @@ lacking() {
     LACKING=yes
 }
 
+preflight_system() {
+    images_built 2>/dev/null || (debian_mirror) >/dev/null 2>&1 && return
+    lacking "$(why_no_mirror)"
+    return 1
+}
+
+# lacking_privileges CAUSE
+lacking_privileges() {
+    lacking "$1, as in an unprivileged container: use a privileged one (docker run --privileged), or $WITHOUT_CLUSTER"
+    return 1
+}
+
+# Before the check for root, because sudo cannot exceed the bounding set.
+preflight_capabilities() {
+    local bounding pair
+    bounding=0x$(awk '$1 == "CapBnd:" { print $2 }' /proc/self/status)
+    for pair in CAP_SYS_ADMIN:21 CAP_NET_ADMIN:12; do
+        ((bounding >> ${pair#*:} & 1)) || lacking_privileges "the local cluster needs ${pair%:*}, which is not available here" || return
+    done
+}
+
 preflight_root() {
     [ "$(id -u)" = 0 ] && return
-    lacking "not root (user $(id -un)): namespaces, mounts and cgroups need it: run with sudo"
+    lacking "not root (user $(id -un)), which the local cluster needs for namespaces, mounts and cgroups: use sudo, or $WITHOUT_CLUSTER"
     return 1
+}
+
+preflight_namespaces() {
+    local tree
+    absent unshare || unshare --mount --pid --fork --uts --ipc --net true 2>/dev/null ||
+        lacking_privileges "namespaces cannot be created" || return
+    for tree in $(cgroup_trees); do
+        [ -w "$tree" ] || lacking_privileges "$tree is read-only" || return
+    done
+}
+
+# A trial whose command is missing says nothing about the kernel; preflight_commands names the package.
+absent() { ! command -v "$1" >/dev/null; }
+
+# apt's own downloader uses the proxy and the credentials that apt is configured with.
+preflight_mirror() {
+    local mirror suite folder
+    ! images_built || return 0
+    mirror=$(debian_mirror) folder=$(mktemp -d)
+    for suite in $NEEDED_SUITES; do
+        /usr/lib/apt/apt-helper -o APT::Sandbox::User=root -o Acquire::Retries=2 -o Acquire::http::Timeout=20 \
+            download-file "${mirror%/}/dists/$suite/InRelease" "$folder/$suite" >/dev/null 2>&1 && continue
+        lacking "the suite $suite cannot be fetched from the Debian mirror ${mirror/\/\/*@/\/\/}: check the network," \
+            "or set SCALABLEAPP_DEBIAN_MIRROR to a mirror that has ${NEEDED_SUITES// /, }"
+        break
+    done
+    rm -rf "$folder"
 }
 
 preflight_commands() {
@@ -78,9 +130,6 @@ preflight_cgroups() {
                 lacking "cgroup $name is not mounted: mount -t cgroup -o $name $name /sys/fs/cgroup/$name, or boot with cgroup v2"
         done
     fi
-    for name in $(cgroup_trees); do
-        [ -w "$name" ] || lacking "$name is read-only: run outside of a container"
-    done
 }
 
 # nearest FOLDER: it, or the part of its path that exists.
@@ -124,14 +173,17 @@ preflight_memory() {
 }
 
 preflight_kernel() {
-    unshare --mount --pid --fork --uts --ipc --net true 2>/dev/null ||
-        lacking "namespaces cannot be made: run outside of a container, or allow CAP_SYS_ADMIN"
-    unshare --net nft add table ip trial 2>/dev/null ||
+    ! absent unshare || return 0
+    absent nft || unshare --net nft add table ip trial 2>/dev/null ||
         lacking "nftables does not work: load the kernel module nf_tables"
-    unshare --net sh -c 'ip link add trial0 type veth peer name trial1 && ip link add trial2 type bridge' 2>/dev/null ||
+    absent ip || unshare --net sh -c 'ip link add trial0 type veth peer name trial1 && ip link add trial2 type bridge' 2>/dev/null ||
         lacking "no veth or bridge: load the kernel modules veth and bridge"
-    trial_overlay ||
-        lacking "overlay mounts do not work on the file system of $(nearest "$CACHE"): set SCALABLEAPP_CACHE to a folder on ext4 or xfs, and load the module overlay"
+    trial_overlay && return
+    if grep -qw overlay /proc/filesystems; then
+        lacking "overlay mounts do not work on the file system of $(nearest "$CACHE"): set SCALABLEAPP_CACHE to a folder on ext4 or xfs (in a container, a volume)"
+    else
+        lacking "no overlay file system: load the kernel module overlay"
+    fi
 }
 
 # In a mount namespace of its own. The layers must lie on the cache's own file system, so this makes and

@@ -168,8 +168,15 @@ verb_kubeconfig() {
 }
 
 verb_forward() {
-    [[ $# = 1 && $1 =~ ^[1-9][0-9]{0,4}$ && $1 -le 65535 ]] || misuse "forward: name one port: cluster forward 8080"
+    [[ $# = [12] && $1 =~ ^[1-9][0-9]{0,4}$ && $1 -le 65535 ]] || misuse "forward: name one port: cluster forward 8080"
+    [[ $# = 1 || $2 =~ ^[0-9]+(\.[0-9]+){3}:[0-9]{1,5}$ ]] ||
+        misuse "forward: the target is '$2': use the IP address and port of a Service, such as 10.96.0.20:80"
     need_up
+    if [ $# = 2 ]; then
+        echo "127.0.0.1:$1 leads to $2, until Ctrl-C"
+        cd "$HERE" || exit # socat would split a path that has blanks or commas
+        exec socat "TCP-LISTEN:$1,bind=127.0.0.1,reuseaddr,fork" "EXEC:node/connect ${2/:/ } $NETNS_ROOT/$(node_netns kn)"
+    fi
     echo "127.0.0.1:$1 leads to the same address of \"cluster exec\", until Ctrl-C"
     exec socat "TCP-LISTEN:$1,bind=127.0.0.1,reuseaddr,fork" \
         "EXEC:nsenter --net=$NETNS_ROOT/$NETNS_CONTROL socat STDIO TCP\\:127.0.0.1\\:$1"
@@ -286,6 +293,19 @@ verb_load_image() {
     [ -r "$1" ] && [ -f "$1" ] || misuse "load-image: '$1' cannot be read"
     need_up
     load_image "$1"
+}
+
+verb_load_oldest() {
+    local server
+    [ $# != 0 ] || misuse "load-oldest: name a server: $OLDEST_SERVERS"
+    for server; do
+        [[ $server =~ ^(${OLDEST_SERVERS// /|})$ ]] || misuse "load-oldest: there is no server '$server': $OLDEST_SERVERS"
+    done
+    need_up
+    for server; do
+        oldest_build "$server"
+        load_image "$(oldest_folder "$server")/image.tar"
+    done
 }
 
 verb_images() {

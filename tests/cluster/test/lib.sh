@@ -88,6 +88,8 @@ throughout() {
     passed "$text ($span s)"
 }
 
+free_port() { python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])'; }
+
 not() { ! "$@"; }
 
 finish() {
