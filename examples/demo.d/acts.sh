@@ -9,20 +9,29 @@ prepare() {
     step "$actTitle" tests/setup/install build cluster && tests/setup/system-files repair-advice
 }
 
+checkMachine() {
+    step "$actTitle" "$cluster" preflight
+}
+
 # The tests' build, so that neither compiles again what the other has built.
 compile() {
     step "$actTitle: configure" cmake --preset dev &&
-        step "$actTitle: compile" cmake --build "$build" -j "$(nproc)" --target programs
+        step "$actTitle: compile" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target programs
 }
 
 raise() {
+    local used=(operator shop patroni)
     clusterIsUp || raised=yes
-    step "Machine check" "$cluster" preflight &&
-        step "Kubernetes $("$cluster" version) and images, built once" "$cluster" build &&
-        step "$actTitle" "$cluster" up --nodes 6 --zones 3 && step "Images" makeImages "$build" &&
-        step "Images into the nodes" loadImages "$build" || return
+    step "Kubernetes $("$cluster" version) and images, built once" "$cluster" build &&
+        step "$actTitle" "$cluster" up --nodes 6 --zones 3 && step "Images" makeImages "$build" "${used[@]}" &&
+        step "Images into the nodes" loadImages "$build" "${used[@]}" || return
     outcome="$(kube get nodes --no-headers | grep -cw Ready) nodes Ready, Kubernetes $(kube version -o yaml |
         sed -nE '/serverVersion/,$s/.*gitVersion: //p')"
+}
+
+# No act has a bucket, but the examples that people try on a kept cluster do.
+addBucketImage() {
+    step "$actTitle" makeImages "$build" bucket && step "Image into the nodes" loadImages "$build" bucket
 }
 
 install() {

@@ -63,7 +63,7 @@ saveEvidence() {
 }
 
 howToReach() {
-    local ctl="$cluster kubectl"
+    local ctl="$cluster kubectl" service
     title "The cluster stays up"
     if [ -n "$kubeconfig" ]; then
         note "kubectl --kubeconfig $kubeconfig -n shop get scalableapp,pods,hpa,chaosruns -o wide"
@@ -72,7 +72,7 @@ howToReach() {
     note "$ctl -n shop get scalableapp,pods,hpa,chaosruns -o wide"
     note "$cluster exec -- $(built kubectl-scalableapp "${build#"$PWD/"}") status shop -n shop"
     note "$cluster forward 8080 & $cluster exec -- $(built kubectl-scalableapp "${build#"$PWD/"}") open shop -n shop --port 8080"
-    note "$cluster exec -- curl -s http://POD-IP:8080/      (an address from the first line)"
+    ! service=$(shopService 2>/dev/null) || note "$cluster forward $shopPort $service      the shop, at $shopAddress"
     note "$cluster zone off z1; $cluster zone on z1"
     note "$cluster down      takes it away"
 }

@@ -1,28 +1,63 @@
-# The acts that use the plugin on the local cluster: the live page, and a game day that leaves a scorecard.
+# The acts that give a browser something to open: the shop, the live page, and the scorecard of a game day.
 #
 # shellcheck shell=bash disable=SC2034,SC2154
 
 pagePort=18080
+shopPort=18081
+shopAddress=http://127.0.0.1:$shopPort/
 pagePids=()
+
+# serve NAME COMMAND...: runs it until closePage.
+serve() {
+    background "$LOGS/$1.log" "${@:2}"
+    pagePids+=("$backgroundPid")
+}
+
+# The URL can hold a token, which must not be an argument.
+urlAnswers() {
+    curl --fail --silent --noproxy '*' --max-time 5 --config - <<<"url = \"$1\"" >/dev/null
+}
+
+shopService() {
+    kube -n shop get service shop -o 'jsonpath={.spec.clusterIP}:80'
+}
+
+shopAnswers() {
+    urlAnswers "$shopAddress"
+}
+
+shopForwardStatus() {
+    lastWords "$LOGS/shop-forward.log"
+}
+
+openShop() {
+    title "$actTitle"
+    if [ -n "$kubeconfig" ]; then
+        serve shop-forward kube -n shop port-forward service/shop $shopPort:80
+    else
+        serve shop-forward "$cluster" forward $shopPort "$(shopService)"
+    fi
+    await 60 "the shop answers" shopAnswers shopForwardStatus || return
+    outcome=$shopAddress
+    good "Open the shop in a browser while the demonstration runs: $outcome"
+}
 
 pageAddress() {
     grep -oE 'http://[^ ]+' "$LOGS/page.log"
 }
 
 pageAnswers() {
-    curl --fail --silent --noproxy '*' --max-time 5 --config - <<<"url = \"$(pageAddress)\"" >/dev/null
+    urlAnswers "$(pageAddress)"
 }
 
 pageStatus() {
-    tail -qn 1 "$LOGS/forward.log"
+    if pageAddress >/dev/null; then lastWords "$LOGS/forward.log"; else lastWords "$LOGS/page.log"; fi
 }
 
 openPage() {
     title "$actTitle"
-    background "$LOGS/page.log" plugin open shop --port $pagePort
-    pagePids+=("$backgroundPid")
-    background "$LOGS/forward.log" "$cluster" forward $pagePort
-    pagePids+=("$backgroundPid")
+    serve page plugin open shop --port $pagePort
+    [ -n "$kubeconfig" ] || serve forward "$cluster" forward $pagePort
     await 60 "the page answers" pageAnswers pageStatus || return
     outcome=$(pageAddress)
     good "Watch the rest in a browser: $outcome"
