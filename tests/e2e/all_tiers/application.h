@@ -6,7 +6,8 @@
 namespace e2e {
 
 inline constexpr const char* kWebWithMetrics = R"(ports: [{name: metrics, port: 9090}],
-    env: [{name: METRICS_PORT, value: "9090"}, {name: ALLOW_TROUBLE, value: "true"}])";
+    env: [{name: METRICS_PORT, value: "9090"}, {name: ALLOW_TROUBLE, value: "true"},
+          {name: ZONE, value: z1}])";
 inline constexpr const char* kAllTiers = R"(
   loadBalancer: {algorithm: RoundRobin}
   cdn: {paths: [{match: "/static/*", ttlSeconds: 60}]}

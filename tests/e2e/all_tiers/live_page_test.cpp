@@ -1,9 +1,11 @@
-// `open` and `advise` read the counters of every kind of server, through their NetworkPolicies.
+// The shop's page and the live page in a browser. `open` and `advise` read the counters of every
+// kind of server, through their NetworkPolicies.
 #include <gmock/gmock.h>
 
 #include <algorithm>
 
 #include "e2e/all_tiers/application.h"
+#include "e2e/support/browser.h"
 
 namespace live_page_test {
 namespace {
@@ -38,6 +40,17 @@ TEST_F(LivePage, ShowsEveryTierAndASwitchoverAndAdviseFindsNoStepDue) {
     })) << base::dumpJson(advice);
     EXPECT_EQ(advice["tooLittleTraffic"], false);
     EXPECT_THAT(base::dumpJson(advice["withinLimits"]), testing::HasSubstr("DatabaseConnections"));
+}
+
+class ShopPage : public AllTiersTest {};
+
+TEST_F(ShopPage, AVisitorBuysThroughEveryTier) {
+    if (!havePower()) {
+        GTEST_SKIP() << "needs the local cluster, in whose network the browser runs";
+    }
+    ASSERT_NO_FATAL_FAILURE(useSharedShop());
+    EXPECT_TRUE(
+        buysInBrowser(power({"netns", "kn1"}).out, field("service", "shop", "/spec/clusterIP")));
 }
 
 }  // namespace

@@ -114,6 +114,19 @@ class NetworkPolicies : public FaultTest {
     std::string elsewhere_;
 };
 
+TEST_F(NetworkPolicies, OnlyTheApplicationReachesItsDatabase) {
+    apply(appYaml("shop", "replicas: 1") + "  database: {replicas: 1}\n");
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    auto own = guest(ns(), "own", "{scalableapp.dev/app: shop}");
+    auto stranger = guest(ns(), "stranger");
+    auto outside = guest(elsewhere(), "stranger", "{scalableapp.dev/app: shop}");
+    using Ports = std::vector<int>;
+    const Ports ports{5432, 8008};
+    EXPECT_EQ(open(own, "database", ports), Ports{5432});
+    EXPECT_EQ(open(stranger, "database", ports), Ports());
+    EXPECT_EQ(open(outside, "database", ports), Ports());
+}
+
 TEST_F(NetworkPolicies, AnApplicationOfAllTiersWorksAndStrangersReachNoServer) {
     apply(
         appYaml("shop", "replicas: 2, env: [{name: ZONE, value: z1}]") +

@@ -13,7 +13,7 @@ namespace {
 using namespace e2e;
 using testing::HasSubstr;
 
-constexpr const char* kApp = R"(apiVersion: scalableapp.dev/v1alpha1
+constexpr const char* kQueueApp = R"(apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}
 spec:
@@ -134,7 +134,7 @@ class Queue : public ClusterTest {
 };
 
 TEST_F(Queue, LosesNothingWithABrokerAndHasWorkersWhenThereIsWork) {
-    apply(with(kApp, "$SHOP", shopImage()));
+    apply(with(kQueueApp, "$SHOP", shopImage()));
     ASSERT_TRUE(becomesReady("shop", 240s));
     EXPECT_TRUE(conditionIs("shop", "QueueReady", "True"));
     EXPECT_EQ(readyPods("shop", "queue").size(), 3U);
@@ -167,7 +167,7 @@ TEST_F(Queue, LosesNothingWithABrokerAndHasWorkersWhenThereIsWork) {
 }
 
 TEST_F(Queue, KeepsItsQuorumInARollingRestart) {
-    apply(with(kApp, "$SHOP", shopImage()));
+    apply(with(kQueueApp, "$SHOP", shopImage()));
     ASSERT_TRUE(becomesReady("shop", 240s));
     start("ledger", R"(ledger, ledger, --seconds, "150")");
     change(R"({"spec":{"queue":{"resources":{"limits":{"memory":"600Mi"}}}}})");
@@ -185,7 +185,7 @@ TEST_F(Queue, KeepsItsQuorumInARollingRestart) {
 }
 
 TEST_F(Queue, GrowsToThreeBrokersOfWhichOnlyAMajorityIsReady) {
-    apply(with(with(kApp, "$SHOP", shopImage()), "  queue:\n", "  queue:\n    replicas: 1\n"));
+    apply(with(with(kQueueApp, "$SHOP", shopImage()), "  queue:\n", "  queue:\n    replicas: 1\n"));
     ASSERT_TRUE(becomesReady("shop", 240s));
     becomes(R"({"spec":{"queue":{"replicas":3}}})", 400s);
     EXPECT_TRUE(eventually(120s, "every queue is on three brokers", [&] {
@@ -223,7 +223,8 @@ TEST_F(Queue, GrowsToThreeBrokersOfWhichOnlyAMajorityIsReady) {
 }
 
 TEST_F(Queue, RunsOnTheOldestRabbitmq) {
-    apply(with(with(kApp, "$SHOP", shopImage()), "  queue:\n",
+    ASSERT_TRUE(loadOldest("rabbitmq"));
+    apply(with(with(kQueueApp, "$SHOP", shopImage()), "  queue:\n",
                "  queue:\n    image: rabbitmq:3.10\n"));
     ASSERT_TRUE(becomesReady("shop", 300s));
     ASSERT_NO_FATAL_FAILURE(startClient());

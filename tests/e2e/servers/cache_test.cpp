@@ -119,6 +119,7 @@ TEST_F(Cache, WorkersFollowItsListsAndAFullStoreIsNotReady) {
 }
 
 TEST_F(Cache, OldestRedisKeepsItsDataWhileMembersGo) {
+    ASSERT_TRUE(loadOldest("redis"));
     keepsItsDataWhileMembersGo("memoryMiB: 64, image: 'redis:7.0', persistence: AppendOnly");
 }
 

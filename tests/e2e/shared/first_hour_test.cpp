@@ -36,7 +36,7 @@ std::string volume(const std::string& source) {
 std::vector<Mistake> mistakes() {
     const std::string fails = R"("args":["--no-such-flag"])";
     return {
-        {"root", "replicas: 1", {"run as root"}, "numeric USER", "nginx:1.22"},
+        {"root", "replicas: 1", {"run as root"}, "numeric USER", "base:1"},
         {"path",
          "health: {path: /no/such, startupSeconds: 6}",
          {"NotReady: GET /no/such at port 8080", "404"},

@@ -178,6 +178,14 @@ RunResult ClusterTest::power(std::vector<std::string> args, std::chrono::seconds
     return run(joined(words(environment("CLUSTER", "")), std::move(args)), "", timeout);
 }
 
+testing::AssertionResult ClusterTest::loadOldest(const std::string& server) {
+    if (!havePower()) {
+        return testing::AssertionSuccess();
+    }
+    const auto loaded = power({"load-oldest", server}, 600s);
+    return testing::AssertionResult(loaded.ok()) << loaded.out << loaded.err;
+}
+
 RunResult ClusterTest::tryApply(const std::string& yaml) const {
     return kubectl({"apply", "-f", "-"}, yaml);
 }

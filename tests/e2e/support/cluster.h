@@ -69,6 +69,9 @@ class ClusterTest : public testing::Test {
     // The switches of the local cluster ("node", "off", "kn1"); skips nothing by itself.
     static RunResult power(std::vector<std::string> args, std::chrono::seconds timeout = 60s);
     static bool havePower();
+    // Builds the oldest supported image of a server, such as "redis", for the local cluster. Other
+    // clusters pull it.
+    [[nodiscard]] static testing::AssertionResult loadOldest(const std::string& server);
 
     // Applies as people do (kubectl apply) and asserts that it was taken.
     void apply(const std::string& yaml) const;

@@ -54,6 +54,7 @@ class EarlierRelease : public DatabaseTest {
         auto values = helm({"-n", kSystemNamespace, "get", "values", "scalableapp", "-o", "yaml"});
         ASSERT_TRUE(values.ok()) << values.err;
         std::ofstream(values_) << values.out;
+        ASSERT_TRUE(loadOldest("redis"));
     }
     void TearDown() override {
         if (releaseInstalled_) {
