@@ -1,6 +1,11 @@
 // A ledger through a real RabbitMQ that crashes, and one out of which somebody takes a message.
+#if __has_include(<rabbitmq-c/amqp.h>)
+#include <rabbitmq-c/amqp.h>
+#include <rabbitmq-c/tcp_socket.h>
+#else
 #include <amqp.h>
 #include <amqp_tcp_socket.h>
+#endif
 #include <gtest/gtest.h>
 
 #include <thread>

@@ -5,7 +5,11 @@
 // Thread safety: pure functions.
 #pragma once
 
+#if __has_include(<rabbitmq-c/amqp.h>)
+#include <rabbitmq-c/amqp.h>
+#else
 #include <amqp.h>
+#endif
 
 #include <span>
 #include <string>
