@@ -10,7 +10,7 @@ namespace {
 using std::chrono::duration_cast;
 using std::chrono::milliseconds;
 
-int64_t millis(base::WallTime from, base::WallTime to) {
+int64_t millisBetween(base::WallTime from, base::WallTime to) {
     return std::max<int64_t>(0, duration_cast<milliseconds>(to - from).count());
 }
 
@@ -29,7 +29,7 @@ void addGap(Status& status, base::WallTime from, base::WallTime to) {
     } else {
         status.gaps.back().to = to;  // wider than it was: nothing is known better than it is
     }
-    status.tell(to, "no observation for " + tenths(millis(from, to)));
+    status.tell(to, "no observation for " + tenths(millisBetween(from, to)));
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ void noteLook(Status& status, std::optional<base::WallTime> last, base::WallTime
     }
     if (now < *before - kClocksApart && status.clockProblem.empty()) {
         status.clockProblem = "the clock of the controller went back " +
-                              std::to_string(millis(now, *before)) + " ms during the run";
+                              std::to_string(millisBetween(now, *before)) + " ms during the run";
     }
     if (now > *before + kOutOfSight) {
         addGap(status, *before, now);
@@ -70,7 +70,8 @@ std::optional<Span> between(const std::optional<Moment>& from, const std::option
     if (!from || !to) {
         return std::nullopt;
     }
-    return Span{millis(from->latest, to->earliest), millis(from->earliest, to->latest)};
+    return Span{millisBetween(from->latest, to->earliest),
+                millisBetween(from->earliest, to->latest)};
 }
 
 std::string unwatched(const Status& status) {
@@ -80,7 +81,7 @@ std::string unwatched(const Status& status) {
     if (longest == status.gaps.end()) {
         return "";
     }
-    return "no observation for " + tenths(millis(longest->from, longest->to)) + " from " +
+    return "no observation for " + tenths(millisBetween(longest->from, longest->to)) + " from " +
            clockOf(longest->from) +
            " on (the controller was away, or the API server did not answer, or a switch took its "
            "time)";

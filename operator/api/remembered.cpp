@@ -127,9 +127,9 @@ RememberedOperation operationIn(const Json& item) {
 }  // namespace
 
 const RememberedCluster& Remembered::cluster(int64_t number) const {
-    static const RememberedCluster kUnknown{};
+    static const RememberedCluster kUnknownValue{};
     const auto found = clusters.find(number);
-    return found == clusters.end() ? kUnknown : found->second;
+    return found == clusters.end() ? kUnknownValue : found->second;
 }
 
 Remembered parseRemembered(const Json& status) {

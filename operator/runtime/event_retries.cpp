@@ -8,16 +8,16 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int kTries = 12;  // as many as client-go's recorder has
-constexpr std::chrono::milliseconds kFirstPause = 500ms;
-constexpr std::chrono::milliseconds kLongestPause = 10s;
+constexpr std::chrono::milliseconds kFirstRetryPause = 500ms;
+constexpr std::chrono::milliseconds kLongestRetryPause = 10s;
 constexpr size_t kMost = 1000;
 
 std::chrono::milliseconds pauseAfter(int tries, const kube::ApiError& error) {
-    auto pause = kFirstPause;
-    for (int i = 1; i < tries && pause < kLongestPause; ++i) {
+    auto pause = kFirstRetryPause;
+    for (int i = 1; i < tries && pause < kLongestRetryPause; ++i) {
         pause *= 2;
     }
-    return std::max<std::chrono::milliseconds>(std::min(pause, kLongestPause),
+    return std::max<std::chrono::milliseconds>(std::min(pause, kLongestRetryPause),
                                                error.retryAfter.value_or(0s));
 }
 

@@ -36,9 +36,9 @@ kube::ApiError brokenOff(bool silent) {
 }
 
 bool breaks(const Fault& fault) {
-    using Kind = Fault::Kind;
-    return fault.kind == Kind::CutInLine || fault.kind == Kind::ResetStream ||
-           fault.kind == Kind::Stall;
+    using FaultKind = Fault::Kind;
+    return fault.kind == FaultKind::CutInLine || fault.kind == FaultKind::ResetStream ||
+           fault.kind == FaultKind::Stall;
 }
 
 }  // namespace

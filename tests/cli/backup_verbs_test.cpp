@@ -9,7 +9,8 @@ namespace {
 using base::Json;
 using testing::HasSubstr;
 
-constexpr const char* kApp = R"({"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
+constexpr const char* kBackedUpApp =
+    R"({"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
   "metadata": {"name": "shop", "namespace": "ns", "uid": "u"},
   "spec": {"web": {"image": "shop:1"}, "jobs": [{"name": "mail", "schedule": "@daily", "command": ["mail"]}],
            "database": {"backup": {"encryptionSecretName": "phrase", "s3": {"bucket": "b", "path": "p"}}}},
@@ -17,7 +18,7 @@ constexpr const char* kApp = R"({"apiVersion": "scalableapp.dev/v1alpha1", "kind
                         "gaps": [{"from": "2027-01-02T00:00:00Z", "to": "2027-01-03T00:00:00Z", "missing": "0001"}]}}})";
 
 base::Result<Json> manifestAt(const std::string& time, const std::string& name = "") {
-    const Json object = *base::parseJson(kApp);
+    const Json object = *base::parseJson(kBackedUpApp);
     return cli::restoreManifest(object, *api::parseScalableApp(object, api::UnknownFields::Ignore),
                                 {.name = "shop", .file = "", .time = time, .newName = name});
 }
@@ -57,7 +58,7 @@ TEST(Restore, TakesATimeAsPsqlPrintsIt) {
 }
 
 TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
-    Json object = *base::parseJson(kApp);
+    Json object = *base::parseJson(kBackedUpApp);
     object["spec"]["database"]["image"] = "postgres:18.1-alpine";
     object["status"]["backup"]["databases"] = *base::parseJson(R"([
         {"majorVersion": 17, "earliest": "2027-01-01T00:00:00Z", "latest": "2027-01-05T00:00:00Z"},
@@ -77,7 +78,7 @@ TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
 }
 
 api::ScalableApp withFiles(Json& object, const char* bucket = "{}") {
-    object = *base::parseJson(kApp);
+    object = *base::parseJson(kBackedUpApp);
     object["spec"]["bucket"] = *base::parseJson(bucket);
     object["spec"]["database"]["backup"].erase("s3");
     return *api::parseScalableApp(object, api::UnknownFields::Ignore);

@@ -23,7 +23,7 @@ Json object(const std::string& kind, const std::string& name, const std::string&
     return out;
 }
 
-Json pod(const std::string& name, const char* ready) {
+Json treePod(const std::string& name, const char* ready) {
     return object("Pod", name, "set",
                   {{"spec", {{"nodeName", "n1"}}},
                    {"status",
@@ -32,8 +32,8 @@ Json pod(const std::string& name, const char* ready) {
 }
 
 std::vector<Json> children() {
-    return {pod("b", "False"),
-            pod("a", "True"),
+    return {treePod("b", "False"),
+            treePod("a", "True"),
             object("ReplicaSet", "set", "web",
                    {{"spec", {{"replicas", 2}}}, {"status", {{"readyReplicas", 1}}}}),
             object("ReplicaSet", "older", "web", {{"spec", {{"replicas", 0}}}}),
@@ -66,7 +66,7 @@ TEST(TreeView, HangsEachObjectUnderItsOwner) {
 }
 
 TEST(TreeView, WhatAnAbsentObjectOwnsHangsUnderTheApplication) {
-    auto root = cli::treeOf(shopApp(), {pod("a", "True")});
+    auto root = cli::treeOf(shopApp(), {treePod("a", "True")});
     ASSERT_EQ(root.children.size(), 1U);
     EXPECT_EQ(root.children[0].name, "a");
 }

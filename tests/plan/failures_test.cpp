@@ -81,7 +81,7 @@ std::string told(const Json& one, const std::string& tier = "web") {
     return cause ? cause->text(tier) : "";
 }
 
-struct Case {
+struct FailureCase {
     const char* name;
     Json pod;
     const char* cause;
@@ -100,7 +100,7 @@ std::string pull(const std::string& why) {
            why;
 }
 
-std::vector<Case> cases() {
+std::vector<FailureCase> failureCases() {
     constexpr const char* kConfig = "CreateContainerConfigError";
     const Json running{{"state", {{"running", Json::object()}}}, {"started", false}};
     return {
@@ -228,7 +228,7 @@ std::vector<Case> cases() {
 }
 
 TEST(Failures, AreToldWithWhatMendsThem) {
-    for (const auto& one : cases()) {
+    for (const auto& one : failureCases()) {
         auto message = told(one.pod);
         EXPECT_THAT(message, AllOf(HasSubstr(one.cause), HasSubstr(one.fix))) << one.name;
         // The plugin reads it from the message of an older operator.

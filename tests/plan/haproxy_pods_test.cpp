@@ -33,19 +33,19 @@ Json readyPod(const std::string& address, const std::string& readySince,
     return out;
 }
 
-std::string told(std::vector<Json> pods) {
+std::string toldOfBalancers(std::vector<Json> pods) {
     return plan::podsText({.children = std::move(pods), .now = clockStart()});
 }
 
 TEST(PodsText, NamesTheNewestPodsByPoolAddressPortAndSince) {
-    EXPECT_EQ(told({readyPod("10.0.0.1", "1970-01-01T00:10:00Z"),
-                    readyPod("10.0.0.2", "1970-01-01T00:11:00Z", "z1")}),
+    EXPECT_EQ(toldOfBalancers({readyPod("10.0.0.1", "1970-01-01T00:10:00Z"),
+                               readyPod("10.0.0.2", "1970-01-01T00:11:00Z", "z1")}),
               "zone-z1 10.0.0.2 8000 660\nweb 10.0.0.1 8000 600\n");
 }
 
 TEST(PodsText, LeavesOutWhatNamesHaveLongToldOf) {
-    EXPECT_EQ(told({readyPod("10.0.0.1", "1970-01-01T00:10:00Z"),
-                    readyPod("10.0.0.2", "1970-01-01T01:00:00Z")}),
+    EXPECT_EQ(toldOfBalancers({readyPod("10.0.0.1", "1970-01-01T00:10:00Z"),
+                               readyPod("10.0.0.2", "1970-01-01T01:00:00Z")}),
               "web 10.0.0.2 8000 3600\n");
 }
 
@@ -53,15 +53,15 @@ TEST(PodsText, LeavesOutPodsThatAreNotReadyOrHaveNoAddress) {
     auto unready = readyPod("10.0.0.1", "1970-01-01T00:10:00Z");
     unready["status"]["conditions"][0]["status"] = "False";
     auto nowhere = readyPod("", "1970-01-01T00:10:00Z");
-    EXPECT_EQ(told({unready, nowhere}), "");
+    EXPECT_EQ(toldOfBalancers({unready, nowhere}), "");
 }
 
 TEST(PodsText, APodOnItsWayOutIsNamedReadyOrNot) {
     auto going = readyPod("10.0.0.1", "1970-01-01T00:10:00Z");
     going["metadata"]["deletionTimestamp"] = "1970-01-01T00:12:00Z";
-    EXPECT_EQ(told({going}), "web 10.0.0.1 8000 -720\n");
+    EXPECT_EQ(toldOfBalancers({going}), "web 10.0.0.1 8000 -720\n");
     going["status"]["conditions"][0]["status"] = "False";
-    EXPECT_EQ(told({going}), "web 10.0.0.1 8000 -720\n");
+    EXPECT_EQ(toldOfBalancers({going}), "web 10.0.0.1 8000 -720\n");
 }
 
 TEST(PodsText, IsBoundedAndDoesNotDependOnTheOrder) {
@@ -69,10 +69,10 @@ TEST(PodsText, IsBoundedAndDoesNotDependOnTheOrder) {
     for (int i = 0; i < 200; ++i) {
         pods.push_back(readyPod("10.0.0." + std::to_string(i), "1970-01-01T00:10:00Z"));
     }
-    auto text = told(pods);
+    auto text = toldOfBalancers(pods);
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 64);
     std::reverse(pods.begin(), pods.end());
-    EXPECT_EQ(told(pods), text);
+    EXPECT_EQ(toldOfBalancers(pods), text);
 }
 
 TEST(PodsText, EveryBalancerIsToldAndOnlyWhenItIsNews) {

@@ -16,7 +16,7 @@ using namespace plan_test;
 using testing::Contains;
 
 constexpr const char* kFour = R"({"image":"shop:1","replicas":4})";
-constexpr const char* kBalancer = R"({"loadBalancer":{"algorithm":"RoundRobin"}})";
+constexpr const char* kBalancerField = R"({"loadBalancer":{"algorithm":"RoundRobin"}})";
 constexpr const char* kTwoZones = R"({"zones":[{"name":"z1"},{"name":"z2"}]})";
 constexpr const char* kOneDrained = R"({"zones":[{"name":"z1"},{"name":"z2","weight":0}]})";
 constexpr const char* kEdges = R"({"cdn":{"paths":[{"match":"/","ttlSeconds":1}]}})";
@@ -48,7 +48,7 @@ std::vector<std::string> toldOf(Simulation& cluster, const api::ScalableApp& nex
 TEST(Steps, AServiceThatMovesLaterIsTold) {
     Simulation cluster(app(kFour));
     cluster.settle();
-    EXPECT_THAT(toldOf(cluster, app(kFour, kBalancer)),
+    EXPECT_THAT(toldOf(cluster, app(kFour, kBalancerField)),
                 Contains("~ change Service shop: moves requests from tier \"web\" to tier "
                          "\"loadBalancer\", as soon as what takes over serves"));
     EXPECT_THAT(toldOf(cluster, app(kFour, kEdges)),
@@ -57,7 +57,7 @@ TEST(Steps, AServiceThatMovesLaterIsTold) {
 }
 
 TEST(Steps, WhatGoesWithATierIsListed) {
-    Simulation cluster(app(kFour, kBalancer));
+    Simulation cluster(app(kFour, kBalancerField));
     cluster.settle();
     EXPECT_THAT(toldOf(cluster, app(kFour)),
                 Contains("- remove Deployment shop-lb: stops 2 pods, as soon as what takes over "
@@ -74,7 +74,7 @@ TEST(Steps, WhatGoesWithAZoneIsListed) {
 }
 
 TEST(Steps, WhatStaysAsItIsIsNoChange) {
-    for (const char* spec : {"{}", kBalancer, kTwoZones, kEdges}) {
+    for (const char* spec : {"{}", kBalancerField, kTwoZones, kEdges}) {
         Simulation cluster(app(kFour, spec));
         cluster.settle();
         EXPECT_THAT(toldOf(cluster, app(kFour, spec)), testing::IsEmpty()) << spec;
@@ -130,7 +130,7 @@ TEST_P(Foretold, IsWhatBecomesOfTheCluster) {
 }
 
 INSTANTIATE_TEST_SUITE_P(All, Foretold,
-                         testing::Values(Path{"{}", kBalancer}, Path{kBalancer, "{}"},
+                         testing::Values(Path{"{}", kBalancerField}, Path{kBalancerField, "{}"},
                                          Path{"{}", kTwoZones}, Path{kTwoZones, "{}"},
                                          Path{kTwoZones, kOneDrained}));
 

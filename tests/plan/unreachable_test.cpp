@@ -12,7 +12,7 @@ namespace {
 using base::Json;
 using testing::ElementsAre;
 using testing::IsEmpty;
-using Names = std::vector<std::string>;
+using NameList = std::vector<std::string>;
 
 class Unreachable : public testing::Test {
   protected:
@@ -45,7 +45,8 @@ class Unreachable : public testing::Test {
     }
 
     // One reconcile, with its patches applied. Returns the pods that are not ready afterwards.
-    Names notReadyAfter(const std::set<std::string>& overdue, const std::set<std::string>& silent) {
+    NameList notReadyAfter(const std::set<std::string>& overdue,
+                           const std::set<std::string>& silent) {
         seen_.overdueNodes = overdue;
         seen_.answers.clear();
         seen_.silentSince.clear();
@@ -66,7 +67,7 @@ class Unreachable : public testing::Test {
             EXPECT_EQ(patch.subresource, "status");
             pod(patch.name) = pod(patch.name).patch(patch.operations);
         }
-        Names out;
+        NameList out;
         for (const auto& child : seen_.children) {
             if (!plan::isReadyPod(child)) {
                 out.push_back(base::textAt(child, "/metadata/name"));
@@ -79,7 +80,7 @@ class Unreachable : public testing::Test {
         plan_test::app(R"({"image":"shop:1"})", R"({"loadBalancer":{"algorithm":"RoundRobin"}})");
     plan::Observed seen_{.children = {},
                          .now = base::WallTime(std::chrono::seconds(1'800'000'000))};
-    Names polled_;
+    NameList polled_;
     std::vector<plan::Patch> patches_;
 };
 

@@ -15,7 +15,7 @@ using testing::ElementsAre;
 const kube::ObjectKey kIngress{"ns", "shop"};
 constexpr const char* kChallenge = "/.well-known/acme-challenge/token";
 
-Json exposed(const std::string& host = "shop.example") {
+Json withIngress(const std::string& host = "shop.example") {
     auto app = test::app();
     app["spec"]["loadBalancer"] = {{"exposure", "Ingress"}, {"host", host}};
     return app;
@@ -48,7 +48,7 @@ std::vector<std::string> paths(const World& world) {
 
 TEST(Ingress, AChallengeForACertificateStaysUntilItsAuthorTakesItAway) {
     World world;
-    world.put(exposed());
+    world.put(withIngress());
     world.servePods();
     world.settle();
     world.putReplicaSet();
@@ -77,7 +77,7 @@ TEST(Ingress, AChallengeForACertificateStaysUntilItsAuthorTakesItAway) {
 
 TEST(Ingress, WhatLeadsToTheApplicationIsAsItsSpecHasIt) {
     World world;
-    world.put(exposed());
+    world.put(withIngress());
     world.settle();
     addPath(world, pathTo("/more", "shop"));
     EXPECT_GT(world.settle(), 0);
@@ -97,7 +97,7 @@ TEST(Ingress, WhatLeadsToTheApplicationIsAsItsSpecHasIt) {
 // The path came after the operator last looked at the Ingress.
 TEST(Ingress, AnApplyDoesNotOverwriteWhatItHasNotSeen) {
     World world;
-    world.put(exposed());
+    world.put(withIngress());
     world.settle();
     world.editApp([](Json& app) {
         app["spec"]["loadBalancer"]["annotations"] =

@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 using test::kPods;
 using testing::HasSubstr;
 
-std::string bookmark(const std::string& version, bool endsInitial = false) {
+std::string bookmarkLine(const std::string& version, bool endsInitial = false) {
     base::Json object{
         {"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"resourceVersion", version}}}};
     if (endsInitial) {
@@ -153,7 +153,7 @@ class InformerSilenceTest : public testing::Test {
         core.step({});
         watch();
     }
-    void list(const std::string& version = "10") { line->say(bookmark(version, true)); }
+    void list(const std::string& version = "10") { line->say(bookmarkLine(version, true)); }
     // Nothing is heard for so long; true: the watch is given up then.
     bool silence(std::chrono::milliseconds time) {
         clock.advance(time);
@@ -232,14 +232,14 @@ TEST_F(InformerSilenceTest, WhereBookmarksComeTheirAbsenceIsNoticed) {
     list();
     for (const char* version : {"11", "12"}) {
         clock.advance(1min);
-        line->say(bookmark(version));
+        line->say(bookmarkLine(version));
     }
     EXPECT_FALSE(silence(179s));
     ASSERT_TRUE(silence(1s));
     watchAgain();
     EXPECT_THAT(line->lastAsked(), HasSubstr("resourceVersion=12"));
     // Known from the watch before.
-    line->say(bookmark("13"));
+    line->say(bookmarkLine("13"));
     EXPECT_FALSE(silence(179s));
     EXPECT_TRUE(silence(1s));
 }
@@ -247,7 +247,7 @@ TEST_F(InformerSilenceTest, WhereBookmarksComeTheirAbsenceIsNoticed) {
 TEST_F(InformerSilenceTest, OneBookmarkIsNoPromise) {
     watch();
     list();
-    line->say(bookmark("11"));
+    line->say(bookmarkLine("11"));
     EXPECT_FALSE(silence(181s));
     EXPECT_FALSE(silence(118s));
     EXPECT_TRUE(silence(1s));
@@ -256,8 +256,8 @@ TEST_F(InformerSilenceTest, OneBookmarkIsNoPromise) {
 TEST_F(InformerSilenceTest, ABookmarkThatCeasedIsNotWaitedForAgain) {
     watch();
     list();
-    line->say(bookmark("11"));
-    line->say(bookmark("12"));
+    line->say(bookmarkLine("11"));
+    line->say(bookmarkLine("12"));
     ASSERT_TRUE(silence(3min));
     watchAgain();
     ASSERT_TRUE(silence(3min)) << "it was known to send them";
@@ -269,8 +269,8 @@ TEST_F(InformerSilenceTest, ABookmarkThatCeasedIsNotWaitedForAgain) {
 TEST_F(InformerSilenceTest, LinesThatComeFastDoNotEachSetTheBell) {
     watch();
     list();
-    line->say(bookmark("11"));
-    line->say(bookmark("12"));
+    line->say(bookmarkLine("11"));
+    line->say(bookmarkLine("12"));
     int before = timer.made;
     for (int i = 20; i < 120; ++i) {
         clock.advance(50ms);

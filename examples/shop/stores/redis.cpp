@@ -9,7 +9,7 @@ namespace shop {
 namespace {
 
 // Whatever is in Redis can be had without it, or done again: nobody waits long for it.
-constexpr timeval kPatience{.tv_sec = 1, .tv_usec = 0};
+constexpr timeval kRedisTimeout{.tv_sec = 1, .tv_usec = 0};
 
 Reply converted(const redisReply& reply) {
     Reply out;
@@ -79,11 +79,11 @@ std::unique_ptr<Redis> Redis::at(const std::string& url) {
 
 std::unique_ptr<Redis::Connection> Redis::open() const {
     auto connection = std::make_unique<Connection>(
-        redisConnectWithTimeout(address_.host.c_str(), address_.port, kPatience));
+        redisConnectWithTimeout(address_.host.c_str(), address_.port, kRedisTimeout));
     if (connection->handle == nullptr || connection->handle->err != 0) {
         return nullptr;
     }
-    redisSetTimeout(connection->handle, kPatience);
+    redisSetTimeout(connection->handle, kRedisTimeout);
     std::vector<Command> greeting;
     if (!address_.password.empty()) {
         Command login{"AUTH", address_.password};

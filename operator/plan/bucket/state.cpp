@@ -21,7 +21,7 @@ using base::Json;
 
 constexpr const char* kVolumePoll = "bucket/status";
 constexpr int64_t kAlmostFullPercent = 80;
-constexpr int64_t kFullPercent = 100;
+constexpr int64_t kBucketFullPercent = 100;
 constexpr const char* kMakeRoom = "raise `bucket.storage.sizeGiB`, or delete files";
 
 Cause bucketCause(const char* reason, std::string subject, std::string detail, std::string fix) {
@@ -130,9 +130,9 @@ void reportUsage(const api::ScalableApp& app, const Json& report, TierState& out
     if (!before && !reported) {
         return;
     }
-    const int64_t used = std::clamp<int64_t>(reported ? *reported : *before, 0, kFullPercent);
+    const int64_t used = std::clamp<int64_t>(reported ? *reported : *before, 0, kBucketFullPercent);
     out.summary["usedPercent"] = used;
-    if (used == kFullPercent && reported && out.serving) {
+    if (used == kBucketFullPercent && reported && out.serving) {
         out.serving = false;
         out.settled = false;
         out.backpressure = true;

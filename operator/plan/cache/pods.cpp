@@ -42,14 +42,14 @@ std::vector<File> filesOf(const CacheSet& set) {
     return out;
 }
 
-std::string annotationOf(const File& file) {
+std::string annotationOfFile(const File& file) {
     return std::string("scalableapp.dev/") + file.name;
 }
 
 Json scriptsVolume(const std::vector<File>& files) {
     auto items = Json::array();
     for (const auto& file : files) {
-        items.push_back(annotationFile(file.name, annotationOf(file)));
+        items.push_back(annotationFile(file.name, annotationOfFile(file)));
     }
     return {{"name", "scripts"}, {"downwardAPI", {{"items", items}}}};
 }
@@ -247,7 +247,7 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
     auto done = withOverrides(std::move(out), app.cache->overrides, labels);
     if (done) {
         for (const auto& file : files) {
-            (*done)["metadata"]["annotations"][annotationOf(file)] = file.text;
+            (*done)["metadata"]["annotations"][annotationOfFile(file)] = file.text;
         }
     }
     return done;

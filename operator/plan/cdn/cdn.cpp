@@ -30,9 +30,9 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kContainer = "nginx";
-constexpr const char* kConfigAnnotation = "scalableapp.dev/nginx.conf";
-constexpr int64_t kUser = 101;  // "nginx" of the image
+constexpr const char* kNginxContainer = "nginx";
+constexpr const char* kNginxConfigAnnotation = "scalableapp.dev/nginx.conf";
+constexpr int64_t kNginxUser = 101;  // "nginx" of the image
 
 std::string webHostOf(const ScalableApp& app) {
     return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
@@ -75,11 +75,11 @@ Json mount(const char* name, const char* path, bool readOnly) {
     return out;
 }
 
-Json containerOf(const ScalableApp& app) {
+Json edgeContainer(const ScalableApp& app) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
-    return {{"name", kContainer},
+    return {{"name", kNginxContainer},
             {"image", app.cdn->image},
             {"command", Json::array({"/bin/sh", "-c", nginxStart(webHostOf(app))})},
             {"env", Json::array({edgeKeyVariable(app)})},
@@ -110,7 +110,7 @@ Json volumesOf(const ScalableApp& app) {
     int64_t mebibytes = app.cdn->cacheSizeMiB + spareMiB(*app.cdn);
     // As the API server writes it back, or it would seem to have been changed.
     auto room = base::Quantity::parse(std::to_string(mebibytes) + "Mi")->str();
-    return Json::array({annotationVolume("config", "nginx.conf", kConfigAnnotation),
+    return Json::array({annotationVolume("config", "nginx.conf", kNginxConfigAnnotation),
                         annotationVolume("epoch", "epoch", kEpochAnnotation),
                         {{"name", "cache"}, {"emptyDir", {{"sizeLimit", room}}}},
                         {{"name", "tmp"}, {"emptyDir", {{"sizeLimit", "512Mi"}}}}});
@@ -122,17 +122,17 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone,
     labels.update(selectorIn(app, zone));
     Json out = proxyPod({.labels = labels,
                          .selector = selectorFor(app, kEdgeTier),
-                         .user = kUser,
+                         .user = kNginxUser,
                          .graceSeconds = proxyGraceSeconds(app, originSeconds(app)),
-                         .container = containerOf(app),
+                         .container = edgeContainer(app),
                          .volumes = volumesOf(app)});
-    out["spec"]["securityContext"]["fsGroup"] = kUser;
+    out["spec"]["securityContext"]["fsGroup"] = kNginxUser;
     if (!zone.empty()) {
         out["spec"]["affinity"] = zoneAffinity({zone});
     }
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app, observed);
+        (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = configOf(app, observed);
     }
     return done;
 }
@@ -145,8 +145,8 @@ void keepEarlierConfig(Json& pod, const Json* running) {
         return;
     }
     Json earlier = pod;
-    earlier["metadata"]["annotations"][kConfigAnnotation] =
-        withoutBodilessRetries(annotationOf(pod, kConfigAnnotation));
+    earlier["metadata"]["annotations"][kNginxConfigAnnotation] =
+        withoutBodilessRetries(annotationOf(pod, kNginxConfigAnnotation));
     if (!differs(earlier, *runningPod)) {
         pod = std::move(earlier);
     }
@@ -188,7 +188,7 @@ bool keyMayBeMissing(const ScalableApp& app, const EdgeGroup& group, const Obser
                                       "/spec/template/spec/containers"));
 }
 
-Json budgetOf(const ScalableApp& app) {
+Json edgeBudget(const ScalableApp& app) {
     Json out = childOf(app, "policy/v1", "PodDisruptionBudget", edgeName(app, ""), kEdgeTier);
     out["spec"] = {{"selector", {{"matchLabels", selectorFor(app, kEdgeTier)}}},
                    {"maxUnavailable", 1},
@@ -214,7 +214,7 @@ std::optional<Cause> shadowedPath(const api::Cdn& cdn) {
     return std::nullopt;
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     out.problem = shadowedPath(*app.cdn);
     if (out.problem) {
@@ -230,7 +230,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(originService(app, observed));
     // A budget for the only pod would let no node be drained.
     if (std::ssize(groups) * app.cdn->replicasPerZone > 1) {
-        out.objects.push_back(budgetOf(app));
+        out.objects.push_back(edgeBudget(app));
     }
     closeEdges(app, observed, out.objects);
     for (const auto& group : groups) {
@@ -254,13 +254,13 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-bool wanted(const ScalableApp& app) {
+bool cdnWanted(const ScalableApp& app) {
     return app.cdn.has_value();
 }
 
 // Everything, until the public Service leads past the edges; then what the last of them need for
 // the requests they still have.
-std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+std::vector<const Json*> cdnLingering(const ScalableApp& app, const Observed& observed) {
     auto all = childrenOf(observed, kEdgeTier);
     if (entryOf(app, observed) == kEdgeTier) {
         return all;
@@ -305,7 +305,7 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
 }
 
 bool hasAskedConfig(const ScalableApp& app, const Observed& observed, const Json& pod) {
-    const auto has = annotationOf(pod, kConfigAnnotation);
+    const auto has = annotationOf(pod, kNginxConfigAnnotation);
     const auto asked = configOf(app, observed);
     return has == asked || has == withoutBodilessRetries(asked);
 }
@@ -315,7 +315,7 @@ std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observ
     const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [&](const Json* child) {
         const auto* pod = base::at(*child, "/spec/template");
         return base::viewAt(*child, "/kind") == "Deployment" && pod != nullptr &&
-               annotationOf(*pod, kConfigAnnotation) == earlier;
+               annotationOf(*pod, kNginxConfigAnnotation) == earlier;
     });
     if (!kept) {
         return std::nullopt;
@@ -336,10 +336,10 @@ Tier cdnTier() {
         .pods = TierPods{.logsRank = 9},
         .diagram = TierDiagram{.rank = 1, .rows = cdnRows},
         .alsoSets = {kStaleCondition},
-        .wanted = wanted,
-        .intents = intents,
+        .wanted = cdnWanted,
+        .intents = cdnIntents,
         .state = cdnState,
-        .lingering = lingering,
+        .lingering = cdnLingering,
         .hop = cdnHop,
         .proxy =
             ProxyRole{.behind = "loadBalancer", .rolledOut = edgesCurrent, .serves = edgesServe},

@@ -29,7 +29,7 @@ std::string digestOf(const Json& content) {
     return intentHash(content).substr(0, kPartLength);
 }
 
-int64_t revisionOf(const Json& deployment) {
+int64_t edgeRevisionOf(const Json& deployment) {
     return std::strtoll(annotationOf(deployment, kRevision).c_str(), nullptr, 10);
 }
 
@@ -77,7 +77,7 @@ class Content {
         int64_t revision = 0;
         for (const auto& group : webGroups(app_)) {
             const auto* deployment = find(group.name);
-            revision = std::max(revision, deployment == nullptr ? 0 : revisionOf(*deployment));
+            revision = std::max(revision, deployment == nullptr ? 0 : edgeRevisionOf(*deployment));
         }
         return digestOf({{"content", content}, {"revision", revision}});
     }
@@ -121,7 +121,8 @@ class Content {
             deployment = found == deployments_.end() ? nullptr : found->second;
         }
         if (deployment != nullptr) {
-            return isAsked(*deployment) && revisionOf(*set->second) == revisionOf(*deployment);
+            return isAsked(*deployment) &&
+                   edgeRevisionOf(*set->second) == edgeRevisionOf(*deployment);
         }
         return answersTheSame(pod);
     }

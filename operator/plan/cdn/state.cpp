@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 constexpr std::chrono::milliseconds kPollSoon = 500ms;
 constexpr std::chrono::milliseconds kWhileFailing = 5s;
 
-std::string nameOf(const Json& object) {
+std::string edgeObjectName(const Json& object) {
     return base::stringAt(object, "/metadata/name").value_or("");
 }
 
@@ -74,10 +74,11 @@ Purge purgeOf(const ScalableApp& app, const Observed& observed, const std::vecto
     Purge out{.epoch = epochOf(app, observed), .silent = ""};
     for (const auto* pod : servingEdges(observed)) {
         ++out.all;
-        auto report = std::find_if(said.begin(), said.end(),
-                                   [&](const Edge& edge) { return edge.pod == nameOf(*pod); });
+        auto report = std::find_if(said.begin(), said.end(), [&](const Edge& edge) {
+            return edge.pod == edgeObjectName(*pod);
+        });
         if (report == said.end()) {
-            out.silent = nameOf(*pod);
+            out.silent = edgeObjectName(*pod);
         } else if (report->epoch == out.epoch.value) {
             ++out.onEpoch;
         }
@@ -148,7 +149,7 @@ std::vector<Edge> saidBy(const std::vector<const Json*>& pods, const std::vector
     std::vector<Edge> out;
     for (const auto& edge : said) {
         if (std::any_of(pods.begin(), pods.end(), [&](const Json* pod) {
-                return nameOf(*pod) == edge.pod && belongs(*pod);
+                return edgeObjectName(*pod) == edge.pod && belongs(*pod);
             })) {
             out.push_back(edge);
         }

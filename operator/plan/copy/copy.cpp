@@ -29,7 +29,7 @@ constexpr const char* kWaitingForServers = "WaitingForServers";
 constexpr const char* kMasking = "Masking";
 
 // While the gate is closed.
-struct Progress {
+struct CopyProgress {
     std::string step;
     std::string job = {};  // of the mask
     const Json* present = nullptr;
@@ -46,12 +46,12 @@ std::string maskJobName(const ScalableApp& app, const std::vector<const Json*>& 
     return app.name + "-mask-" + intentHash(inputs).substr(0, kDigits);
 }
 
-Progress progressOf(const ScalableApp& app, const Observed& observed) {
+CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     const auto claims = volumesOf(observed, kDatabaseTier);
     if (claims.empty()) {
         return {.step = kWaitingForServers};
     }
-    Progress out{.step = kWaitingForServers};
+    CopyProgress out{.step = kWaitingForServers};
     if (!app.copy->mask.empty()) {
         out.job = maskJobName(app, claims);
         out.present = findChild(observed, "Job", out.job);

@@ -15,7 +15,7 @@ using api::Durability;
 using base::Json;
 
 constexpr int64_t kMostFailoverLagBytes = 1 << 20;
-constexpr size_t kLongestMessage = 160;
+constexpr size_t kLongestPatroniMessage = 160;
 constexpr const char* kRegionClaim = "scalableapp.region";  // written by the members themselves
 
 std::string megabytes(int64_t count) {
@@ -115,7 +115,7 @@ contract::Tags tagsOf(const Json& member) {
     constexpr size_t kLongestPath = 253;  // that the CRD takes
     const auto* tags = base::at(member, "/tags");
     auto out = tags == nullptr ? contract::Tags{} : contract::fromJson<contract::Tags>(*tags);
-    out.waiting = lineOf(out.waiting, kLongestMessage);
+    out.waiting = lineOf(out.waiting, kLongestPatroniMessage);
     if (auto& wal = out.divergedWal) {
         wal->path = wal->path.substr(0, kLongestPath);
         wal->bytes = std::max<int64_t>(wal->bytes, 0);

@@ -209,7 +209,7 @@ std::optional<Cause> obstacle(const ScalableApp& app, const Observed& observed) 
     return std::nullopt;
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents exposureIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     out.problem = obstacle(app, observed);
     if (out.problem) {
@@ -460,7 +460,7 @@ std::optional<Hop> exposureHop(const HopEvidence& seen) {
     return hop;
 }
 
-bool wanted(const ScalableApp& app) {
+bool exposureWanted(const ScalableApp& app) {
     return app.loadBalancer.exposure != Exposure::ClusterIP;
 }
 
@@ -470,8 +470,8 @@ Tier exposureTier() {
     return {.name = kExposureTier,
             .condition = kExposed,
             .alsoSets = {kPartly},
-            .wanted = wanted,
-            .intents = intents,
+            .wanted = exposureWanted,
+            .intents = exposureIntents,
             .state = state,
             .hop = exposureHop,
             .outside = true,

@@ -130,7 +130,7 @@ void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& 
     }
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     // A new program may need what the migration has not done yet.
     bool held = !mayReplacePods(app, observed);
@@ -238,7 +238,7 @@ void recoverJobs(const ScalableApp& app, const Observed& observed, api::Remember
 }
 
 // The tier outlives its last job until that job's run has ended.
-bool wanted(const ScalableApp& app) {
+bool jobsWanted(const ScalableApp& app) {
     return !app.jobs.empty() || app.remembered.hadJobs;
 }
 
@@ -248,8 +248,8 @@ Tier jobsTier() {
     return {.name = kJobsTier,
             .condition = "JobsSucceeded",
             .pods = TierPods{.role = PodRole::Task, .logsRank = 4},
-            .wanted = wanted,
-            .intents = intents,
+            .wanted = jobsWanted,
+            .intents = jobsIntents,
             .state = state,
             .recover = recoverJobs,
             .remedies = {{"JobFailed",

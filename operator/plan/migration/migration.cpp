@@ -163,14 +163,14 @@ TierIntents jobIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents migrationIntents(const ScalableApp& app, const Observed& observed) {
     auto out = jobIntents(app, observed);
     addGuardLogin(app, observed, out);
     recordVerdict(app, observed, out);
     return out;
 }
 
-bool wanted(const ScalableApp& app) {
+bool migrationWanted(const ScalableApp& app) {
     return app.migration.has_value();
 }
 
@@ -180,8 +180,8 @@ Tier migrationTier() {
     return {.name = kMigrationTier,
             .condition = "Migrated",
             .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
-            .wanted = wanted,
-            .intents = intents,
+            .wanted = migrationWanted,
+            .intents = migrationIntents,
             .state = migrationState,
             .recover = recoverGuard,
             .lingering = underWay,

@@ -192,8 +192,8 @@ Json replaced(Json resources, const Json& wanted) {
 }
 
 template <typename ResourcesFor>
-Json patchOf(const Json& object, const std::string& containers, const Json& podTemplate,
-             ResourcesFor resourcesFor) {
+Json resizePatch(const Json& object, const std::string& containers, const Json& podTemplate,
+                 ResourcesFor resourcesFor) {
     auto out = Json::array({testOfUid(object)});
     const auto& list = base::arrayAt(object, containers);
     for (size_t i = 0; i < list.size(); ++i) {
@@ -289,16 +289,16 @@ std::string resizeProblem(const Json& from, const Json& to) {
 }
 
 Json podResize(const Json& pod, const Json& podTemplate) {
-    return patchOf(pod, kContainers, podTemplate, [](Json resources, const Json& container) {
+    return resizePatch(pod, kContainers, podTemplate, [](Json resources, const Json& container) {
         return merged(std::move(resources), inForce(container));
     });
 }
 
 Json replicaSetResize(const Json& replicaSet, const Json& podTemplate) {
-    return patchOf(replicaSet, "/spec/template/spec/containers", podTemplate,
-                   [](Json resources, const Json& container) {
-                       return replaced(std::move(resources), resourcesOfContainer(container));
-                   });
+    return resizePatch(replicaSet, "/spec/template/spec/containers", podTemplate,
+                       [](Json resources, const Json& container) {
+                           return replaced(std::move(resources), resourcesOfContainer(container));
+                       });
 }
 
 }  // namespace plan

@@ -25,7 +25,7 @@ using base::Json;
 constexpr const char* kCondition = "PoolerReady";
 constexpr const char* kPurposeAnnotation = "scalableapp.dev/password-purpose";
 
-bool wanted(const ScalableApp& app) {
+bool poolerWanted(const ScalableApp& app) {
     return app.database && app.database->pooler;
 }
 
@@ -73,7 +73,7 @@ std::string passwordPurpose(const Json* running) {
                : kDatabaseTier;
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents poolerIntents(const ScalableApp& app, const Observed& observed) {
     const auto& pooler = *app.database->pooler;
     const auto name = poolerName(app);
     const auto purpose = passwordPurpose(findChild(observed, "Deployment", name));
@@ -109,7 +109,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-TierState state(const ScalableApp& app, const Observed& observed) {
+TierState poolerState(const ScalableApp& app, const Observed& observed) {
     const int64_t replicas = app.database->pooler->replicas;
     const auto workload = workloadOf(poolerName(app), childrenOf(observed, kPoolerTier));
     const int64_t ready = countAt(workload.deployment, "/status/readyReplicas");
@@ -141,7 +141,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
 
 // Without a timeline the database would count as new, and be bound to a pooler that is not ready.
 void recoverPooler(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (wanted(app) && hasLostStatus(app, observed)) {
+    if (poolerWanted(app) && hasLostStatus(app, observed)) {
         out.poolerBound = boundDatabaseSecret(observed) == poolerName(app);
     }
 }
@@ -158,7 +158,7 @@ bool connectsThroughPooler(const ScalableApp& app, const Json& pod) {
 }
 
 // Until the rollout has given every pod the direct address.
-std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+std::vector<const Json*> poolerLingering(const ScalableApp& app, const Observed& observed) {
     const bool used =
         app.database && std::ranges::any_of(observed.children, [&](const Json& child) {
             return connectsThroughPooler(app, child);
@@ -166,7 +166,7 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     return used ? childrenOf(observed, kPoolerTier) : std::vector<const Json*>();
 }
 
-std::optional<Hop> hop(const HopEvidence& seen) {
+std::optional<Hop> poolerHop(const HopEvidence& seen) {
     return hopByCondition(seen, kPoolerTier, kCondition);
 }
 
@@ -193,12 +193,12 @@ Tier poolerTier() {
             .pods = TierPods{.role = PodRole::Server, .logsRank = 10, .restartRank = 5},
             .diagram = TierDiagram{.rank = 5, .after = {"web"}, .rows = poolerRows},
             .field = "database.pooler",
-            .wanted = wanted,
-            .intents = intents,
-            .state = state,
+            .wanted = poolerWanted,
+            .intents = poolerIntents,
+            .state = poolerState,
             .recover = recoverPooler,
-            .lingering = lingering,
-            .hop = hop,
+            .lingering = poolerLingering,
+            .hop = poolerHop,
             .probePort = "admin",
             .remedies = {
                 {"PoolTooLarge", "lower `database.pooler.poolSize`, or raise `max_connections`"}}};

@@ -20,22 +20,22 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kContainer = "rabbitmq";
-constexpr int64_t kUser = 999;  // "rabbitmq" of the image
+constexpr int64_t kBrokerUser = 999;  // "rabbitmq" of the image
 // stop.sh has a minute to wait and forty seconds to hand over.
-constexpr int64_t kGraceSeconds = 120;
+constexpr int64_t kBrokerGraceSeconds = 120;
 
 // On the template: the scripts of this folder.
 constexpr const char* kStartAnnotation = "scalableapp.dev/start.sh";
 constexpr const char* kStopAnnotation = "scalableapp.dev/stop.sh";
 constexpr const char* kAskAnnotation = "scalableapp.dev/ask.sh";
 
-struct File {
+struct BrokerFile {
     const char* path;
     const char* annotation;
     std::string text;
 };
 
-std::vector<File> filesOf(const ScalableApp& app) {
+std::vector<BrokerFile> filesOf(const ScalableApp& app) {
     return {{"settings.conf", "scalableapp.dev/settings.conf", brokerSettings(app)},
             {"start.sh", kStartAnnotation, std::string(kQueueStartSh)},
             {"stop.sh", kStopAnnotation, std::string(kQueueStopSh)},
@@ -124,12 +124,12 @@ base::Result<Json> brokerPod(const ScalableApp& app) {
         {"spec",
          {{"automountServiceAccountToken", false},
           {"enableServiceLinks", false},
-          {"terminationGracePeriodSeconds", kGraceSeconds},
+          {"terminationGracePeriodSeconds", kBrokerGraceSeconds},
           {"securityContext",
            {{"runAsNonRoot", true},
-            {"runAsUser", kUser},
-            {"runAsGroup", kUser},
-            {"fsGroup", kUser},
+            {"runAsUser", kBrokerUser},
+            {"runAsGroup", kBrokerUser},
+            {"fsGroup", kBrokerUser},
             {"fsGroupChangePolicy", "OnRootMismatch"},
             {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
           {"containers", Json::array({containerOf(app)})},

@@ -64,7 +64,7 @@ void append(std::vector<Item>& to, const std::vector<Item>& more) {
     to.insert(to.end(), more.begin(), more.end());
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     addBrokerSecrets(app, observed, out);
     out.problem = problem(app, observed);
@@ -115,15 +115,15 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     return out;
 }
 
-std::optional<Hop> hop(const HopEvidence& seen) {
+std::optional<Hop> queueHop(const HopEvidence& seen) {
     return hopByCondition(seen, kQueueTier, kQueueCondition);
 }
 
-bool wanted(const ScalableApp& app) {
+bool queueWanted(const ScalableApp& app) {
     return app.queue.has_value();
 }
 
-std::vector<Binding> bindings(const ScalableApp& app) {
+std::vector<Binding> queueBindings(const ScalableApp& app) {
     return {{.type = kQueueTier,
              .secret = queueServiceName(app),
              .environment = {{"QUEUE_URL", "uri"}},
@@ -145,13 +145,13 @@ Tier queueTier() {
             TierPods{
                 .role = PodRole::Server, .statefulSets = true, .logsRank = 7, .restartRank = 7},
         .diagram = TierDiagram{.rank = 8, .after = {"web"}, .rows = queueRows},
-        .wanted = wanted,
-        .intents = intents,
+        .wanted = queueWanted,
+        .intents = queueIntents,
         .state = queueState,
-        .hop = hop,
+        .hop = queueHop,
         .probePort = "metrics",
         .polls = polls,
-        .bindings = bindings,
+        .bindings = queueBindings,
         .remedies = {{"QueueNotReplicated",
                       "move its messages, delete it, and let the operator declare it: kubectl -n "
                       "$NS exec $APP-rabbitmq-0 -- rabbitmqctl delete_queue NAME"},

@@ -16,7 +16,7 @@ namespace {
 using api::ScalableApp;
 using namespace std::chrono_literals;
 
-constexpr auto kPollSoon = 2s;
+constexpr auto kPollBrokersSoon = 2s;
 
 // Without an answer what was known of the same spec stands.
 bool isDeclared(const ScalableApp& app, const Topology& topology) {
@@ -136,7 +136,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};
     if (!out.settled || primary.empty()) {
-        out.pollEvery = kPollSoon;
+        out.pollEvery = kPollBrokersSoon;
     }
     if (!declared && ready > 1) {
         out.requeueAfter =

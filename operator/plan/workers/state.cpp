@@ -26,7 +26,7 @@ using base::textAt;
 using namespace std::chrono_literals;
 
 // One Deployment of the tier, as it is.
-struct Part {
+struct WorkerPart {
     int64_t wanted = 0;
     int64_t replicas = 0;
     int64_t ready = 0;
@@ -91,7 +91,7 @@ Json asUnready(Json pod) {
 
 // The worker's objects with both corrections. `copies` owns those that were changed.
 Workload correctedWorkload(const ScalableApp& app, const api::Worker& worker,
-                           const Observed& observed, std::list<Json>& copies, Part& part) {
+                           const Observed& observed, std::list<Json>& copies, WorkerPart& part) {
     auto children = childrenOf(observed, kWorkersTier);
     auto seen = workloadOf(workerName(app, worker), children);
     part.ready = countAt(seen.deployment, "/status/readyReplicas");
@@ -121,7 +121,7 @@ bool isUnproven(const Workload& workload, int64_t wanted, int64_t least) {
 }
 
 // What the scheduler says of a singleton's replacement would send people to add nodes.
-void tellOfOldPod(const api::Worker& worker, const Observed& observed, Part& out) {
+void tellOfOldPod(const api::Worker& worker, const Observed& observed, WorkerPart& out) {
     constexpr auto kUsualDelay = 30s;
     for (const auto* pod : childrenOf(observed, kWorkersTier)) {
         base::WallTime due;
@@ -147,8 +147,8 @@ void tellOfOldPod(const api::Worker& worker, const Observed& observed, Part& out
 
 // The load may ask for more workers than are ready at any time: only the fewest that the spec asks
 // for are waited for. When none of them all gets ready, nothing is worked on.
-Part partOf(const ScalableApp& app, const api::Worker& worker, const Observed& observed) {
-    Part out;
+WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Observed& observed) {
+    WorkerPart out;
     std::list<Json> copies;
     auto workload = correctedWorkload(app, worker, observed, copies, out);
     int64_t least =
@@ -205,7 +205,7 @@ bool isWorse(const std::optional<Cause>& a, const std::optional<Cause>& b) {
 }  // namespace
 
 TierState workersState(const ScalableApp& app, const Observed& observed) {
-    Part all;
+    WorkerPart all;
     all.serving = true;
     TierState out;
     out.summary = Json::object();

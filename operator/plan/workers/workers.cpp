@@ -216,7 +216,7 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
          .replicas = fixed ? *fixed : countForBacklog(app, worker, observed, out)});
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     bool held = !mayReplacePods(app, observed);
     for (const auto& worker : app.workers) {
@@ -271,7 +271,7 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     return out;
 }
 
-bool wanted(const ScalableApp& app) {
+bool workersWanted(const ScalableApp& app) {
     return !app.workers.empty();
 }
 
@@ -291,8 +291,8 @@ Tier workersTier() {
         .condition = "WorkersReady",
         .pods = TierPods{.role = PodRole::Program, .logsRank = 2, .restartRank = 2},
         .diagram = TierDiagram{.rank = 9, .after = {"queue", "web"}, .rows = workersRows},
-        .wanted = wanted,
-        .intents = intents,
+        .wanted = workersWanted,
+        .intents = workersIntents,
         .state = workersState,
         .polls = polls,
         .remedies = {{"BacklogUnknown",

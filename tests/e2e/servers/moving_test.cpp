@@ -10,7 +10,7 @@ namespace {
 using namespace e2e;
 using testing::HasSubstr;
 
-constexpr const char* kSmall = "resources: {requests: {cpu: 50m, memory: 64Mi}}";
+constexpr const char* kSmallRequests = "resources: {requests: {cpu: 50m, memory: 64Mi}}";
 
 // A server that the operator does not run, with a login that is no superuser.
 constexpr const char* kSource = R"yaml(apiVersion: v1
@@ -76,8 +76,8 @@ class Moving : public DatabaseTest {
     }
 
     static std::string version(int image, int replicas, const std::string& more = "") {
-        return withDatabase(std::string(kSmall) + ", backup: {storage: {sizeGiB: 1}, " + kSmall +
-                            "}, image: \"postgres:" + std::to_string(image) +
+        return withDatabase(std::string(kSmallRequests) + ", backup: {storage: {sizeGiB: 1}, " +
+                            kSmallRequests + "}, image: \"postgres:" + std::to_string(image) +
                             "\", replicas: " + std::to_string(replicas) + more);
     }
 
@@ -111,7 +111,7 @@ TEST_F(Moving, AnExternalDatabaseIsImportedWhileItServes) {
     ASSERT_TRUE(writesGoOn());
     ask("source", "set role old; create table notes (n int)");
 
-    const std::string managed = std::string(kSmall) + ", replicas: 1";
+    const std::string managed = std::string(kSmallRequests) + ", replicas: 1";
     apply(withDatabase(managed + ", import: {secretName: old}"));
     ASSERT_TRUE(says("DatabaseImported", "public.notes"));
     ask("source", "alter table notes replica identity full");

@@ -21,7 +21,7 @@ api::ScalableApp shopWith(const std::string& spec) {
     return plan_test::app(R"({"image":"shop:1"})", spec);
 }
 
-plan::Plan firstPlan(const std::string& spec) {
+plan::Plan firstBucketPlan(const std::string& spec) {
     return plan::planApp(shopWith(spec), {.children = {}, .now = plan_test::clockStart()});
 }
 
@@ -64,7 +64,7 @@ std::vector<std::string> reasonsOfWarnings(const plan::Plan& plan) {
 }
 
 TEST(BucketBinding, HasSixVariablesAndTheirFiles) {
-    const auto plan = firstPlan(kOwn);
+    const auto plan = firstBucketPlan(kOwn);
     const std::map<std::string, std::string> expected{
         {"BUCKET_ENDPOINT", "http://shop-bucket.ns.svc:7070"},
         {"BUCKET_NAME", "uploads"},
@@ -79,8 +79,8 @@ TEST(BucketBinding, HasSixVariablesAndTheirFiles) {
 }
 
 TEST(BucketBinding, HasThePublicUrlOnlyBehindALastingLoadBalancer) {
-    EXPECT_EQ(variablesOf(firstPlan(kPublic))["BUCKET_URL"], "https://shop.example/uploads");
-    const auto plan = firstPlan(R"({"bucket":{},"maintenance":{"enabled":true},
+    EXPECT_EQ(variablesOf(firstBucketPlan(kPublic))["BUCKET_URL"], "https://shop.example/uploads");
+    const auto plan = firstBucketPlan(R"({"bucket":{},"maintenance":{"enabled":true},
         "loadBalancer":{"exposure":"Ingress","host":"shop.example"}})");
     EXPECT_EQ(textAt(plan.status, "/bucket/url"), "http://shop-bucket.ns.svc:7070/uploads");
     EXPECT_THAT(reasonsOfWarnings(plan), testing::Contains("BucketNotServed"));
@@ -231,7 +231,7 @@ TEST_F(OwnBucket, ItsVolumeGrows) {
 
 TEST(BucketVolume, FollowsTheDeletionPolicy) {
     const auto policyOf = [](const std::string& spec) {
-        return textAt(intentOf(firstPlan(spec), "StatefulSet", "shop-bucket"),
+        return textAt(intentOf(firstBucketPlan(spec), "StatefulSet", "shop-bucket"),
                       "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted");
     };
     EXPECT_EQ(policyOf(kOwn), "Retain");
@@ -239,7 +239,7 @@ TEST(BucketVolume, FollowsTheDeletionPolicy) {
 }
 
 TEST(ExternalBucket, IsOnlyBound) {
-    const auto plan = firstPlan(kExternal);
+    const auto plan = firstBucketPlan(kExternal);
     EXPECT_EQ(variablesOf(plan)["BUCKET_SECRET_ACCESS_KEY"], "files/secret-access-key");
     EXPECT_EQ(variablesOf(plan).size(), 6U);
     EXPECT_THAT(plan.secrets, IsEmpty());

@@ -20,8 +20,8 @@ using base::textAt;
 using namespace std::chrono_literals;
 
 constexpr const char* kTier = "geo";
-constexpr size_t kLongestMessage = 400;
-constexpr size_t kLongestName = 63;
+constexpr size_t kLongestRegionMessage = 400;
+constexpr size_t kLongestRegionName = 63;
 
 // The reasons of operator/patroni/regions.
 const std::vector<Remedy>& remedies() {
@@ -77,7 +77,7 @@ Json summaryOf(const ScalableApp& app, const contract::RegionTag& tag) {
     }
     auto text = [&](const char* field, const std::optional<std::string>& value) {
         if (value) {
-            out[field] = lineOf(*value, kLongestName);
+            out[field] = lineOf(*value, kLongestRegionName);
         }
     };
     auto count = [&](const char* field, std::optional<int64_t> value) {
@@ -123,7 +123,7 @@ std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary
     }
     Cause out{.reason = reason,
               .subject = "",
-              .detail = lineOf(tag.message.value_or(""), kLongestMessage),
+              .detail = lineOf(tag.message.value_or(""), kLongestRegionMessage),
               .since = ""};
     for (const char* lasting : {"Fenced", "ForeignData", "TwoPrimaries", "PromotionRefused"}) {
         out.needsHelp = out.needsHelp || reason == lasting;
@@ -159,7 +159,7 @@ void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& ob
 
 std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag, const Json& summary) {
     if (!summary.contains("term")) {
-        return lineOf(tag.message.value_or(""), kLongestMessage);
+        return lineOf(tag.message.value_or(""), kLongestRegionMessage);
     }
     const auto primary = textAt(summary, "/primary");
     const int64_t term = summary.value("term", int64_t{0});
@@ -168,7 +168,7 @@ std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag, cons
                                               : geo.region + " follows " + primary;
     out += " in term " + std::to_string(term);
     if (tag.message) {
-        out += ", " + lineOf(tag.message.value_or(""), kLongestMessage);
+        out += ", " + lineOf(tag.message.value_or(""), kLongestRegionMessage);
     }
     if (term > geo.primary.term || (term == geo.primary.term && primary != geo.primary.region)) {
         out += ", which is newer than `geo.primary`";

@@ -21,7 +21,7 @@ using api::ScalableApp;
 using base::Json;
 using Series = std::map<std::string, double>;
 
-bool wanted(const ScalableApp& app) {
+bool shardingWanted(const ScalableApp& app) {
     return app.database && app.database->sharding;
 }
 
@@ -32,7 +32,7 @@ void addCluster(TierIntents part, TierIntents& out) {
 }
 
 // As for cluster 0, what Patroni has noted about a cluster's data stays as long as its PVCs do.
-std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
+std::vector<const Json*> shardingLingering(const ScalableApp& app, const Observed& observed) {
     std::vector<const Json*> out;
     if (childrenOf(observed, kShardingTier).empty()) {
         return out;
@@ -43,9 +43,9 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
     return out;
 }
 
-TierIntents intents(const ScalableApp& app, const Observed& observed) {
+TierIntents shardingIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    out.staying = lingering(app, observed);
+    out.staying = shardingLingering(app, observed);
     out.patches = rolloutsForTypeChanges(app, observed);
     for (const int64_t number : furtherClusters(app, observed)) {
         const auto db = plannedCluster(app, number, observed);
@@ -70,7 +70,7 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     return out;
 }
 
-std::optional<Hop> hop(const HopEvidence& seen) {
+std::optional<Hop> shardingHop(const HopEvidence& seen) {
     if (base::at(seen.app, "/status/sharding") == nullptr) {
         return std::nullopt;
     }
@@ -133,12 +133,12 @@ Tier shardingTier() {
         .diagram = TierDiagram{.rank = 7, .after = {"pooler", "web"}, .rows = shardingRows},
         .field = "database.sharding",
         .alsoSets = {kPlacedCondition, kShardsReplicated, kShardsBackedUp},
-        .wanted = wanted,
-        .intents = intents,
+        .wanted = shardingWanted,
+        .intents = shardingIntents,
         .state = shardingState,
         .recover = recoverShardBindings,
-        .lingering = lingering,
-        .hop = hop,
+        .lingering = shardingLingering,
+        .hop = shardingHop,
         .probePort = "patroni",
         .polls = polls,
         .conditionMetrics = {{kShardsCondition, "scalableapp_shards_ready",

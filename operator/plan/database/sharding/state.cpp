@@ -23,7 +23,7 @@ using base::Json;
 using std::to_string;
 using namespace std::chrono_literals;
 
-std::string nameOf(int64_t cluster) {
+std::string clusterLabel(int64_t cluster) {
     return "cluster " + to_string(cluster);
 }
 
@@ -40,7 +40,8 @@ std::vector<std::string> namesOn(const ShardMap& map, int64_t cluster) {
 // One condition stands for all further clusters, and tells of the first that fails it.
 void join(const char* type, int64_t cluster, ExtraCondition own, TierState& out) {
     own.type = type;
-    own.message = own.value ? "in every further cluster" : nameOf(cluster) + ": " + own.message;
+    own.message =
+        own.value ? "in every further cluster" : clusterLabel(cluster) + ": " + own.message;
     const auto found = std::ranges::find(out.conditions, own.type, &ExtraCondition::type);
     if (found == out.conditions.end()) {
         out.conditions.push_back(std::move(own));
@@ -84,15 +85,16 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
     if (out.singlePoints.empty() && !state.singlePoints.empty() &&
         state.singlePoints.front().what != "no backup") {
         const auto& point = state.singlePoints.front();
-        out.singlePoints.push_back({kShardingTier, nameOf(number) + ": " + point.what, point.why});
+        out.singlePoints.push_back(
+            {kShardingTier, clusterLabel(number) + ": " + point.what, point.why});
     }
     if (state.cause && (!out.cause || (out.cause->starting && !state.cause->starting))) {
         out.cause = state.cause;
-        out.cause->part = nameOf(number);
+        out.cause->part = clusterLabel(number);
     }
     if (!state.settled && out.doing.empty()) {
         out.doing = state.doing.empty() ? "WaitingForPods" : state.doing;
-        out.progress = nameOf(number) + ": " + state.progress;
+        out.progress = clusterLabel(number) + ": " + state.progress;
     }
     followTiming(state, out);
 }
@@ -151,7 +153,7 @@ std::optional<Cause> tooFewConnections(const api::Database& database, const Shar
                                (cluster == 0 ? database.pooler->poolSize : 0);
         if (needed > connectionsPerPooler(database)) {
             return Cause{.reason = "PoolTooLarge",
-                         .part = nameOf(cluster),
+                         .part = clusterLabel(cluster),
                          .subject = "",
                          .detail =
                              "its shards need more connections than it has: set "
