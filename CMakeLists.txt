@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(scalableapp VERSION 0.3.0 LANGUAGES CXX
+project(scalableapp VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "One resource for an application that grows from one server to millions of users")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -7,6 +7,8 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 option(SCALABLEAPP_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
+option(SCALABLEAPP_BATCHES "Compile sources in batches, with precompiled headers (g++ only)" ON)
+option(SCALABLEAPP_WERROR "Treat compiler warnings as errors" OFF)
 option(BUILD_TESTING "Build the tests" ON)
 
 find_program(CCACHE ccache)
@@ -32,12 +34,20 @@ find_package(cpprestsdk REQUIRED PATHS /usr/lib/${CMAKE_LIBRARY_ARCHITECTURE}/cm
 find_package(yaml-cpp REQUIRED)
 include(GNUInstallDirs)
 
-add_compile_options(-Wall -Wextra -Wconversion -Wshadow -Werror)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  # The compiler's own garbage collection costs a tenth of the time of a source that takes 700 MB.
-  add_compile_options("SHELL:--param ggc-min-expand=1000" "SHELL:--param ggc-min-heapsize=1000000")
-  # Wrong of std::string's own operator+ (GCC bug 105651) and of std::optional (80635), when they optimise.
-  add_compile_options(-Wno-restrict -Wno-error=maybe-uninitialized)
+add_compile_options(-Wall -Wextra -Wconversion -Wshadow)
+# Off in a user's build, where a newer compiler or library may warn about something new.
+if(SCALABLEAPP_WERROR)
+  add_compile_options(-Werror)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # The compiler's garbage collection costs a tenth of its time, so it starts only at 1.4 GB. tests/setup/compile-jobs relies on that.
+  add_compile_options("SHELL:--param ggc-min-expand=40" "SHELL:--param ggc-min-heapsize=1000000")
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+    # Wrong of std::string's own operator+ (GCC bug 105651) and of std::optional (80635), when they optimise.
+    add_compile_options(-Wno-restrict -Wno-error=maybe-uninitialized)
+  endif()
+else()
+  set(SCALABLEAPP_BATCHES OFF)
 endif()
 
 # Code is resident memory, and -O3 makes more of it than -O2.
@@ -47,13 +57,12 @@ string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 add_compile_options("$<$<CONFIG:Release>:-ffunction-sections;-fdata-sections>")
 add_link_options("$<$<CONFIG:Release>:-Wl,--gc-sections>")
 
-# What many sources include and is slow to parse is parsed once for all of them, where builds are to be fast. Not in the release
-# build: it shows that every source includes what it needs.
+# Debug builds parse the slow, common headers once. That hides missing includes, which the preset `unbatched` finds.
 #   sa_precompile(<name> <-fPIC|-fPIE> HEADERS <headers> [LINK <libraries>]); then for targets compiled alike:
 #   sa_use_precompiled(<target> <name>)
 function(sa_precompile name position)
   cmake_parse_arguments(P "" "" "HEADERS;LINK" ${ARGN})
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND SCALABLEAPP_BATCHES)
     file(WRITE ${PROJECT_BINARY_DIR}/${name}.in "")
     file(COPY_FILE ${PROJECT_BINARY_DIR}/${name}.in ${PROJECT_BINARY_DIR}/${name}.cpp ONLY_IF_DIFFERENT)
     add_library(${name} OBJECT ${PROJECT_BINARY_DIR}/${name}.cpp)
@@ -70,12 +79,15 @@ function(sa_use_precompiled target name)
   endif()
 endfunction()
 
-# Debug builds compile up to eight sources of one folder together, so that their common templates are instantiated once. Names in
-# anonymous namespaces must therefore be unique within a folder. A new file changes only the batches of its own folder, and the
-# others stay in the compiler's cache. CMake's own UNITY_BUILD would name the sources by absolute paths, and another checkout would
-# find none of the objects in that cache. A source that several targets of a folder share is batched in all of them or in none.
+# Compiles up to 40 sources as one unit, so that their common templates are instantiated once. Names in anonymous namespaces must
+# therefore be unique within a target. CMake's own UNITY_BUILD would name the sources by absolute paths, and another checkout would
+# find none of the objects in ccache. A source with its own options or definitions is compiled alone.
+#   sa_batch(<target> [<regular expression>...])
+# A source joins the group of the first expression that matches its path, or else the last group. Batches do not span groups, so a
+# new file changes only the batches of its own group.
 function(sa_batch target)
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  if(SCALABLEAPP_BATCHES)
+    set_property(TARGET ${target} PROPERTY SA_GROUPS ${ARGN} .)
     target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
     # At the end, when it is known which sources have options of their own.
     cmake_language(EVAL CODE "cmake_language(DEFER DIRECTORY [[${PROJECT_SOURCE_DIR}]] CALL sa_make_batches ${target})")
@@ -93,29 +105,28 @@ function(sa_make_batches target)
       get_source_file_property(options ${source} TARGET_DIRECTORY ${target} COMPILE_OPTIONS)
       get_source_file_property(definitions ${source} TARGET_DIRECTORY ${target} COMPILE_DEFINITIONS)
       if(NOT options AND NOT definitions)
+        file(RELATIVE_PATH source ${PROJECT_SOURCE_DIR} ${source})
         list(APPEND together ${source})
       endif()
     endif()
   endforeach()
   list(SORT together)
-  set(folders)
-  foreach(source ${together})
-    cmake_path(GET source PARENT_PATH parent)
-    file(RELATIVE_PATH parent ${PROJECT_SOURCE_DIR} ${parent})
-    string(REPLACE "/" "-" parent ${parent})
-    list(APPEND folders ${parent})
-    list(APPEND in_${parent} ${source})
-  endforeach()
-  list(REMOVE_DUPLICATES folders)
-  foreach(parent ${folders})
-    list(LENGTH in_${parent} left)
-    math(EXPR batches "(${left} + 7) / 8")
-    foreach(number RANGE ${batches} 1 -1)
+  get_target_property(groups ${target} SA_GROUPS)
+  set(index 0)
+  foreach(group ${groups})
+    math(EXPR index "${index} + 1")
+    set(members ${together})
+    list(FILTER members INCLUDE REGEX ${group})
+    list(FILTER together EXCLUDE REGEX ${group})
+    list(TRANSFORM members PREPEND ${PROJECT_SOURCE_DIR}/)
+    list(LENGTH members left)
+    while(left GREATER 0)
+      math(EXPR number "(${left} + 39) / 40")
       math(EXPR size "${left} / ${number}")
       math(EXPR left "${left} - ${size}")
-      list(SUBLIST in_${parent} ${left} ${size} batch)
-      sa_add_batch(${target} ${binary_dir}/${target}.batches ${parent}-${number}.cpp ${batch})
-    endforeach()
+      list(SUBLIST members ${left} ${size} batch)
+      sa_add_batch(${target} ${binary_dir}/${target}.batches ${index}-${number}.cpp ${batch})
+    endwhile()
   endforeach()
 endfunction()
 
@@ -141,7 +152,7 @@ endfunction()
 # Without optimisation, a third of the compile time went into instantiating the same few templates in every source. They are
 # instantiated once, in sa_base, and the precompiled headers declare them extern.
 set(sa_instances "")
-if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
+if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND SCALABLEAPP_BATCHES AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
   set(text "#include <map>\n#include <set>\n#include \"base/json.h\"\n")
   foreach(type "std::basic_string<char>" "std::vector<std::string>" "std::set<std::string>" "std::map<std::string, std::string>"
           "nlohmann::basic_json<base::OrderedMap>" "std::vector<base::Json>" "std::vector<const base::Json*>"
@@ -162,10 +173,10 @@ sa_precompile(sa_precompiled -fPIC LINK sa_base Threads::Threads
 
 # One library per layer of the design. A layer sees its own headers and those of the layers it names,
 # through build/layers/<name>/<name> -> source folder: an include the design forbids does not compile.
-#   sa_layer(NAME <layer> DIR <source folder> [DEPENDS <layers>] [LINK <libraries>] [EXCLUDE <files>] [JSON] [BATCH])
-# JSON: most of its sources build JSON trees. BATCH: its sources are compiled in batches (sa_batch).
+#   sa_layer(NAME <layer> DIR <source folder> [DEPENDS <layers>] [LINK <libraries>] [EXCLUDE <files>] [JSON] [GROUPS <expressions>])
+# JSON: most of its sources build JSON trees. GROUPS: see sa_batch.
 function(sa_layer)
-  cmake_parse_arguments(L "JSON;BATCH" "NAME;DIR" "DEPENDS;LINK;EXCLUDE" ${ARGN})
+  cmake_parse_arguments(L "JSON" "NAME;DIR" "DEPENDS;LINK;EXCLUDE;GROUPS" ${ARGN})
   set(view ${PROJECT_BINARY_DIR}/layers/${L_NAME})
   file(MAKE_DIRECTORY ${view})
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${L_DIR} ${view}/${L_NAME} SYMBOLIC)
@@ -178,6 +189,7 @@ function(sa_layer)
     add_library(sa_${L_NAME} STATIC ${sources})
     set(scope PUBLIC)
     target_link_libraries(sa_${L_NAME} PRIVATE ${L_LINK})
+    sa_batch(sa_${L_NAME} ${L_GROUPS})
   else()
     add_library(sa_${L_NAME} INTERFACE)
     set(scope INTERFACE)
@@ -187,15 +199,14 @@ function(sa_layer)
   if(sources AND L_JSON)
     sa_use_precompiled(sa_${L_NAME} sa_precompiled)
   endif()
-  if(sources AND L_BATCH)
-    sa_batch(sa_${L_NAME})
-  endif()
 endfunction()
 
-#   sa_test(<name> SOURCES <files> LINK <layers or libraries> [LABEL unit|component|e2e] [TOGETHER])
+#   sa_test(<name> SOURCES <files> LINK <layers or libraries> [LABEL unit|component|e2e] [TOGETHER] [GROUPS <expressions>]
+#           [COMPONENT <GoogleTest filter>])
+# COMPONENT: the tests that belong to the stage component instead, because they first build a server.
 # TOGETHER: one process runs them all, where each would else prepare the same at length.
 function(sa_test name)
-  cmake_parse_arguments(T "TOGETHER" "LABEL" "SOURCES;LINK;PROPERTIES" ${ARGN})
+  cmake_parse_arguments(T "TOGETHER" "LABEL;COMPONENT" "SOURCES;LINK;PROPERTIES;GROUPS" ${ARGN})
   if(NOT T_LABEL)
     set(T_LABEL unit)
   endif()
@@ -206,14 +217,19 @@ function(sa_test name)
   target_link_libraries(${name} PRIVATE ${T_LINK} sa_base GTest::gtest GTest::gmock GTest::gtest_main)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   sa_use_precompiled(${name} sa_precompiled_tests)
-  sa_batch(${name})
+  sa_batch(${name} ${T_GROUPS})
   if(T_TOGETHER)
     add_test(NAME ${T_LABEL}.${name} COMMAND ${name})
     set_tests_properties(${T_LABEL}.${name} PROPERTIES LABELS ${T_LABEL} ${T_PROPERTIES})
     return()
   endif()
+  if(T_COMPONENT)
+    set(filter TEST_FILTER -${T_COMPONENT})
+    gtest_discover_tests(${name} TEST_PREFIX component. DISCOVERY_MODE PRE_TEST NO_PRETTY_VALUES TEST_FILTER ${T_COMPONENT}
+                         PROPERTIES LABELS component TIMEOUT 900)
+  endif()
   # The names alone: values of parameters have addresses in them, other ones in every run.
-  gtest_discover_tests(${name} TEST_PREFIX ${T_LABEL}. DISCOVERY_MODE PRE_TEST NO_PRETTY_VALUES
+  gtest_discover_tests(${name} TEST_PREFIX ${T_LABEL}. DISCOVERY_MODE PRE_TEST NO_PRETTY_VALUES ${filter}
                        PROPERTIES LABELS ${T_LABEL} TIMEOUT 120 ${T_PROPERTIES})
 endfunction()
 

@@ -39,16 +39,20 @@ set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/log.cpp TARGET_DIRE
                             PROPERTIES COMPILE_DEFINITIONS "SPDLOG_FMT_EXTERNAL;FMT_HEADER_ONLY")
 set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/version.cpp TARGET_DIRECTORY sa_base
                             PROPERTIES COMPILE_DEFINITIONS SCALABLEAPP_VERSION="${PROJECT_VERSION}")
+# The static plugin replaces transport.cpp and has no cpprestsdk, so these two share no object file with the rest.
 sa_layer(NAME kube DIR operator/kube DEPENDS base
-         LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers BATCH)
+         LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers
+         GROUPS "/(cpprest_)?transport.cpp" beast_transport)
 sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp)
 # Time zones come from the system's own database, through Howard Hinnant's library: what C++20 has in <chrono>, and this
 # compiler's library does not yet.
 find_package(date REQUIRED)
 sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 date::date-tz
-         BATCH)
-sa_layer(NAME api DIR operator/api DEPENDS base JSON BATCH)
-sa_layer(NAME plan DIR operator/plan DEPENDS api JSON BATCH)
+         GROUPS "/(metrics|time_zones|process|http_server).cpp")
+sa_layer(NAME api DIR operator/api DEPENDS base JSON)
+sa_layer(NAME plan DIR operator/plan DEPENDS api JSON
+         GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(exposure|loadbalancer|maintenance|release)/"
+                "/(common|stateful)/" "/(copy|jobs|migration|pod|web|workers)/")
 sa_embed(plan)
 # These layers are half of the operator's resident code, and most of it builds a tree once a reconcile. Only the loops need speed.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
@@ -56,10 +60,13 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(sa_plan PRIVATE -Os)
   set_source_files_properties(plan/diff.cpp plan/plan.cpp plan/common/children.cpp PROPERTIES COMPILE_OPTIONS -O2)
 endif()
-sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto JSON BATCH)
+sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto JSON)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
+# The first group has the sources that include CLI11.
 sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
-         EXCLUDE main.cpp static/transport.cpp JSON BATCH)
+         EXCLUDE main.cpp static/transport.cpp JSON
+         GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
+                "/(advice|chaos|load|page|status)/" "/(database|pods|queue|regions|release|servers)/")
 sa_embed(cli)
 
 foreach(binary scalableapp-operator kubectl-scalableapp)
@@ -93,8 +100,7 @@ target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${arc
                       -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
 # Writes what the API server and people are told of each field: crds/*.yaml and docs/fields.md. A test runs it with --check.
-add_executable(scalableapp-crds definitions/main.cpp definitions/definition.cpp definitions/page.cpp cli/common/yaml.cpp)
-target_include_directories(scalableapp-crds PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(scalableapp-crds PRIVATE sa_api yaml-cpp CLI11::CLI11)
-sa_batch(scalableapp-crds)  # as sa_cli, which shares a source with it
+sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp EXCLUDE main.cpp JSON)
+add_executable(scalableapp-crds definitions/main.cpp)
+target_link_libraries(scalableapp-crds PRIVATE sa_definitions CLI11::CLI11)
 add_custom_target(definitions COMMAND scalableapp-crds ${PROJECT_SOURCE_DIR})

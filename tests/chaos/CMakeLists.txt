@@ -1,29 +1,29 @@
+add_library(flaky_server STATIC support/flaky_server.cpp)
+target_include_directories(flaky_server PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(flaky_server PUBLIC sa_probe Boost::headers)
+
+pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_test.cpp url_test.cpp
-        load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp support/flaky_server.cpp ../e2e/support/process.cpp
-        LINK sa_probe Boost::headers)
+        load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp ledger_test.cpp ledger_queue_test.cpp burst_test.cpp
+        LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(chaos_probe_test scalableapp-probe)
-pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
-sa_test(chaos_ledger_test SOURCES ledger_test.cpp ledger_queue_test.cpp burst_test.cpp support/postgres.cpp support/rabbit.cpp
-        ../e2e/support/process.cpp LINK sa_ledger PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
         machine_test.cpp sight_test.cpp isolation_test.cpp window_test.cpp measure_test.cpp exclusion_test.cpp steady_test.cpp
         scaling_test.cpp topology_test.cpp places_test.cpp cron_test.cpp decide_test.cpp defects_test.cpp power_test.cpp ledger_run_test.cpp
         throughput_test.cpp LINK sa_chaos)
 # By hand: it measures time, which tests do not.
-add_executable(chaos_stopwatch stopwatch.cpp support/flaky_server.cpp)
-sa_batch(chaos_stopwatch)  # as the tests that share a source with it
-target_include_directories(chaos_stopwatch PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(chaos_stopwatch PRIVATE sa_chaos Boost::headers)
+add_executable(chaos_stopwatch stopwatch.cpp)
+target_link_libraries(chaos_stopwatch PRIVATE sa_chaos flaky_server)
 target_compile_definitions(chaos_stopwatch PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(chaos_stopwatch scalableapp-probe)
 # Each fault with a process that dies after every one of its writes: minutes on a busy machine.
 sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deletion_test.cpp farewell_test.cpp outage_test.cpp
         schedule_reconciler_test.cpp safety_test.cpp neighbours_test.cpp series_test.cpp
-        report_test.cpp history_test.cpp hindrance_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp LINK sa_chaos sa_test_apiserver PROPERTIES TIMEOUT 600)
+        report_test.cpp history_test.cpp hindrance_test.cpp chaos_cli_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp
+        LINK sa_cli sa_test_apiserver PROPERTIES TIMEOUT 600)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")
-sa_test(chaos_cli_test SOURCES chaos_cli_test.cpp support/cases.cpp support/cluster.cpp support/power.cpp LINK sa_cli sa_chaos sa_test_apiserver)
 add_test(NAME unit.ChaosFlags.WrongUsageIsOneLineAndTwo
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/flags $<TARGET_FILE:scalableapp-chaos>
                  $<TARGET_FILE:scalableapp-probe> $<TARGET_FILE:scalableapp-ledger>)

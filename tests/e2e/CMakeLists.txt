@@ -1,33 +1,28 @@
 # Each test has a namespace of its own. Those that switch nodes off, kill the operator or count the requests
 # that failed run alone: visitors who get no processor in time say nothing about the product.
-add_library(e2e_support STATIC support/process.cpp support/reader.cpp support/cluster.cpp support/faults.cpp support/inside.cpp
-                               support/visitors.cpp support/browser.cpp)
-set_source_files_properties(support/browser.cpp PROPERTIES COMPILE_DEFINITIONS
-                            E2E_SHOP_PAGE="${CMAKE_CURRENT_SOURCE_DIR}/support/shop_page.py")
-set_source_files_properties(support/faults.cpp PROPERTIES COMPILE_DEFINITIONS
-                            E2E_CHAOS_EXAMPLES="${PROJECT_SOURCE_DIR}/examples/chaos")
-target_link_libraries(e2e_support PUBLIC sa_base crowd GTest::gtest PRIVATE sa_kube)
-target_include_directories(e2e_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+add_library(e2e_support STATIC support/reader.cpp support/cluster.cpp support/faults.cpp support/inside.cpp support/visitors.cpp
+                               support/browser.cpp servers/writer.cpp regions/two_regions.cpp)
+sa_batch(e2e_support)
+target_link_libraries(e2e_support PUBLIC test_processes crowd GTest::gtest PRIVATE sa_kube)
 target_compile_definitions(
   e2e_support PRIVATE KUBECTL_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>"
-                      CHAOS_BINARY="$<TARGET_FILE:scalableapp-chaos>")
-target_compile_definitions(e2e_support PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
+                      CHAOS_BINARY="$<TARGET_FILE:scalableapp-chaos>"
+                      E2E_SHOP_PAGE="${CMAKE_CURRENT_SOURCE_DIR}/support/shop_page.py"
+                      E2E_CHAOS_EXAMPLES="${PROJECT_SOURCE_DIR}/examples/chaos"
+              PUBLIC E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp" E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+                     E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>"
+                     E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image")
 add_dependencies(e2e_support kubectl-scalableapp scalableapp-chaos)
 
 file(GLOB shared CONFIGURE_DEPENDS shared/*_test.cpp)
 file(GLOB alone CONFIGURE_DEPENDS alone/*_test.cpp)
 list(REMOVE_ITEM shared ${CMAKE_CURRENT_SOURCE_DIR}/shared/fields_test.cpp ${CMAKE_CURRENT_SOURCE_DIR}/shared/chaos_test.cpp)
-set_source_files_properties(alone/adopt_test.cpp PROPERTIES COMPILE_DEFINITIONS
-                            E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 sa_test(e2e_shared LABEL e2e SOURCES ${shared} LINK e2e_support sa_cli PROPERTIES TIMEOUT 420)
 # The longest begins first: the others run beside it.
 sa_test(e2e_fields LABEL e2e SOURCES shared/fields_test.cpp LINK e2e_support spec_fields PROPERTIES TIMEOUT 900 COST 100)
 sa_test(e2e_alone LABEL e2e SOURCES ${alone} LINK e2e_support PROPERTIES TIMEOUT 600 RUN_SERIAL TRUE)
-target_compile_definitions(e2e_shared PRIVATE E2E_CASES="${PROJECT_SOURCE_DIR}/tests/api/cases"
-                                              E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
-                                              E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
+target_compile_definitions(e2e_shared PRIVATE E2E_CASES="${PROJECT_SOURCE_DIR}/tests/api/cases")
 target_compile_definitions(e2e_fields PRIVATE E2E_CRDS="${PROJECT_SOURCE_DIR}/crds")
-target_compile_definitions(e2e_alone PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
 
 # The binaries under the number of the version after this one: what the test of an upgrade goes to.
 math(EXPR minor "${PROJECT_VERSION_MINOR} + 1")
@@ -42,20 +37,19 @@ foreach(binary scalableapp-operator scalableapp-chaos)
 endforeach()
 target_compile_definitions(
   e2e_alone PRIVATE E2E_NEXT_VERSION="${next}" E2E_NEXT_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/next"
-                    E2E_PROBE="$<TARGET_FILE:scalableapp-probe>" E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image")
+                    E2E_PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(e2e_alone scalableapp-probe)
 
 # Databases, caches and queues take a processor each while they start: one such test at a time, the first
 # of all, with one other beside it.
 set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 3 RESOURCE_LOCK servers)
 file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
-sa_test(e2e_servers LABEL e2e SOURCES ${servers} servers/writer.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
-set_source_files_properties(
-  servers/backup_test.cpp servers/sharding_test.cpp PROPERTIES COMPILE_DEFINITIONS
-  "E2E_MAKE_IMAGE=\"${PROJECT_SOURCE_DIR}/tests/cluster/image\";E2E_S3_SERVER=\"${PROJECT_SOURCE_DIR}/tests/bundle/store-server\"")
-target_compile_definitions(e2e_servers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
+sa_test(e2e_servers LABEL e2e SOURCES ${servers} regions/regions_test.cpp queue/queue_test.cpp LINK e2e_support
+        PROPERTIES ${one_at_a_time})
+target_compile_definitions(e2e_servers PRIVATE E2E_S3_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server"
                                                E2E_UPLOADS="${CMAKE_CURRENT_SOURCE_DIR}/support/uploads.py"
-                                               E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
+                                               E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
+add_dependencies(e2e_servers queue-client)
 
 # The tests of one program share an application (ClusterTest::useSharedApplication). ctest runs them in a row and removes it
 # before and after them. Those two steps hold the servers' slots too: otherwise small tests would take them and delay the servers.
@@ -70,22 +64,14 @@ endfunction()
 shared_application(all-tiers)
 file(GLOB all_tiers CONFIGURE_DEPENDS all_tiers/*_test.cpp)
 sa_test(e2e_all_tiers LABEL e2e SOURCES ${all_tiers} LINK e2e_support PROPERTIES ${one_at_a_time} FIXTURES_REQUIRED all-tiers)
-target_compile_definitions(e2e_all_tiers PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
-                                                 E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
 
 shared_application(pooled)
 set_tests_properties(cleanup.pooled.setup PROPERTIES DEPENDS cleanup.all-tiers.cleanup)  # never both at once
 file(GLOB pooled CONFIGURE_DEPENDS pooled/*_test.cpp)
-sa_test(e2e_pooled LABEL e2e SOURCES ${pooled} servers/writer.cpp LINK e2e_support
+sa_test(e2e_pooled LABEL e2e SOURCES ${pooled} LINK e2e_support
         PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE FIXTURES_REQUIRED pooled)
 
-add_library(e2e_two_regions STATIC regions/two_regions.cpp)
-target_link_libraries(e2e_two_regions PUBLIC e2e_support)
-target_compile_definitions(e2e_two_regions PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
-                                                   E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>")
-sa_test(e2e_regions LABEL e2e SOURCES regions/regions_test.cpp LINK e2e_two_regions PROPERTIES ${one_at_a_time})
-sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp LINK e2e_two_regions PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE)
-target_compile_definitions(e2e_region_faults PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp")
+sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp LINK e2e_support PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE)
 
 # A run's probe that gets no processor proves nothing, so none runs beside servers that start. They follow the
 # servers at once, while other tests are left to run beside them.
@@ -96,21 +82,10 @@ add_executable(queue-client queue/main.cpp queue/client.cpp)
 pkg_check_modules(LIBRABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 target_link_libraries(queue-client PRIVATE PkgConfig::LIBRABBITMQ CLI11::CLI11 Threads::Threads)
 target_include_directories(queue-client PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-sa_test(e2e_queue LABEL e2e SOURCES queue/queue_test.cpp LINK e2e_support PROPERTIES ${one_at_a_time})
-target_compile_definitions(e2e_queue PRIVATE E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image"
-                                             E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
-add_dependencies(e2e_queue queue-client)
 
-# Its first run builds the releases from the git history.
-sa_test(e2e_upgrade LABEL e2e SOURCES upgrade/upgrade_test.cpp servers/writer.cpp LINK e2e_support PROPERTIES TIMEOUT 3000 RUN_SERIAL TRUE)
-target_compile_definitions(e2e_upgrade PRIVATE E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp"
-                                               E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release")
-
-# Its first run compiles a release build inside buildah.
-sa_test(e2e_images LABEL e2e SOURCES images/images_test.cpp LINK e2e_support PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
-target_compile_definitions(e2e_images PRIVATE E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
-                                              E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build")
-
-sa_test(e2e_platforms LABEL e2e SOURCES platforms/late_policies_test.cpp platforms/traefik_test.cpp LINK e2e_support
-        PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE)
-target_compile_definitions(e2e_platforms PRIVATE E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik")
+# Their first runs build what they test: earlier releases from the git history, the images with buildah, and Traefik's image.
+file(GLOB installations CONFIGURE_DEPENDS upgrade/*_test.cpp images/*_test.cpp platforms/*_test.cpp)
+sa_test(e2e_installations LABEL e2e SOURCES ${installations} LINK e2e_support PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
+target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release"
+                                                     E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build"
+                                                     E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik")

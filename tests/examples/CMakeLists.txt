@@ -16,10 +16,11 @@ sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_te
 
 # One test for ctest, not one each: PostgreSQL, Redis and RabbitMQ are started once for all of them.
 add_executable(shop_stores_test caching_test.cpp shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp
-                                shop_pictures_test.cpp ../e2e/support/process.cpp)
+                                shop_pictures_test.cpp)
+sa_batch(shop_stores_test)
 target_compile_definitions(shop_stores_test PRIVATE STORE_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server")
 target_link_libraries(shop_stores_test PRIVATE shop_test_support sa_shop PkgConfig::RABBITMQ PkgConfig::SHOP_PICTURES
-                                               GTest::gtest GTest::gtest_main)
+                                               test_processes GTest::gtest GTest::gtest_main)
 add_test(NAME unit.ShopWithItsStores COMMAND shop_stores_test --gtest_filter=-ShopPictures.*)
 set_tests_properties(unit.ShopWithItsStores PROPERTIES LABELS unit TIMEOUT 300 COST 100
                      SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")

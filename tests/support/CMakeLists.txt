@@ -10,6 +10,7 @@ endif()
 add_library(http_stub STATIC http_stub.cpp certificates.cpp)
 target_include_directories(http_stub PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(http_stub PUBLIC Threads::Threads PRIVATE OpenSSL::SSL)
+sa_batch(http_stub)
 
 # Every field of a ScalableApp, read off its schema.
 add_library(spec_fields STATIC spec_fields.cpp)
@@ -19,3 +20,10 @@ target_link_libraries(spec_fields PUBLIC sa_base PRIVATE sa_cli)
 # Clients of what a test has raised: one request, or thousands of them.
 add_library(crowd STATIC crowd.cpp http_ask.cpp)
 target_include_directories(crowd PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+sa_batch(crowd)
+
+# Child processes, and the PostgreSQL and RabbitMQ servers that tests start on loopback.
+add_library(test_processes STATIC ../e2e/support/process.cpp ../chaos/support/postgres.cpp ../chaos/support/rabbit.cpp)
+target_include_directories(test_processes PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(test_processes PUBLIC sa_base)
+sa_batch(test_processes)

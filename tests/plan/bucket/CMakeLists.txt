@@ -1,5 +1,3 @@
-sa_test(bucket_test SOURCES bucket_test.cpp ../objects.cpp LINK sa_plan)
-
 # The planned pod's command in the files of its image, with real clients.
 add_executable(planned-bucket planned.cpp)
 target_link_libraries(planned-bucket PRIVATE sa_plan)

@@ -1,6 +1,5 @@
-sa_test(database_test SOURCES backup_test.cpp causes_test.cpp database_test.cpp members.cpp pods_test.cpp pooler_test.cpp safety_test.cpp
-                              file_backup_test.cpp import_test.cpp placement_test.cpp regions_test.cpp settings_test.cpp sharding_test.cpp switchover_test.cpp upgrade_test.cpp
-                              contract_test.cpp guard_test.cpp overlap_test.cpp lost_status.cpp lost_status_test.cpp platforms_test.cpp refused_parts_test.cpp retention_test.cpp warnings_test.cpp LINK sa_plan)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp ../copy/*.cpp)
+sa_test(database_test SOURCES ${sources} LINK sa_plan)
 target_compile_definitions(database_test PRIVATE CONTRACT="${PROJECT_SOURCE_DIR}/tests/contract")
 add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_member_test.py ${PROJECT_SOURCE_DIR}/tests/bundle)

@@ -1,1 +1,0 @@
-sa_test(workers_test SOURCES scaling_test.cpp workers_test.cpp ../queue/brokers.cpp ../objects.cpp LINK sa_plan)
