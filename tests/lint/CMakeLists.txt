@@ -30,9 +30,15 @@ lint(hosts)
 lint(links)
 lint(experiments)
 lint(python-new)
+lint(workflows)
 lint(tidy-new)
-# Its first run takes many minutes, so it is no part of the stage unit. CI runs it.
-set_tests_properties(lint.tidy-new PROPERTIES LABELS lint TIMEOUT 7200 COST 40 PROCESSORS 2)
+add_test(NAME lint.analyzer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy-new ${PROJECT_SOURCE_DIR} --analyze-all)
+# A batch hides that a source lacks an include, or uses a local name of another source.
+add_test(NAME lint.unbatched WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+         COMMAND sh -c "cmake --preset unbatched && cmake --build --preset unbatched -j `tests/setup/compile-jobs` --target programs")
+# Their first runs take many minutes, so they are no part of the stage unit. CI runs the first, and the others are long tests.
+set_tests_properties(lint.tidy-new lint.analyzer lint.unbatched PROPERTIES
+                     LABELS lint SKIP_RETURN_CODE 77 TIMEOUT 14400 COST 40 PROCESSORS 2 RESOURCE_LOCK unbatched)
 
 # The test runner can fail.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)
@@ -44,7 +50,8 @@ set_tests_properties(lint.planted.install PROPERTIES LABELS "unit;lint" TIMEOUT 
 
 add_test(NAME lint.planted.system-files COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/system-files-check)
 add_test(NAME lint.build-helpers COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/build-helpers-check)
-set_tests_properties(lint.planted.system-files lint.build-helpers PROPERTIES LABELS "unit;lint" TIMEOUT 120)
+add_test(NAME lint.workflow-scripts COMMAND ${PROJECT_SOURCE_DIR}/.ci/check)
+set_tests_properties(lint.planted.system-files lint.build-helpers lint.workflow-scripts PROPERTIES LABELS "unit;lint" TIMEOUT 120)
 
 add_test(NAME lint.areas COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/lib/selection_test.py)
 set_tests_properties(lint.areas PROPERTIES LABELS "unit;lint" TIMEOUT 120)

@@ -1,8 +1,8 @@
 """tidy_batches.py FILE...: runs clang-tidy, for tests/lint/tidy.
 
 clang-tidy spends 20 s of each run on the system headers, so the sources of one library are concatenated and checked together.
-Unlike #include, that keeps them in the main file, which some checks and the analyzer require. A source that does not compile
-beside the others, or has a finding, is checked again by itself, so findings are reported with their own file and line."""
+Unlike #include, that keeps them in the main file, which some checks and the analyzer require. Sources that do not compile
+beside the others form another batch. One with a finding is checked again by itself, to report the finding with its own file and line."""
 import bisect
 import concurrent.futures
 import itertools
@@ -14,12 +14,13 @@ import subprocess
 import sys
 import tempfile
 
-BATCH_SIZE = 10
+BATCH_SIZE = 40
+CHECKS = ["--checks=-clang-analyzer-*"] if os.environ.get("TIDY_ANALYZER") == "no" else []
 ONLY_COMPILE = "--checks=-*,misc-unused-alias-decls"  # clang-tidy refuses to run without any check
 
 
 def tidy(source: str, *options: str) -> "subprocess.CompletedProcess[str]":
-    return subprocess.run(["clang-tidy", "-p", "build/release", "--quiet", *options, source],
+    return subprocess.run(["clang-tidy", "-p", "build/unbatched", "--quiet", "--extra-arg=-ferror-limit=0", *options, source],
                           capture_output=True, text=True, errors="replace", check=False)
 
 
@@ -43,12 +44,14 @@ def suspects(sources: list[str], *options: str) -> list[str]:
 
 
 def without_findings(sources: list[str]) -> list[str]:
-    while len(sources) > 1 and (colliding := suspects(sources, ONLY_COMPILE)):
-        sources = [source for source in sources if source not in colliding]
-    if len(sources) < 2:
+    together = sources
+    while len(together) > 1 and (colliding := suspects(together, ONLY_COMPILE)):
+        together = [source for source in together if source not in colliding]
+    if len(together) < 2:
         return []
-    found = suspects(sources)
-    return [source for source in sources if source not in found]
+    found = suspects(together, *CHECKS)
+    others = [source for source in sources if source not in together]
+    return [source for source in together if source not in found] + without_findings(others)
 
 
 def report(source: str, findings: str = "", clean: bool = True) -> None:
@@ -64,7 +67,7 @@ def check(sources: list[str]) -> bool:
         report(source)
     for source in sources:
         if source not in clean:
-            result = tidy(source)
+            result = tidy(source, *CHECKS)
             report(source, result.stdout, result.returncode == 0)
             passed &= result.returncode == 0
     return passed
