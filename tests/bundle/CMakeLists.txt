@@ -1,11 +1,18 @@
 # The programs of operator/patroni, as built, against real servers on loopback.
+# These guard data, so a plain tests/run has them, as the stage bundle. The others belong to the stage component.
+set(guarding_data Backup.ToAMoment Import.Guards Privileges Shards.Crashes Shards.Moves Twin)
+
 # bundle_test(NAME FILE [CLASSES CLASS...] [ENVIRONMENT NAME=VALUE...])
 function(bundle_test name file)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "CLASSES;ENVIRONMENT")
-  add_test(NAME component.Bundle.${name}
+  set(stage component)
+  if(name IN_LIST guarding_data)
+    set(stage bundle)
+  endif()
+  add_test(NAME ${stage}.Bundle.${name}
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${PROJECT_BINARY_DIR}/images ${file}_test.py ${arg_CLASSES})
-  set_tests_properties(component.Bundle.${name} PROPERTIES LABELS component TIMEOUT 1800 SKIP_RETURN_CODE 77
-                                                           ENVIRONMENT "${arg_ENVIRONMENT}")
+  set_tests_properties(${stage}.Bundle.${name} PROPERTIES LABELS ${stage} TIMEOUT 1800 SKIP_RETURN_CODE 77
+                                                          ENVIRONMENT "${arg_ENVIRONMENT}")
 endfunction()
 
 foreach(test Backup.ToAMoment Backup.OnAVolume Backup.Retention Backup.Stalled Backup.InABucket Pooler Pooler.Freshness Pooler.Failover Pooler.Jdbc Pooler.Waits

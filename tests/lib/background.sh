@@ -24,9 +24,9 @@ whenIdle() {
     echo $BASHPID >"$idleCgroup/cgroup.procs" && chrt --idle --pid 0 $BASHPID && "$@"
 }
 
-# With the stage unit, only clang-tidy is left of lint. Without the cgroup it runs after the e2e tests.
+# Without the cgroup, clang-tidy runs after the e2e tests.
 beginLintBesideE2e() {
-    [ -z "$kubeconfig" ] && wants unit && wants lint && matches lint && makeIdleCgroup || return 0
+    [ -z "$kubeconfig" ] && lintIsOnlyTidy && wants lint && matches lint && makeIdleCgroup || return 0
     beginInBackground lint 1 whenIdle
 }
 

@@ -12,7 +12,7 @@ FILE = pathlib.Path("tests/durations")
 HEAD = "# Seconds on 2 CPUs, for tests/run --list. To update: python3 -B tests/lib/durations.py update build/dev/test-logs/results/*.xml\n"
 # Unit tests below this many seconds are most of the tests, so they are counted with their mean instead of being listed.
 SHORTEST_LISTED, MEAN_UNLISTED = 3, 0.15
-GUESSES = {"e2e": 70, "component": 60, "cluster": 120, "soak": 1800}
+GUESSES = {"e2e": 70, "bundle": 60, "component": 60, "cluster": 120, "soak": 1800}
 
 
 def recorded() -> dict[str, int]:

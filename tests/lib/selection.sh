@@ -23,7 +23,7 @@ patternOf() {
 # choice STAGE: ctest's arguments for the tests that -k names, or all but the long ones. What lint shares with unit runs once.
 choice() {
     printf '%s\n' -L "^$1\$"
-    [ "$1" != lint ] || ! wants unit || printf '%s\n' -LE '^unit$'
+    [ "$1" != lint ] || ! lintIsOnlyTidy || printf '%s\n' -LE '^unit$'
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
     elif [ -z "${long:-}" ]; then

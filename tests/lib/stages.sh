@@ -21,6 +21,11 @@ wants() {
     return 1
 }
 
+# The stage unit includes all of lint except clang-tidy.
+lintIsOnlyTidy() {
+    [ -n "${rest:-}" ] || wants unit
+}
+
 needsLocalCluster() {
     [ -z "$kubeconfig" ] && wants component e2e cluster
 }
@@ -29,17 +34,19 @@ prepare() {
     local groups=(build test) targets
     needsLocalCluster && groups+=(cluster)
     needsLocalCluster && wants e2e && groups+=(browser)
+    [ -n "$list" ] || checkPrivileges || return
     must "Packages" tests/setup/install "${groups[@]}" || return
+    [ -n "$list" ] || checkMachine || return
     tests/setup/system-files repair-advice
     must "System files, before" tests/setup/system-files record "$LOGS/system-files" || return
     # After the packages, which bring Python and git, and before the build.
     beginSelection "$preset ${kubeconfig:-$("$cluster" version)}" || exit 2
     must "Configure ($preset)" cmake --preset "$preset" || return
     mapfile -t targets < <(buildTargets)
-    [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(nproc)" --target "${targets[@]}"
+    [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target "${targets[@]}"
 }
 
-# The stages lint and cluster need no binary. -k can name a long test.
+# The stages bundle, lint and cluster need no binary. -k can name a long test.
 buildTargets() {
     local stage
     for stage in unit component e2e soak; do
@@ -79,7 +86,6 @@ bringUp() {
             lost "The cluster that is up has fewer than $1 nodes: $cluster down"
         return
     fi
-    must "Machine check" "$cluster" preflight || return
     must "Kubernetes $("$cluster" version) and images, built once" "$cluster" build || return
     clusterIsOurs=yes
     must "Cluster ($1 nodes)" "$cluster" up --nodes "$1" --zones 3
@@ -226,6 +232,7 @@ summary() {
     done
     [ ! -s "${resume:-}" ] || note "the passes of this run and earlier ones are in $resume"
     [ $((passed + failed)) -gt 0 ] || bad "nothing was executed${filter:+: no test matches '$filter' (--list shows the names)}"
+    [ -z "${closingAdvice:-}" ] || note "$closingAdvice"
     trap - EXIT
     echo "$passed passed, $failed failed$([ $skipped = 0 ] || echo ", $skipped skipped")"
     [ $failed = 0 ] && [ $passed -gt 0 ]

@@ -1,0 +1,20 @@
+# The checks of tests/run that come before the build, so that an unsuitable machine fails in seconds.
+#
+# shellcheck shell=bash disable=SC2154
+
+# Before the packages: the installer would advise an ordinary user to install some that would not help.
+checkPrivileges() {
+    [ "$(id -u)" = 0 ] || ! needsLocalCluster || must "Machine check for the cluster" "$cluster" preflight
+}
+
+checkMachine() {
+    local cause
+    must "Machine check" tests/setup/can-build "$build" || return
+    if needsLocalCluster && ! clusterIsUp; then
+        must "Machine check for the cluster" "$cluster" preflight || return
+    fi
+    ! wants bundle || cause=$(tests/bundle/can-run) || {
+        [ -z "$strict" ] || { lost "--strict allows no skipped stage, but $cause"; return; }
+        note "the stage bundle will be skipped: $cause"
+    }
+}
