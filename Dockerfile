@@ -1,13 +1,16 @@
 # The images: their program files, the libraries these load, the names of the libraries' packages (for scanners) and the time
 # zones of schedules, nothing else.
-#   docker build -t scalableapp-operator:0.3.0 .       the operator, the chaos controller and the probe
+#   docker build -t scalableapp-operator:0.4.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
-#   docker build -t scalableapp-patroni:0.3.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
-#   docker build -t scalableapp-bucket:0.3.0 --target bucket .      the same with versitygw and restic, for `bucket`
+#   docker build -t scalableapp-patroni:0.4.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
+#   docker build -t scalableapp-bucket:0.4.0 --target bucket .      the same with versitygw and restic, for `bucket`
+# And for a machine that is not Debian:
+#   docker build --target plugin --output . .          ./kubectl-scalableapp, a static program for any Linux
+#   docker build -t scalableapp-test --target test .   the sources and what tests/run needs; `docker run scalableapp-test` runs it
 # Options, each as --build-arg NAME=VALUE:
 #   DEBIAN    a newer Debian 12, or one from a registry of yours
 #   SNAPSHOT  URL of a dated snapshot of Debian's archive: every package comes from it, so the build is repeatable
-#   JOBS      compilers at a time. Default: one for each CPU and 1.2 GB of memory
+#   JOBS      compilers at a time. Default: one for each CPU and 2 GB of memory
 #   CXXFLAGS  further compiler flags
 ARG DEBIAN=debian:bookworm-20261123@sha256:1d04200c2ece1d4d75a2a6f8e11ebce7d86a2ae28b34bb2c9cbb3ee9f4953e75
 FROM ${DEBIAN} AS base
@@ -15,10 +18,12 @@ ARG SNAPSHOT
 COPY tests/setup/use-snapshot /usr/local/bin/
 RUN use-snapshot / "$SNAPSHOT"
 
-FROM base AS build
+FROM base AS compiler
 WORKDIR /source
 COPY tests/setup tests/setup
 RUN tests/setup/install build
+
+FROM compiler AS build
 COPY . .
 ARG JOBS CXXFLAGS
 RUN cmake --preset release -DBUILD_TESTING=OFF && \
@@ -34,6 +39,22 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
     bundle /image build/release/operator/scalableapp-operator build/release/chaos/scalableapp-chaos \
         build/release/chaos/scalableapp-probe build/release/chaos/scalableapp-ledger && \
     bundle /shop build/release/examples/shop/shop && cp --parents /etc/ssl/certs/ca-certificates.crt /shop
+
+FROM build AS plugin-build
+ARG JOBS
+RUN cmake --build --preset release --parallel "${JOBS:-$(tests/setup/compile-jobs)}" --target kubectl-scalableapp-static
+
+FROM scratch AS plugin
+COPY --from=plugin-build /source/build/release/operator/static/kubectl-scalableapp /
+USER 65532:65532
+ENTRYPOINT ["/kubectl-scalableapp"]
+
+FROM compiler AS test
+RUN tests/setup/install test
+COPY . .
+# The linters ask git which files belong to the project.
+RUN git init --quiet --initial-branch=main && git add --all
+CMD ["tests/run"]
 
 FROM base AS patroni-build
 RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates gcc libc6-dev python3-pip
