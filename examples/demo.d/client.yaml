@@ -12,6 +12,7 @@ spec:
     image: IMAGE
     imagePullPolicy: IfNotPresent
     command: [/usr/bin/scalableapp-probe]
-    args: [--url, "URL", --requests-per-second, "RATE", --duration-seconds, "SECONDS"]
+    # A canary ignores requests with the probe's own User-Agent.
+    args: [--url, "URL", --header, "User-Agent: visitor", --requests-per-second, "RATE", --duration-seconds, "SECONDS"]
     resources: {requests: {cpu: 10m, memory: 16Mi}}
     securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

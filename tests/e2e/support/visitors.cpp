@@ -23,7 +23,8 @@ void VisitedTest::SetUp() {
 }
 
 // The pod requests CPU as the probes of a chaos run do. Without a request, any busy pod on its node
-// starves it, and it reports its own delay as timeouts.
+// starves it, and it reports its own delay as timeouts. A canary would ignore the probe's own
+// User-Agent.
 void VisitedTest::sendVisitors(const Visitors& visitors) {
     apply("apiVersion: v1\nkind: Pod\nmetadata: {name: " + visitors.name +
           "}\nspec:\n  nodeSelector: " + visitors.where +
@@ -35,7 +36,8 @@ void VisitedTest::sendVisitors(const Visitors& visitors) {
           "\n    imagePullPolicy: IfNotPresent\n    resources: {requests: {cpu: 50m}}\n"
           "    command: [/usr/bin/scalableapp-probe, '--url=http://shop." +
           ns() + ".svc.cluster.local" + visitors.path +
-          "', --duration-seconds=" + std::to_string(visitors.seconds) +
+          "', '--header=User-Agent: visitor', --duration-seconds=" +
+          std::to_string(visitors.seconds) +
           ", --requests-per-second=" + std::to_string(visitors.requestsPerSecond) +
           ", --timeout-milliseconds=" + std::to_string(visitors.timeoutMilliseconds) +
           "]\n    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: "
