@@ -641,7 +641,7 @@ spec:
                   description: "The test of the desired release (`web.canary`)."
                   type: object
                   properties:
-                    step: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string, maxLength: 63}
+                    step: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Suspended`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string, maxLength: 63}
                     release: {description: "Digest of its image, command, arguments and environment.", type: string, maxLength: 63}
                     image: {description: "Its image.", type: string, maxLength: 512}
                     reason: {description: "Reason of the decision, in one word.", type: string, maxLength: 63}
@@ -653,6 +653,9 @@ spec:
                     startedAt: {<<: *time, description: "When the test began."}
                     endsAt: {<<: *time, description: "When it ends."}
                     shareUntil: {<<: *time, description: "When the share expires unless the operator renews it."}
+                    redrawnAt: {<<: *time, description: "When the last draw began."}
+                    unansweredSince: {<<: *time, description: "Since when it awaits responses."}
+                    doubt: {description: "`BadDraw` or `Inconclusive`.", type: string, maxLength: 63}
                     new: &visitors
                       description: "Visitors of the new release."
                       type: object
@@ -660,6 +663,7 @@ spec:
                         visitors: {<<: *count, description: "Number of visitors."}
                         failed: {<<: *count, description: "Those with an error."}
                         slow: {<<: *count, description: "Those with a slow response."}
+                        rejected: {<<: *count, description: "Those with a 4xx."}
                     old: {<<: *visitors, description: "Visitors of the old release."}
                     stableRelease: {description: "The last release that was rolled out completely.", type: string, maxLength: 63}
                     previousRelease: {description: "The one before it.", type: string, maxLength: 63}

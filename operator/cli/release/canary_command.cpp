@@ -48,15 +48,20 @@ std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
     }
     if (record.step == plan::canary_step::kTesting) {
         out += std::to_string(record.percent) + " % of the visitors get it; the test ends at " +
-               base::formatTime(record.endsAt) + "\n";
+               base::formatTime(record.endsAt);
+        out += record.isInDoubt() ? ", or up to " + std::to_string(plan::kLongestOvertime.count()) +
+                                        " s later while the result is unclear\n"
+                                  : "\n";
+    } else if (record.step == plan::canary_step::kSuspended) {
+        out += "the test starts again after the maintenance\n";
     }
     if (record.percent > 0) {
         const auto row = [](const char* side, const plan::VisitorCounts& counts) {
-            return std::vector<std::string>{side, std::to_string(counts.visitors),
-                                            std::to_string(counts.failed),
-                                            std::to_string(counts.slow)};
+            return std::vector<std::string>{
+                side, std::to_string(counts.visitors), std::to_string(counts.failed),
+                std::to_string(counts.slow), std::to_string(counts.rejected)};
         };
-        out += "\n" + alignedTable({{"RELEASE", "VISITORS", "FAILED", "SLOW"},
+        out += "\n" + alignedTable({{"RELEASE", "VISITORS", "FAILED", "SLOW", "4XX"},
                                     row("new", record.ofNew),
                                     row("old", record.ofOld)});
     }

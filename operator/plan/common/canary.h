@@ -35,6 +35,7 @@ inline constexpr const char* kIdle = "Idle";
 inline constexpr const char* kWaiting = "Waiting";  // for the migration
 inline constexpr const char* kStarting = "Starting";
 inline constexpr const char* kTesting = "Testing";
+inline constexpr const char* kSuspended = "Suspended";  // during maintenance
 inline constexpr const char* kPromoting = "Promoting";
 inline constexpr const char* kPromoted = "Promoted";
 inline constexpr const char* kSkipped = "Skipped";

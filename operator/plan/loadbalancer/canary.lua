@@ -9,9 +9,13 @@ local function read_share()
         return nil
     end
     local line = file:read("l") or ""
+    local draw = (file:read("l") or ""):match("^draw (%d+)$")
     file:close()
     local expiry, share = line:match("^(%d+) (%d+:%d+:%d+:%d+)$")
-    return share ~= nil and core.now().sec < tonumber(expiry) and share or nil
+    if share == nil or core.now().sec >= tonumber(expiry) then
+        return nil
+    end
+    return share .. ":" .. (draw or share:match("^%d+"))
 end
 
 local function follow()

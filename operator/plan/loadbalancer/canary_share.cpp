@@ -19,23 +19,32 @@ std::string shareTime(base::WallTime time) {
     return std::to_string(std::chrono::system_clock::to_time_t(time));
 }
 
-// Visitors who are served well change no decision, so they cause no reconcile.
+// After the first of a draw, visitors who are served well change no decision, so they cause no
+// reconcile.
 std::string shareDigest(const PodAnswer& answer) {
     const auto report = shareReportIn(answer).value_or(ShareReport{.test = -1});
     std::string out;
     for (const int64_t number :
-         {report.test, report.percent, report.servers, report.ofNew.failed, report.ofNew.slow}) {
+         {report.test, report.draw.value_or(-1), report.percent, report.servers,
+          report.ofNew.failed, report.ofNew.slow, report.ofNew.rejected}) {
         out += std::to_string(number) + " ";
+    }
+    const auto& [ofNew, ofOld] = report.ofDraw;
+    for (const bool fact : {ofNew.visitors > 0, ofOld.visitors > 0,
+                            ofNew.isAtLeastHalf(ofNew.failed + ofNew.waiting)}) {
+        out += fact ? '1' : '0';
     }
     return out;
 }
 
 }  // namespace
 
+// Balancers of operator 0.3 read only the first line, and ignore it if it has more fields.
 std::string shareText(const CanaryShare& share) {
     return shareTime(share.expiry) + " " + std::to_string(share.test) + ":" +
            std::to_string(share.percent) + ":" + std::to_string(share.slowMilliseconds) + ":" +
-           shareTime(share.slowFrom);
+           shareTime(share.slowFrom) +
+           (share.draw == 0 ? "" : "\ndraw " + std::to_string(share.draw));
 }
 
 void announceShare(const std::optional<CanaryShare>& share, const Observed& observed,
@@ -43,12 +52,25 @@ void announceShare(const std::optional<CanaryShare>& share, const Observed& obse
     annotatePods(observed, kBalancerTier, kShareAnnotation, share ? shareText(*share) : "", out);
 }
 
+VisitorCounts& VisitorCounts::operator+=(const VisitorCounts& more) {
+    visitors += more.visitors;
+    failed += more.failed;
+    slow += more.slow;
+    rejected += more.rejected;
+    waiting += more.waiting;
+    return *this;
+}
+
 VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer) {
     const auto count = [&](const char* name) {
         constexpr int64_t kMost = 1'000'000'000'000;  // sums of these cannot overflow
         return std::clamp<int64_t>(base::intAt(object, pointer + name).value_or(0), 0, kMost);
     };
-    return {.visitors = count("/visitors"), .failed = count("/failed"), .slow = count("/slow")};
+    return {.visitors = count("/visitors"),
+            .failed = count("/failed"),
+            .slow = count("/slow"),
+            .rejected = count("/rejected"),
+            .waiting = count("/waiting")};
 }
 
 std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
@@ -60,7 +82,10 @@ std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
                        .percent = countAt(&*body, "/percent"),
                        .servers = countAt(&*body, "/servers"),
                        .ofNew = visitorCountsAt(*body, "/new"),
-                       .ofOld = visitorCountsAt(*body, "/old")};
+                       .ofOld = visitorCountsAt(*body, "/old"),
+                       .draw = base::intAt(*body, "/draw/id"),
+                       .ofDraw = {.ofNew = visitorCountsAt(*body, "/draw/new"),
+                                  .ofOld = visitorCountsAt(*body, "/draw/old")}};
 }
 
 std::vector<PodRequest> sharePolls(const Observed& observed) {

@@ -24,6 +24,7 @@ struct CanaryShare {
     int64_t slowMilliseconds = 0;
     base::WallTime slowFrom = {};  // slow responses count from then on
     base::WallTime expiry = {};    // without a renewal, the share is 0 from then on
+    int64_t draw = 0;  // another number draws new lots, and the counts go on; 0: the same as `test`
 };
 
 // The content of the annotation.
@@ -33,12 +34,21 @@ std::string shareText(const CanaryShare& share);
 void announceShare(const std::optional<CanaryShare>& share, const Observed& observed,
                    TierIntents& out);
 
-// Visitors of one release. A visitor fails, or is slow, at most once.
+// Visitors of one release. A visitor adds to each count at most once in a draw.
 struct VisitorCounts {
     int64_t visitors = 0;
     int64_t failed = 0;
     int64_t slow = 0;
+    int64_t rejected = 0;  // got a 4xx response
+    int64_t waiting = 0;   // their first request has had no response
     bool operator==(const VisitorCounts&) const = default;
+    VisitorCounts& operator+=(const VisitorCounts& more);
+    bool isAtLeastHalf(int64_t count) const { return 2 * count >= visitors; }
+};
+
+struct SideCounts {
+    VisitorCounts ofNew = {};
+    VisitorCounts ofOld = {};
 };
 
 VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer);
@@ -49,6 +59,8 @@ struct ShareReport {
     int64_t servers = 0;  // canary pods that pass this balancer's health check
     VisitorCounts ofNew = {};
     VisitorCounts ofOld = {};
+    std::optional<int64_t> draw = {};  // empty: the balancer has the rules of operator 0.3
+    SideCounts ofDraw = {};
 };
 
 // Empty: it is not the answer of a balancer with the canary's rules.

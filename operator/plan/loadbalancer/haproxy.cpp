@@ -329,7 +329,7 @@ std::string frontendSection(const HaproxyModel& model) {
                             requestSeconds(model));
     }
     if (model.canary) {
-        out += canaryVisitorRules(resilience);
+        out += canaryVisitorRules(resilience, model.healthPath);
     }
     out +=
         "    http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }\n";

@@ -1,8 +1,12 @@
 #include "plan/loadbalancer/haproxy_canary.h"
 
+#include <array>
+#include <string_view>
+
 #include "plan/common/canary.h"
 #include "plan/common/filled.h"
 #include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
 #include "plan/loadbalancer/haproxy_retry.h"
 
 namespace plan {
@@ -11,28 +15,112 @@ namespace {
 constexpr const char* kStaticFileEndings =
     ".js .mjs .css .map .wasm .woff .woff2 .ttf .otf .png .jpg .jpeg .gif .svg .webp .avif .ico";
 
+// A condition: shared caches may store the response.
+constexpr const char* kPubliclyCacheable =
+    "{ res.hdr(cache-control) -m reg -i '^(public|(max-age|s-maxage)=0*[1-9])' } "
+    "!{ res.hdr(cache-control) -i private no-store no-cache }";
+
+// Each count exists for both sides, once for the whole test and once for the current draw.
+constexpr std::array kCanaryScopes{"test", "draw"};
+constexpr std::array kCanarySides{"new", "old"};
+constexpr std::array kCanaryCounts{"visitors", "failed", "slow", "rejected", "waiting"};
+
+std::string canaryCounter(const std::string& scope, const std::string& side, const char* count) {
+    return (scope == "draw" ? "proc.draw_" : "proc.") + side + "_" + count;
+}
+
+std::string forEachCanaryCounter(std::string_view line) {
+    std::string out;
+    for (const char* scope : kCanaryScopes) {
+        for (const char* side : kCanarySides) {
+            for (const char* count : kCanaryCounts) {
+                out += filled(line,
+                              {{"counter", canaryCounter(scope, side, count)}, {"scope", scope}});
+            }
+        }
+    }
+    return out;
+}
+
+// Applies `change` to the count of the visitor's side.
+std::string canaryCountRules(const char* phase, const std::string& scope, const char* count,
+                             const char* change, const std::string& condition) {
+    std::string out;
+    for (const std::string side : kCanarySides) {
+        const auto counter = canaryCounter(scope, side, count);
+        out += std::string("    ") + phase + " set-var(" + counter + ") var(" + counter + ")," +
+               change + " if " + condition + (side == "new" ? " new\n" : " !new\n");
+    }
+    return out;
+}
+
+std::string canaryArrivalRules() {
+    std::string out;
+    for (const char* scope : kCanaryScopes) {
+        for (const char* count : {"visitors", "waiting"}) {
+            out += canaryCountRules("http-request", scope, count, "add(1)", "drawn");
+        }
+    }
+    return out;
+}
+
+std::string canaryOutcomeRules() {
+    constexpr const char* kPhase = "http-after-response";
+    std::string out = canaryCountRules(kPhase, "draw", "visitors", "sub(1)", "passer_by this_draw");
+    for (const std::string scope : kCanaryScopes) {
+        const auto inScope = " this_" + scope;
+        out += canaryCountRules(kPhase, scope, "waiting", "sub(1)", "drawn" + inScope);
+        for (const char* count : {"failed", "slow", "rejected"}) {
+            out += canaryCountRules(kPhase, scope, count, "add(1)", count + inScope);
+        }
+    }
+    return out;
+}
+
+// Further members of a JSON object, as a log format.
+std::string canaryCountsFormat(const char* scope) {
+    std::string out;
+    for (const std::string side : kCanarySides) {
+        out += ",\"" + side + "\":{";
+        for (const char* count : kCanaryCounts) {
+            out +=
+                std::string("\"") + count + "\":%[var(" + canaryCounter(scope, side, count) + ")],";
+        }
+        out.back() = '}';
+    }
+    return out;
+}
+
 std::string canaryShareRules() {
-    return filled(withoutComments(kLoadbalancerCanaryShareCfg), {{"file", kCanaryShareFile}});
+    const auto resets =
+        forEachCanaryCounter("    http-request set-var({{counter}}) int(0) if other_{{scope}}\n");
+    return filled(withoutComments(kLoadbalancerCanaryShareCfg),
+                  {{"file", kCanaryShareFile}, {"resets", resets}});
 }
 
 }  // namespace
 
 std::string canaryVariables(const api::Resilience& resilience) {
     // Lets a request for a file finish its second attempt. The retry hop sets the same.
-    std::string out = waitsToRetry(resilience) ? "" : "    grace 2s\n";
-    for (const char* name : {"test", "new_visitors", "new_failed", "new_slow", "old_visitors",
-                             "old_failed", "old_slow"}) {
-        out += std::string("    set-var proc.") + name + " int(0)\n";
-    }
-    return out;
+    const std::string grace = waitsToRetry(resilience) ? "" : "    grace 2s\n";
+    return grace + "    set-var proc.test int(0)\n    set-var proc.draw int(0)\n" +
+           forEachCanaryCounter("    set-var {{counter}} int(0)\n");
 }
 
-std::string canaryVisitorRules(const api::Resilience& resilience) {
+std::string canaryVisitorRules(const api::Resilience& resilience, const std::string& healthPath) {
+    const auto path = distinctHealthPath(healthPath);
     const std::string forRetryHop =
         "    http-request set-header x-scalableapp-canary new if new !{ stopping }\n";
     return canaryShareRules() +
-           filled(withoutComments(kLoadbalancerCanaryVisitorsCfg),
-                  {{"shared", kSharedRequestHeader}, {"files", kStaticFileEndings}}) +
+           filled(
+               withoutComments(kLoadbalancerCanaryVisitorsCfg),
+               {{"shared", kSharedRequestHeader},
+                {"files", kStaticFileEndings},
+                {"cacheable", kPubliclyCacheable},
+                {"arrivals", canaryArrivalRules()},
+                {"outcomes", canaryOutcomeRules()},
+                // Last, so that nothing in the user's path is taken for a placeholder.
+                {"healthPath", path.empty() ? "" : "    acl automated path " + asArgument(path)}}) +
            // Later rules would switch its second attempt off when the retry budget is spent.
            "    http-request allow if { var(txn.file) -m found }\n" +
            (waitsToRetry(resilience) ? forRetryHop : "");
@@ -68,14 +156,19 @@ std::string canaryRoute() {
 
 // No cache may give the new release to other visitors, or keep it after it is withdrawn.
 std::string canaryResponseRules() {
-    return "    http-response set-header cache-control \"private, no-cache\" unless "
+    return std::string("    http-response set-header x-scalableapp-canary cacheable if ") +
+           kPubliclyCacheable +
+           "\n"
+           "    http-response set-header cache-control \"private, no-cache\" unless "
            "{ res.hdr(cache-control) -i no-store }\n"
            "    http-response del-header cdn-cache-control\n"
            "    http-response del-header surrogate-control\n";
 }
 
 std::string canaryReportRules() {
-    return canaryShareRules() + std::string(kLoadbalancerCanaryReportCfg);
+    return canaryShareRules() +
+           filled(kLoadbalancerCanaryReportCfg,
+                  {{"test", canaryCountsFormat("test")}, {"draw", canaryCountsFormat("draw")}});
 }
 
 std::string canaryScript() {

@@ -19,7 +19,7 @@ inline constexpr const char* kCanaryScriptFile = "/etc/scalableapp/canary.lua";
 std::string canaryVariables(const api::Resilience& resilience);
 
 // For the public frontend, after the circuit breaker's rules and before those of the retry budget.
-std::string canaryVisitorRules(const api::Resilience& resilience);
+std::string canaryVisitorRules(const api::Resilience& resilience, const std::string& healthPath);
 // After the rules of the retry budget.
 std::string canaryBudgetRules();
 // The public frontend's first route, and the hop that it leads to. `routes` choose among the

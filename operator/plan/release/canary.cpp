@@ -50,7 +50,7 @@ base::Result<Json> canaryTemplate(const ScalableApp& app) {
 
 Json canaryDeployment(const ScalableApp& app, const CanaryRecord& record, Json pod) {
     Json out = childOf(app, "apps/v1", "Deployment", canaryName(app), kCanaryTier);
-    if (record.isWithdrawn()) {
+    if (record.isParked()) {
         out["metadata"]["annotations"][kWithdrawalAnnotation] = base::dumpJson(toJson(record));
     }
     out["spec"] = {{"selector", {{"matchLabels", selectorFor(app, kCanaryTier)}}},
@@ -71,7 +71,8 @@ std::optional<CanaryShare> shareOfRecord(const ScalableApp& app, const CanaryRec
                        .percent = record.percent,
                        .slowMilliseconds = app.web.canary->slowMilliseconds,
                        .slowFrom = record.startedAt + kWarmUp,
-                       .expiry = record.shareUntil};
+                       .expiry = record.shareUntil,
+                       .draw = record.draw()};
 }
 
 TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
@@ -92,7 +93,7 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
         out.staying.push_back(seen.deployment);
         return out;
     }
-    if (record.replicas == 0 && !record.isWithdrawn()) {
+    if (record.replicas == 0 && !record.isParked()) {
         return out;
     }
     auto pod = canaryTemplate(app);
@@ -129,7 +130,7 @@ std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& obse
 std::vector<TierRow> canaryRows(const Json& app) {
     const auto* summary = base::at(app, "/status/canary");
     const auto record = summary == nullptr ? CanaryRecord{} : canaryRecordIn(*summary);
-    if (record.replicas == 0 && !record.isWithdrawn()) {
+    if (record.replicas == 0 && !record.isParked()) {
         return {};
     }
     return {{.title = "Canary", .engine = record.image + ", " + record.step}};

@@ -5,6 +5,8 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/common/rollout.h"
 #include "plan/routing.h"
@@ -40,18 +42,21 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
     };
     out.onlyCurrentPods = true;
     for (const auto* pod : children) {
-        if (base::viewAt(*pod, "/kind") != "Pod" ||
-            base::at(*pod, "/metadata/deletionTimestamp") != nullptr) {
+        if (base::viewAt(*pod, "/kind") != "Pod") {
             continue;
         }
+        const bool overdue = observed.overdueNodes.contains(base::textAt(*pod, "/spec/nodeName"));
+        const bool terminating = base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
         const bool ready = isReadyPod(*pod);
-        if (!isCurrent(*pod)) {
-            out.onlyCurrentPods = out.onlyCurrentPods && !ready;
+        // A terminating pod still passes the balancers' checks, and they keep their last server.
+        if (!isCurrent(*pod) && (terminating ? isActivePod(*pod) && !overdue : ready)) {
+            out.onlyCurrentPods = false;
+        }
+        if (terminating || !isCurrent(*pod)) {
             continue;
         }
         // A missed Lease alone may be a busy kubelet.
-        if (observed.overdueNodes.contains(base::textAt(*pod, "/spec/nodeName")) &&
-            (!ready || (!out.reports.empty() && !out.anyReachesCanary()))) {
+        if (overdue && (!ready || (!out.reports.empty() && !out.anyReachesCanary()))) {
             out.nodeLost = true;
             continue;
         }
@@ -79,6 +84,11 @@ std::string applicableRequest(const api::ScalableApp& app, const Json& deploymen
     return applies ? verb : "";
 }
 
+bool anyBalancerSendsMaintenancePage(const Observed& observed) {
+    return std::ranges::any_of(readyPodsOf(childrenOf(observed, kBalancerTier)),
+                               [](const Json* pod) { return servesMaintenancePage(*pod); });
+}
+
 }  // namespace
 
 bool CanaryEvidence::shareInForce() const {
@@ -94,16 +104,43 @@ bool CanaryEvidence::allReachCanary() const {
            std::ranges::all_of(reports, [](const auto& report) { return report.servers > 0; });
 }
 
-bool CanaryEvidence::allCount(int64_t test) const {
+bool CanaryEvidence::anyIsOutdated() const {
+    return std::ranges::any_of(reports, [](const auto& report) { return !report.draw; });
+}
+
+bool CanaryEvidence::allCount(int64_t draw) const {
     return allReport &&
-           std::ranges::all_of(reports, [&](const auto& report) { return report.test == test; });
+           std::ranges::all_of(reports, [&](const auto& report) { return report.draw == draw; });
+}
+
+SideCounts CanaryEvidence::countsOfTest(int64_t test) const {
+    SideCounts out;
+    for (const auto& report : reports) {
+        if (report.test == test) {
+            out.ofNew += report.ofNew;
+            out.ofOld += report.ofOld;
+        }
+    }
+    return out;
+}
+
+SideCounts CanaryEvidence::countsOfDraw(int64_t draw) const {
+    SideCounts out;
+    for (const auto& report : reports) {
+        if (report.draw == draw) {
+            out.ofNew += report.ofDraw.ofNew;
+            out.ofOld += report.ofDraw.ofOld;
+        }
+    }
+    return out;
 }
 
 CanaryEvidence canaryEvidence(const api::ScalableApp& app, const Observed& observed) {
     CanaryEvidence out;
     out.reports = shareReports(observed);
     out.allReport = !out.reports.empty() && out.reports.size() >= sharePolls(observed).size() &&
-                    innerEntryOf(app, observed) == kBalancerTier;
+                    innerEntryOf(app, observed) == kBalancerTier && !out.anyIsOutdated() &&
+                    !anyBalancerSendsMaintenancePage(observed);
     out.deployment = findChild(observed, "Deployment", canaryName(app));
     if (out.deployment != nullptr) {
         out.request = applicableRequest(app, *out.deployment);

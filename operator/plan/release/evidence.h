@@ -22,7 +22,7 @@ struct CanaryEvidence {
     // The canary's pods of the release that the spec asks for.
     const base::Json* deployment = nullptr;
     int64_t readyPods = 0;
-    bool onlyCurrentPods = false;
+    bool onlyCurrentPods = false;  // no pod of another release can still answer
     bool nodeLost = false;
     int64_t restarts = 0;
     std::optional<Cause> cause;
@@ -36,7 +36,11 @@ struct CanaryEvidence {
     bool shareInForce() const;
     bool anyReachesCanary() const;
     bool allReachCanary() const;
-    bool allCount(int64_t test) const;
+    bool anyIsOutdated() const;  // it has the rules of operator 0.3
+    bool allCount(int64_t draw) const;
+    // Sums over the balancers. A balancer that ends takes its counts along.
+    SideCounts countsOfTest(int64_t test) const;
+    SideCounts countsOfDraw(int64_t draw) const;
 };
 
 CanaryEvidence canaryEvidence(const api::ScalableApp& app, const Observed& observed);

@@ -1,5 +1,6 @@
 #include "plan/release/record.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <utility>
@@ -15,17 +16,25 @@ constexpr std::array kRecordTexts{std::pair{"step", &CanaryRecord::step},
                                   std::pair{"image", &CanaryRecord::image},
                                   std::pair{"reason", &CanaryRecord::reason},
                                   std::pair{"message", &CanaryRecord::message},
+                                  std::pair{"doubt", &CanaryRecord::doubt},
                                   std::pair{"stableRelease", &CanaryRecord::stableRelease},
                                   std::pair{"previousRelease", &CanaryRecord::previousRelease}};
 constexpr std::array kRecordNumbers{std::pair{"replicas", &CanaryRecord::replicas},
                                     std::pair{"interruptions", &CanaryRecord::interruptions},
                                     std::pair{"percent", &CanaryRecord::percent}};
-constexpr std::array kRecordTimes{
-    std::pair{"since", &CanaryRecord::since}, std::pair{"startedAt", &CanaryRecord::startedAt},
-    std::pair{"endsAt", &CanaryRecord::endsAt}, std::pair{"shareUntil", &CanaryRecord::shareUntil}};
+constexpr std::array kRecordTimes{std::pair{"since", &CanaryRecord::since},
+                                  std::pair{"startedAt", &CanaryRecord::startedAt},
+                                  std::pair{"endsAt", &CanaryRecord::endsAt},
+                                  std::pair{"shareUntil", &CanaryRecord::shareUntil},
+                                  std::pair{"redrawnAt", &CanaryRecord::redrawnAt},
+                                  std::pair{"unansweredSince", &CanaryRecord::unansweredSince}};
 
 Json countsJson(const VisitorCounts& counts) {
-    return {{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
+    Json out{{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
+    if (counts.rejected > 0) {
+        out["rejected"] = counts.rejected;
+    }
+    return out;
 }
 
 }  // namespace
@@ -40,6 +49,22 @@ bool CanaryRecord::hasShare() const {
 
 int64_t CanaryRecord::test() const {
     return std::chrono::system_clock::to_time_t(startedAt);
+}
+
+int64_t CanaryRecord::draw() const {
+    return std::chrono::system_clock::to_time_t(drawnAt());
+}
+
+base::WallTime CanaryRecord::drawnAt() const {
+    return std::max(startedAt, redrawnAt);
+}
+
+bool CanaryRecord::isInDoubt() const {
+    return !doubt.empty() || unansweredSince != base::WallTime();
+}
+
+bool CanaryRecord::isParked() const {
+    return isWithdrawn() || step == kSuspended;
 }
 
 CanaryRecord canaryRecordIn(const Json& summary) {
@@ -92,11 +117,18 @@ std::string countsText(const CanaryRecord& record) {
         out += "; " + number(record.ofNew.slow) + " and " + number(record.ofOld.slow) +
                " got a slow response";
     }
+    if (record.ofNew.rejected + record.ofOld.rejected > 0) {
+        out += "; " + number(record.ofNew.rejected) + " and " + number(record.ofOld.rejected) +
+               " got a 4xx response";
+    }
+    if (record.redrawnAt != base::WallTime()) {
+        out += "; visitors were assigned anew, and count each time";
+    }
     return out;
 }
 
 bool canaryRequestApplies(const std::string& verb, const std::string& step) {
-    const bool undecided = step == kStarting || step == kTesting;
+    const bool undecided = step == kStarting || step == kTesting || step == kSuspended;
     return (verb == "promote" && (undecided || step == kWithdrawing || step == kWithdrawn)) ||
            (verb == "abort" && undecided) || (verb == "retry" && step == kWithdrawn);
 }

@@ -5,6 +5,7 @@
 // Thread safety: plain values and pure functions.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 
@@ -18,6 +19,13 @@ namespace plan {
 // On the canary's Deployment: "promote RELEASE", "abort RELEASE" or "retry RELEASE". The operator
 // empties it when it no longer applies.
 inline constexpr const char* kCanaryRequestAnnotation = "scalableapp.dev/canary-request";
+
+// How long a test that is in doubt may go on beyond `web.canary.seconds`.
+inline constexpr std::chrono::seconds kLongestOvertime{120};
+
+// The values of `status.canary.doubt`.
+inline constexpr const char* kBadDraw = "BadDraw";  // the last that gave the release visitors
+inline constexpr const char* kInconclusiveDraw = "Inconclusive";
 
 struct CanaryRecord {
     std::string step = canary_step::kIdle;
@@ -36,6 +44,9 @@ struct CanaryRecord {
     base::WallTime shareUntil = {};
     VisitorCounts ofNew = {};
     VisitorCounts ofOld = {};
+    base::WallTime redrawnAt = {};
+    base::WallTime unansweredSince = {};  // while the draw's outcome depends on open requests
+    std::string doubt = {};               // why the lots were drawn again; empty after a good draw
 
     // The last two releases that were rolled out completely. A return to them is not tested.
     std::string stableRelease = {};
@@ -44,6 +55,10 @@ struct CanaryRecord {
     bool isWithdrawn() const;  // or about to be
     bool hasShare() const;
     int64_t test() const;  // CanaryShare::test
+    int64_t draw() const;  // CanaryShare::draw
+    base::WallTime drawnAt() const;
+    bool isInDoubt() const;  // the test goes on beyond `endsAt`
+    bool isParked() const;   // the Deployment stays without pods, and carries this record
 };
 
 CanaryRecord canaryRecordIn(const base::Json& summary);

@@ -24,11 +24,17 @@ std::string releaseCommand(const ScalableApp& app, const char* verb) {
 }
 
 void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, TierState& out) {
-    const bool podsReady = seen.readyPods >= record.replicas;
-    out.doing = podsReady ? kWaitingForBalancers : "StartingCanary";
-    out.progress =
-        podsReady ? kBalancersText
-                  : "starting " + record.image + ", " + countOf(seen.readyPods, record.replicas);
+    out.doing = "StartingCanary";
+    if (seen.readyPods < record.replicas) {
+        out.progress = "starting " + record.image + ", " + countOf(seen.readyPods, record.replicas);
+    } else if (!seen.onlyCurrentPods) {
+        out.progress = "waiting until the canary pods of an earlier release have stopped";
+    } else {
+        out.doing = kWaitingForBalancers;
+        out.progress = seen.anyIsOutdated()
+                           ? "waiting until the load balancers of an earlier operator are replaced"
+                           : kBalancersText;
+    }
     out.cause = seen.cause;
 }
 
@@ -36,11 +42,20 @@ void describeTest(const ScalableApp& app, const CanaryRecord& record, const Cana
                   base::WallTime now, TierState& out) {
     out.doing = kTestingRelease;
     out.progress = std::to_string(record.percent) + " % of the visitors get " + record.image;
-    if (now < record.endsAt && now < record.shareUntil) {
-        const auto end = base::formatTime(record.endsAt);
-        out.progress += " until " + end.substr(end.find('T') + 1) + ": " + countsText(record);
-        sooner(out.requeueAfter, untilAfter(record.endsAt, now));
-    } else if (now >= record.shareUntil || (app.web.canary && app.web.canary->automatic)) {
+    const bool automatic = app.web.canary && app.web.canary->automatic;
+    const bool overtime = automatic && now >= record.endsAt && record.isInDoubt();
+    const auto endsAt = overtime ? record.endsAt + kLongestOvertime : record.endsAt;
+    if (const auto judged = record.drawnAt() + kShortestDraw; now < judged) {
+        sooner(out.requeueAfter, untilAfter(judged, now));
+    }
+    if (now < endsAt && now < record.shareUntil) {
+        const auto end = base::formatTime(endsAt);
+        out.progress +=
+            " until " + end.substr(end.find('T') + 1) +
+            (overtime ? " at the latest, because the result is still unclear: " : ": ") +
+            countsText(record);
+        sooner(out.requeueAfter, untilAfter(endsAt, now));
+    } else if (now >= record.shareUntil || automatic) {
         out.doing = kWaitingForBalancers;
         out.progress = kBalancersText;
     } else {
@@ -79,6 +94,12 @@ void describeStep(const ScalableApp& app, const CanaryRecord& record, const Cana
         }
     } else if (record.step == kTesting) {
         describeTest(app, record, seen, now, out);
+    } else if (record.step == kSuspended) {
+        out.doing = kTestingRelease;
+        out.progress =
+            "the test of " + record.image +
+            " is suspended, and starts again after the maintenance; to roll it out untested: " +
+            releaseCommand(app, "promote");
     } else if (record.isWithdrawn()) {
         describeWithdrawal(app, record, out);
     } else if (record.step == kIdle) {
@@ -100,6 +121,8 @@ void addStepEvent(const CanaryRecord& record, const CanaryRecord& before, TierSt
         reason = "CanaryStarted";
     } else if (record.step == kPromoting) {
         reason = record.reason == "Passed" ? "ReleasePromoted" : record.reason;
+    } else if (record.step == kSuspended) {
+        reason = "CanarySuspended";
     } else if (record.step == kSkipped) {
         reason = "CanarySkipped";
     } else {

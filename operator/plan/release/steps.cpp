@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "plan/common/release.h"
+#include "plan/release/draws.h"
 #include "plan/release/verdict.h"
 
 namespace plan {
@@ -15,12 +16,8 @@ using std::chrono::seconds;
 constexpr int64_t kEnoughVisitors = 100;
 constexpr int64_t kMostRestarts = 1;
 constexpr int64_t kMostInterruptions = 2;
-
-void addCounts(const VisitorCounts& more, VisitorCounts& sum) {
-    sum.visitors += more.visitors;
-    sum.failed += more.failed;
-    sum.slow += more.slow;
-}
+// Requests that stay open this long count as failed. New pods may need some of it to warm up.
+constexpr seconds kLongestUnanswered{30};
 
 class CanarySteps {
   public:
@@ -57,6 +54,8 @@ class CanarySteps {
             start();
         } else if (step == kTesting) {
             test();
+        } else if (step == kSuspended && !app_.maintenance.enabled) {
+            startAgain(0);
         } else if (step == kPromoting) {
             finishPromotion();
         } else if (step == kWithdrawing && !seen_.shareInForce()) {
@@ -123,16 +122,22 @@ class CanarySteps {
         decide(kSkipped, reason, "not tested, because " + why);
     }
 
-    // These also end a test that has begun.
-    bool skipIfPointless() {
+    // This also ends a test that has begun.
+    bool skipIfPreviousIsBroken() {
         const auto& migration = app_.remembered.migration;
-        if (app_.maintenance.enabled) {
-            skip("Maintenance", "the application is in maintenance");
-        } else if (app_.migration && migration.job == migrationName(app_) &&
-                   base::boolAt(migration.guard, "/breaksPrevious") == true) {
+        if (app_.migration && migration.job == migrationName(app_) &&
+            base::boolAt(migration.guard, "/breaksPrevious") == true) {
             skip("PreviousReleaseBroken", "its migration breaks the previous release");
         }
         return record_.step == kSkipped;
+    }
+
+    // The pods go, because what is done in maintenance may crash them through no fault of theirs.
+    bool suspendInMaintenance() {
+        if (app_.maintenance.enabled) {
+            reset(kSuspended);
+        }
+        return app_.maintenance.enabled;
     }
 
     void begin() {
@@ -140,7 +145,9 @@ class CanarySteps {
             skip("Rollback", "it is a return to the last good release");
         } else if (seen_.readyWebPods == 0) {
             skip("NoReadyPods", "the previous release has no ready pod");
-        } else if (!skipIfPointless()) {
+        } else if (app_.maintenance.enabled) {
+            skip("Maintenance", "the application is in maintenance");
+        } else if (!skipIfPreviousIsBroken()) {
             enter(kStarting);
             resize();
         }
@@ -164,7 +171,7 @@ class CanarySteps {
     }
 
     void start() {
-        if (withdrawIfCrashing() || skipIfPointless()) {
+        if (withdrawIfCrashing() || skipIfPreviousIsBroken() || suspendInMaintenance()) {
             return;
         }
         if (seen_.readyPods < record_.replicas) {
@@ -187,17 +194,15 @@ class CanarySteps {
         resize();
     }
 
-    // The record with the balancers' present counts. A balancer that ends takes its counts along.
-    CanaryRecord counted() const {
-        auto out = record_;
-        out.ofNew = {};
-        out.ofOld = {};
-        for (const auto& report : seen_.reports) {
-            if (report.test == record_.test()) {
-                addCounts(report.ofNew, out.ofNew);
-                addCounts(report.ofOld, out.ofOld);
-            }
+    // The record with the balancers' present counts.
+    CanaryRecord counted(bool waitingHasFailed = false) const {
+        auto counts = seen_.countsOfTest(record_.test());
+        if (waitingHasFailed) {
+            counts = withWaitingAsFailed(counts);
         }
+        auto out = record_;
+        out.ofNew = counts.ofNew;
+        out.ofOld = counts.ofOld;
         return seen_.reports.empty() ? record_ : out;
     }
 
@@ -207,23 +212,35 @@ class CanarySteps {
         if (seen_.readyPods > 0 && !seen_.anyReachesCanary()) {
             return false;
         }
-        const auto now = counted();
-        const bool fails = faresWorse(now.ofNew.failed, now.ofOld.failed, now.percent);
-        if (fails || faresWorse(now.ofNew.slow, now.ofOld.slow, now.percent)) {
-            record_ = now;
-            withdraw(fails ? "VisitorsFailed" : "VisitorsSlow", countsText(now));
+        const auto now = counted(record_.doubt == kBadDraw);
+        for (const auto& [count, reason] : {std::pair{&VisitorCounts::failed, "VisitorsFailed"},
+                                            {&VisitorCounts::slow, "VisitorsSlow"},
+                                            {&VisitorCounts::rejected, "VisitorsRejected"}}) {
+            if (faresWorse(now.ofNew.*count, now.ofOld.*count, now.percent)) {
+                record_ = now;
+                withdraw(reason, countsText(now));
+                return true;
+            }
         }
-        return record_.isWithdrawn();
+        return false;
+    }
+
+    // Outdated balancers are about to be replaced. Without the counts of replaced balancers, a
+    // failing release would look like an idle one.
+    bool losesCounts() const {
+        return seen_.anyIsOutdated() || (record_.doubt == kBadDraw && seen_.allReport &&
+                                         counted().ofNew.failed < record_.ofNew.failed);
     }
 
     void test() {
         if (seen_.nodeLost && !seen_.anyReachesCanary()) {
             startAgain(record_.interruptions);
-        } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPointless()) {
+        } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPreviousIsBroken() ||
+                   suspendInMaintenance()) {
             return;
         } else if (seen_.readyPods == 0 && record_.interruptions >= kMostInterruptions) {
             withdraw("PodsNotReady", "its pods became unready again and again" + podTrouble());
-        } else if (seen_.readyPods == 0 || spec_.percent != record_.percent) {
+        } else if (seen_.readyPods == 0 || spec_.percent != record_.percent || losesCounts()) {
             startAgain(record_.interruptions + (seen_.readyPods == 0 ? 1 : 0));
         } else {
             continueTest();
@@ -245,14 +262,87 @@ class CanarySteps {
             }
             record_.shareUntil = now_ + kShareLifetime;
         }
-        if (spec_.automatic && now_ >= record_.endsAt && seen_.allCount(record_.test()) &&
-            seen_.allReachCanary()) {
+        if (!seen_.allCount(record_.draw()) || !seen_.allReachCanary() ||
+            now_ < record_.drawnAt() + kShortestDraw) {
+            return;
+        }
+        // While a release awaits its promotion for days, most visitors meet an error at some time.
+        if (spec_.automatic || now_ < latestEnd()) {
+            followDraw();
+        }
+        if (now_ >= (record_.isInDoubt() ? latestEnd() : record_.endsAt)) {
+            conclude();
+        }
+    }
+
+    base::WallTime latestEnd() const { return record_.endsAt + kLongestOvertime; }
+
+    DrawOutcome outcomeOfDraw() const {
+        const auto draw = seen_.countsOfDraw(record_.draw());
+        const auto all = seen_.countsOfTest(record_.test());
+        const auto outcome = judgeDraw(draw, all, record_.percent);
+        const auto patience = std::max<std::chrono::milliseconds>(
+            now_ < latestEnd() ? kLongestUnanswered : kShortestDraw,
+            std::chrono::milliseconds(spec_.slowMilliseconds));
+        if (outcome == DrawOutcome::Unanswered && record_.unansweredSince != base::WallTime() &&
+            now_ >= record_.unansweredSince + patience) {
+            return judgeDraw(withWaitingAsFailed(draw), withWaitingAsFailed(all), record_.percent);
+        }
+        return outcome;
+    }
+
+    void followDraw() {
+        const auto outcome = outcomeOfDraw();
+        if (outcome != DrawOutcome::Unanswered) {
+            record_.unansweredSince = {};
+        } else if (record_.unansweredSince == base::WallTime()) {
+            record_.unansweredSince = now_;
+        }
+        switch (outcome) {
+            case DrawOutcome::NoVisitors:
+            case DrawOutcome::Unanswered:
+                break;
+            case DrawOutcome::OnlyOldVisitors:
+                drawAgain(record_.doubt == kBadDraw ? kBadDraw : kInconclusiveDraw);
+                break;
+            case DrawOutcome::Bad:
+                drawAgain(kBadDraw);
+                break;
+            case DrawOutcome::Inconclusive:
+                drawAgain(kInconclusiveDraw);
+                break;
+            case DrawOutcome::Good:
+                record_.doubt.clear();
+                break;
+        }
+    }
+
+    void drawAgain(const char* doubt) {
+        record_.doubt = doubt;
+        if (now_ + kShortestDraw <= latestEnd()) {
+            record_ = counted();
+            record_.redrawnAt = now_;
+        }
+    }
+
+    void conclude() {
+        const auto all = counted(true);
+        if (record_.doubt == kBadDraw &&
+            evidenceOfHarm(all.ofNew.failed, all.ofOld.failed, all.percent) > 1) {
+            record_ = all;
+            withdraw("VisitorsFailed", countsText(all));
+        } else if (spec_.automatic) {
             record_ = counted();
             const bool little = record_.ofNew.visitors < kEnoughVisitors;
             promote(little ? "PromotedOnLittleEvidence" : "Passed",
-                    (little ? "too few visitors to detect more than a gross fault: " : "") +
-                        countsText(record_));
+                    (little ? littleEvidenceText() : "") + countsText(record_));
         }
+    }
+
+    const char* littleEvidenceText() const {
+        return record_.ofNew.visitors == 0
+                   ? "no visitor tried it, so only its health check passed: "
+                   : "too few visitors to detect more than a gross fault: ";
     }
 
     // The canary keeps its visitors until the web tier has the release, too.

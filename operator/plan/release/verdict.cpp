@@ -5,11 +5,10 @@
 
 namespace plan {
 
-bool faresWorse(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
+double evidenceOfHarm(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
     constexpr double kTolerated = 1.5;
     // How many times as often the new release's visitors are affected, if it is a bad one.
     constexpr std::array kAlternatives{4.0, 16.0, 256.0};
-    constexpr double kEnoughEvidence = 1000;
     const double share = static_cast<double>(percent) / 100;
     const auto overall = [&](double ratio) { return ratio * share + 1 - share; };
     double evidence = 0;
@@ -19,7 +18,11 @@ bool faresWorse(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
                              static_cast<double>(affectedNew + affectedOld) *
                                  std::log(overall(kTolerated) / overall(ratio)));
     }
-    return evidence / static_cast<double>(kAlternatives.size()) >= kEnoughEvidence;
+    return evidence / static_cast<double>(kAlternatives.size());
+}
+
+bool faresWorse(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
+    return evidenceOfHarm(affectedNew, affectedOld, percent) >= kEnoughEvidence;
 }
 
 }  // namespace plan

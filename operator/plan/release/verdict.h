@@ -12,7 +12,12 @@
 
 namespace plan {
 
+inline constexpr double kEnoughEvidence = 1000;
+
+// The likelihood ratio: above 1, the counts fit a bad release better than a good one.
 // `percent`: the share of visitors that get the new release, 1 to 99.
+double evidenceOfHarm(int64_t affectedNew, int64_t affectedOld, int64_t percent);
+
 bool faresWorse(int64_t affectedNew, int64_t affectedOld, int64_t percent);
 
 }  // namespace plan

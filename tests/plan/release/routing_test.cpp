@@ -6,6 +6,7 @@
 #include "plan/balancing.h"
 #include "plan/edge.h"
 #include "plan/loadbalancer/canary_share.h"
+#include "plan/release/open_request.h"
 
 namespace routing_test {
 namespace {
@@ -111,7 +112,7 @@ TEST_P(CanaryInHaproxy, AQuarterOfTheVisitorsGetItAndAllKeepTheirSide) {
     EXPECT_NEAR(static_cast<double>(ofNew), 75, 40);
     EXPECT_EQ(reportOf(balancer).ofNew, VisitorCounts{.visitors = ofNew});
     EXPECT_EQ(reportOf(balancer).ofOld, VisitorCounts{.visitors = 300 - ofNew});
-    EXPECT_EQ(visit(balancer, "").header("set-cookie"), "") << "only pages set it";
+    EXPECT_NE(visit(balancer, "Accept: application/json\r\n").header("set-cookie"), "");
     EXPECT_EQ(visit(balancer, cookie(124)).body, "new");
     EXPECT_EQ(visit(balancer, cookie(125)).body, "old");
     for (const auto* pod : {&old_, &new_}) {
@@ -154,6 +155,94 @@ TEST_P(CanaryInHaproxy, AnotherTestDrawsNewLotsAndStartsAtZero) {
     for (const auto& stale : {cookie(3), std::string("Cookie: scalableapp-canary=8.x\"y.0\r\n")}) {
         EXPECT_THAT(visit(balancer, kBrowser + stale).header("set-cookie"),
                     testing::ContainsRegex("^scalableapp-canary=8[.][0-9]+[.]0; "));
+    }
+}
+
+TEST_P(CanaryInHaproxy, AnErrorPinsNobodyAndTheCountsOutlastADraw) {
+    const Balancer balancer(withCanary(), both());
+    auto share = shareFor(1h);
+    share.percent = 50;
+    announce(balancer, share);
+    new_.status = 500;
+    Answer failed;
+    ASSERT_TRUE(soon([&] {
+        failed = visit(balancer, "");
+        return failed.status == 500;
+    }));
+    EXPECT_EQ(visit(balancer, cookieFrom(failed)).body, "old");
+    EXPECT_EQ(reportOf(balancer).ofDraw.ofNew, (VisitorCounts{.visitors = 1, .failed = 1}));
+    share.draw = 12;
+    share.percent = 100;
+    announce(balancer, share);
+    EXPECT_THAT(visit(balancer, cookieFrom(failed)).header("set-cookie"), HasSubstr("=12."));
+    EXPECT_EQ(reportOf(balancer).ofDraw.ofNew.failed, 1);
+    EXPECT_EQ(reportOf(balancer).ofNew.failed, 2);
+}
+
+TEST_P(CanaryInHaproxy, ProbesAreNoVisitorsAnd4xxCountsOnce) {
+    const Balancer balancer(withCanary(), both());
+    announce(balancer);
+    EXPECT_EQ(visit(balancer, cookie(3) + "User-Agent: scalableapp-probe\r\n").body, "old");
+    visit(balancer, "User-Agent: kube-probe/1.34\r\n");
+    visit(balancer, "", "/healthz");
+    new_.status = 400;
+    EXPECT_THAT(visit(balancer, cookie(3)).header("set-cookie"), HasSubstr("=7.3.4;"));
+    visit(balancer, cookie(3));
+    visit(balancer, cookie(4, 4));
+    new_.status = old_.status = 404;
+    visit(balancer, cookie(5), "/favicon.ico");
+    EXPECT_EQ(reportOf(balancer).ofNew, VisitorCounts{.rejected = 1});
+    EXPECT_EQ(reportOf(balancer).ofOld, VisitorCounts{});
+}
+
+TEST_P(CanaryInHaproxy, CacheableResponsesOfNeitherReleaseSetTheCookie) {
+    const support::HttpStub pod([](const auto& request, auto& reply) {
+        reply.send(200, "", {{"Cache-Control", request.header("x-wanted")}});
+    });
+    const Balancer balancer(withCanary(), {}, {pod.port()});
+    balancer.tell("canary 127.0.0.1 " + std::to_string(pod.port()) + " " +
+                  std::to_string(std::time(nullptr)) + "\n");
+    ASSERT_TRUE(soon([&] { return reportOf(balancer).servers == 1; }));
+    for (const int percent : {0, 100}) {
+        auto share = shareFor(1h);
+        share.percent = percent;
+        announce(balancer, share);
+        const auto head = [&](const std::string& cacheControl, const char* more = "") {
+            return visit(balancer, "x-wanted: " + cacheControl + "\r\n" + more).head;
+        };
+        EXPECT_THAT(head("immutable, max-age=60") + head("public"),
+                    testing::Not(HasSubstr("scalableapp-canary")));
+        EXPECT_THAT(head("max-age=60, private"), HasSubstr("set-cookie"));
+        EXPECT_THAT(head("max-age=0"), HasSubstr("set-cookie"));
+        EXPECT_THAT(head("public", kBrowser), HasSubstr("set-cookie"));
+    }
+    EXPECT_EQ(reportOf(balancer).ofDraw.ofNew.visitors, 3);
+}
+
+// Before 3.3, HAProxy does not notice that the client has left, and waits for the pod.
+TEST_P(CanaryInHaproxy, AClientThatGivesUpFailsOnlyIfItsRequestWasSlow) {
+    for (const bool slow : {false, true}) {
+        auto bounded = withCanary();
+        bounded.resilience.timeoutSeconds = slow ? 1 : 60;
+        const Balancer balancer(bounded, both());
+        auto share = shareFor(1h);
+        share.percent = 100;
+        share.slowMilliseconds = slow ? 1 : 60000;
+        announce(balancer, share);
+        new_.hold();
+        {
+            const int before = new_.hits();
+            const OpenRequest request(balancer.port(), "");
+            EXPECT_TRUE(soon([&] { return new_.hits() > before; }));
+            std::this_thread::sleep_for(3ms);  // HAProxy's own clock decides
+            EXPECT_TRUE(slow || reportOf(balancer).ofNew.waiting == 1);
+        }
+        if (!slow) {
+            new_.release();
+        }
+        EXPECT_TRUE(soon([&] { return reportOf(balancer).ofNew.waiting == 0; }));
+        EXPECT_EQ(reportOf(balancer).ofNew, (VisitorCounts{.visitors = 1, .failed = slow ? 1 : 0}));
+        new_.release();
     }
 }
 

@@ -3,11 +3,11 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/common/release.h"
 #include "plan/objects.h"
-#include "plan/release/record.h"
-#include "plan/simulation.h"
+#include "plan/release/canary_cluster.h"
 
 namespace steps_test {
 namespace {
@@ -16,173 +16,11 @@ using namespace plan_test;
 using namespace std::chrono_literals;
 using base::Json;
 using base::textAt;
-using plan::VisitorCounts;
 using testing::AllOf;
 using testing::Contains;
 using testing::HasSubstr;
 
-constexpr const char* kWeb = R"({"image":"shop:1","replicas":6,"canary":{"seconds":30}})";
-constexpr const char* kOthers = R"({"workers":[{"name":"mail","command":["work"]}],
-    "jobs":[{"name":"report","schedule":"@daily","command":["report"]}]})";
-
-Json countsOf(const VisitorCounts& counts) {
-    return {{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
-}
-
-// Adds what Simulation lacks: the status as memory, annotation patches, canary pods, and two
-// balancers that follow their share and report the same counts.
-class CanarySteps : public testing::Test {
-  protected:
-    void begin(const std::string& web = kWeb, const std::string& spec = kOthers) {
-        cluster_ = Simulation(app(web, spec));
-        for (const char* name : {"lb-0", "lb-1"}) {
-            cluster_.seen.children.push_back(podOf(name, plan::kBalancerTier, true));
-        }
-        steps();
-        ASSERT_EQ(reason(), "Ready") << base::dumpJson(cluster_.last.status);
-    }
-
-    void release(const std::string& image) {
-        cluster_.app.web.image = image;
-        ++cluster_.app.generation;
-    }
-
-    void test(const std::string& image = "shop:2") {
-        release(image);
-        steps();
-        ASSERT_EQ(recordedStep(), "Testing") << base::dumpJson(cluster_.last.status);
-    }
-
-    void withdraw() {
-        test();
-        new_ = {.visitors = 5, .failed = 4};
-        old_ = {.visitors = 15};
-        steps();
-        ASSERT_EQ(recordedStep(), "Withdrawn");
-        new_ = {};
-    }
-
-    void step() {
-        answer();
-        cluster_.step();
-        cluster_.app.remember(cluster_.last.status);
-        for (const auto& note : cluster_.last.annotations) {
-            if (auto* object = cluster_.find(note.kind, note.name)) {
-                (*object)["metadata"]["annotations"][note.annotation] = note.value;
-            }
-        }
-        for (const auto& event : cluster_.last.events) {
-            events_.push_back(event.reason);
-        }
-        runCanaryPods();
-    }
-
-    void steps() {
-        for (int i = 0; i < 12; ++i) {
-            step();
-        }
-    }
-
-    void pass(std::chrono::seconds time) {
-        for (; time > 0s; time -= 10s) {
-            cluster_.pass(10s);
-            step();
-        }
-        steps();
-    }
-
-    void request(const std::string& verb) {
-        (*cluster_.find("Deployment",
-                        "shop-canary"))["metadata"]["annotations"][plan::kCanaryRequestAnnotation] =
-            verb + " " + said("release");
-        steps();
-    }
-
-    std::string said(const std::string& field) const {
-        return textAt(cluster_.last.status, "/canary/" + field);
-    }
-    std::string recordedStep() const { return said("step"); }
-    std::string reason() const { return condition(cluster_.last, "Ready")->reason; }
-    bool stalled() const { return condition(cluster_.last, "Stalled") != nullptr; }
-    std::string share() {
-        return plan::annotationOf(*cluster_.find("Pod", "lb-0"), plan::kShareAnnotation);
-    }
-    int64_t replicas(const std::string& name) {
-        const auto* deployment = cluster_.find("Deployment", name);
-        return deployment == nullptr ? -1 : base::intAt(*deployment, "/spec/replicas").value_or(-1);
-    }
-    std::string image(const std::string& name = "shop-web") {
-        const auto* deployment = cluster_.find("Deployment", name);
-        return deployment == nullptr
-                   ? ""
-                   : textAt(*deployment, "/spec/template/spec/containers/0/image");
-    }
-    // Of web pods, workers and jobs.
-    std::string images() {
-        return image() + " " + image("shop-worker-mail") + " " +
-               textAt(*cluster_.find("CronJob", "shop-job-report"),
-                      "/spec/jobTemplate/spec/template/spec/containers/0/image");
-    }
-
-    Simulation cluster_{app()};
-    VisitorCounts new_;
-    VisitorCounts old_;
-    bool podsReady_ = true;
-    bool reachable_ = true;
-    bool silent_ = false;
-    int restarts_ = 0;
-    std::vector<std::string> events_;
-
-  private:
-    Json podOf(const std::string& name, const char* tier, bool ready) const {
-        Json out = plan::childOf(cluster_.app, "v1", "Pod", name, tier);
-        out["metadata"].erase("ownerReferences");
-        out["spec"]["nodeName"] = std::string("node-") + tier;
-        out["status"] = {
-            {"phase", "Running"},
-            {"podIP", "10.0.0.1"},
-            {"conditions",
-             Json::array({{{"type", "Ready"}, {"status", ready ? "True" : "False"}}})},
-            {"containerStatuses", Json::array({{{"name", "web"}, {"restartCount", restarts_}}})}};
-        return out;
-    }
-
-    void runCanaryPods() {
-        std::erase_if(cluster_.seen.children, [](const Json& child) {
-            return child["kind"] == "Pod" && plan::tierOf(child) == plan::kCanaryTier;
-        });
-        for (int64_t i = 0; i < replicas("shop-canary"); ++i) {
-            auto pod = podOf("canary-" + std::to_string(i), plan::kCanaryTier, podsReady_);
-            pod["metadata"]["annotations"] = (*cluster_.find(
-                "Deployment", "shop-canary"))["spec"]["template"]["metadata"]["annotations"];
-            cluster_.seen.children.push_back(std::move(pod));
-        }
-    }
-
-    void answer() {
-        std::istringstream text(share());
-        int64_t expiry = 0;
-        int64_t percent = 0;
-        char colon = 0;
-        if (text >> expiry) {
-            text >> test_ >> colon >> percent;
-        }
-        const bool inForce = expiry > std::chrono::system_clock::to_time_t(cluster_.seen.now);
-        const Json body{{"test", test_},
-                        {"percent", inForce ? percent : 0},
-                        {"servers", podsReady_ && reachable_ ? 1 : 0},
-                        {"new", countsOf(new_)},
-                        {"old", countsOf(old_)}};
-        cluster_.seen.answers.clear();
-        for (const auto& poll : plan::pollsOf(cluster_.app, cluster_.seen)) {
-            if (poll.path == "/release" && !silent_) {
-                cluster_.seen.answers[poll.id] = {200, base::dumpJson(body)};
-            }
-        }
-    }
-
-    int64_t test_ = 0;
-};
+class CanarySteps : public CanaryCluster {};
 
 TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
     begin();
@@ -546,6 +384,98 @@ TEST_F(CanarySteps, IsSkippedWhenNothingCanBeCompared) {
     release("shop:2");
     steps();
     EXPECT_EQ(said("reason") + " " + image(), "Maintenance shop:2");
+}
+
+TEST_F(CanarySteps, MaintenanceSuspendsATestUntilVisitorsPassAgain) {
+    for (const bool started : {false, true}) {
+        begin();
+        podsReady_ = started;
+        release("shop:2");
+        steps();
+        const auto setPage = [&](const char* page) {
+            (*cluster_.find(
+                "Pod", "lb-0"))["metadata"]["annotations"][plan::kMaintenancePageAnnotation] = page;
+        };
+        cluster_.app.maintenance.enabled = true;
+        setPage("down");
+        steps();
+        cluster_.app.remember(Json::object());
+        pass(40s);
+        EXPECT_EQ(recordedStep() + share() + " " + images(), "Suspended shop:1 shop:1 shop:1");
+        EXPECT_EQ(replicas("shop-canary"), 0);
+        EXPECT_EQ(replicas("shop-worker-mail"), 0);
+        EXPECT_THAT(events_, Contains("CanarySuspended"));
+        cluster_.app.maintenance.enabled = false;
+        podsReady_ = true;
+        pass(40s);
+        EXPECT_EQ(recordedStep(), "Starting");
+        setPage("");
+        steps();
+        EXPECT_EQ(recordedStep() + " " + image(), "Testing shop:1");
+    }
+}
+
+TEST_F(CanarySteps, ASuspendedTestNeverStallsAndFollowsRequests) {
+    begin();
+    test();
+    cluster_.app.maintenance.enabled = true;
+    for (const char* name : {"lb-0", "lb-1"}) {
+        (*cluster_.find("Pod", name))["metadata"]["annotations"][plan::kMaintenancePageAnnotation] =
+            "down";
+    }
+    steps();
+    cluster_.pass(1h);
+    step();
+    EXPECT_FALSE(stalled());
+    EXPECT_EQ(condition(cluster_.last, "InMaintenance")->status, "True");
+    EXPECT_THAT(condition(cluster_.last, "Ready")->message, HasSubstr("release promote shop"));
+    request("abort");
+    EXPECT_EQ(recordedStep(), "Withdrawn");
+    request("retry");
+    EXPECT_EQ(recordedStep() + " " + image(), "Suspended shop:1");
+    request("promote");
+    EXPECT_EQ(recordedStep() + " " + image(), "Promoted shop:2");
+}
+
+TEST_F(CanarySteps, TheNextTestWaitsUntilThePodsOfAWithdrawnReleaseHaveStopped) {
+    begin();
+    test();
+    auto terminating = *cluster_.find("Pod", "canary-0");
+    terminating["metadata"]["name"] = "withdrawn";
+    terminating["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
+    request("abort");
+    cluster_.seen.children.push_back(terminating);
+    release("shop:3");
+    steps();
+    EXPECT_EQ(recordedStep() + share(), "Starting");
+    EXPECT_THAT(condition(cluster_.last, "Ready")->message, HasSubstr("earlier release"));
+    (*cluster_.find("Pod", "withdrawn"))["status"]["phase"] = "Succeeded";
+    steps();
+    EXPECT_EQ(recordedStep(), "Testing");
+}
+
+TEST_F(CanarySteps, BalancersOfAnEarlierOperatorPromoteNothing) {
+    begin();
+    test();
+    EXPECT_THAT(share(), testing::ContainsRegex("^[0-9]+ [0-9]+:25:1000:[0-9]+\n"))
+        << "they read this line";
+    outdated_ = true;
+    pass(40s);
+    EXPECT_EQ(recordedStep() + share() + " " + reason(), "Starting WaitingForBalancers");
+    outdated_ = false;
+    steps();
+    pass(20s);
+    EXPECT_EQ(recordedStep(), "Testing") << "it gets its full time";
+}
+
+TEST_F(CanarySteps, AProlongedTestSaysWhy) {
+    begin();
+    test();
+    old_ = {.visitors = 1};
+    pass(40s);
+    EXPECT_EQ(reason(), "TestingRelease");
+    EXPECT_THAT(condition(cluster_.last, "Ready")->message, HasSubstr("still unclear"));
+    EXPECT_THAT(cluster_.last.requeueAfter, testing::Optional(testing::Le(6s)));
 }
 
 TEST_F(CanarySteps, WaitsForTheMigrationAndIsSkippedIfThatBreaksTheOldRelease) {

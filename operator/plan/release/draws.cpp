@@ -1,0 +1,48 @@
+#include "plan/release/draws.h"
+
+#include <utility>
+
+#include "plan/release/verdict.h"
+
+namespace plan {
+namespace {
+
+double failedShareOfSide(const VisitorCounts& side) {
+    return side.visitors == 0
+               ? 0
+               : static_cast<double>(side.failed) / static_cast<double>(side.visitors);
+}
+
+}  // namespace
+
+DrawOutcome judgeDraw(const SideCounts& draw, const SideCounts& test, int64_t percent) {
+    const auto& side = draw.ofNew;
+    if (side.visitors == 0) {
+        return draw.ofOld.visitors == 0 ? DrawOutcome::NoVisitors : DrawOutcome::OnlyOldVisitors;
+    }
+    if (side.isAtLeastHalf(side.failed)) {
+        if (failedShareOfSide(side) > failedShareOfSide(draw.ofOld)) {
+            return DrawOutcome::Bad;
+        }
+        // An outage can hide a broken release. But an error that both releases always have must
+        // not move visitors back and forth for the whole test.
+        const bool cleared =
+            evidenceOfHarm(test.ofNew.failed, test.ofOld.failed, percent) < 1 / kEnoughEvidence;
+        return cleared ? DrawOutcome::Good : DrawOutcome::Inconclusive;
+    }
+    if (side.isAtLeastHalf(side.failed + side.waiting)) {
+        return DrawOutcome::Unanswered;
+    }
+    const bool rejects = side.isAtLeastHalf(side.rejected) &&
+                         evidenceOfHarm(test.ofNew.rejected, test.ofOld.rejected, percent) > 1;
+    return rejects ? DrawOutcome::Inconclusive : DrawOutcome::Good;
+}
+
+SideCounts withWaitingAsFailed(SideCounts counts) {
+    for (auto* side : {&counts.ofNew, &counts.ofOld}) {
+        side->failed += std::exchange(side->waiting, 0);
+    }
+    return counts;
+}
+
+}  // namespace plan

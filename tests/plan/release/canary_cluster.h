@@ -1,0 +1,199 @@
+// A fixture that plans the test of a release step by step in a simulated cluster.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/objects.h"
+#include "plan/release/record.h"
+#include "plan/simulation.h"
+
+namespace plan_test {
+
+// Adds what Simulation lacks: the status as memory, annotation patches, canary pods, and two
+// balancers that follow their share and report the same counts.
+class CanaryCluster : public testing::Test {
+  protected:
+    using Json = base::Json;
+
+    static constexpr const char* kWeb =
+        R"({"image":"shop:1","replicas":6,"canary":{"seconds":30}})";
+    static constexpr const char* kOthers = R"({"workers":[{"name":"mail","command":["work"]}],
+    "jobs":[{"name":"report","schedule":"@daily","command":["report"]}]})";
+
+    static Json countsOf(const plan::VisitorCounts& counts) {
+        return {{"visitors", counts.visitors}, {"failed", counts.failed}, {"slow", counts.slow}};
+    }
+
+    void begin(const std::string& web = kWeb, const std::string& spec = kOthers) {
+        cluster_ = Simulation(app(web, spec));
+        for (const char* name : {"lb-0", "lb-1"}) {
+            cluster_.seen.children.push_back(podOf(name, plan::kBalancerTier, true));
+        }
+        steps();
+        ASSERT_EQ(reason(), "Ready") << base::dumpJson(cluster_.last.status);
+    }
+
+    void release(const std::string& image) {
+        cluster_.app.web.image = image;
+        ++cluster_.app.generation;
+    }
+
+    void test(const std::string& image = "shop:2") {
+        release(image);
+        steps();
+        ASSERT_EQ(recordedStep(), "Testing") << base::dumpJson(cluster_.last.status);
+    }
+
+    void withdraw() {
+        test();
+        new_ = {.visitors = 5, .failed = 4};
+        old_ = {.visitors = 15};
+        steps();
+        ASSERT_EQ(recordedStep(), "Withdrawn");
+        new_ = {};
+    }
+
+    void step() {
+        answer();
+        cluster_.step();
+        cluster_.app.remember(cluster_.last.status);
+        for (const auto& note : cluster_.last.annotations) {
+            if (auto* object = cluster_.find(note.kind, note.name)) {
+                (*object)["metadata"]["annotations"][note.annotation] = note.value;
+            }
+        }
+        for (const auto& event : cluster_.last.events) {
+            events_.push_back(event.reason);
+        }
+        runCanaryPods();
+    }
+
+    void steps() {
+        for (int i = 0; i < 12; ++i) {
+            step();
+        }
+    }
+
+    void pass(std::chrono::seconds time) {
+        using namespace std::chrono_literals;
+        for (; time > 0s; time -= 10s) {
+            cluster_.pass(10s);
+            step();
+        }
+        steps();
+    }
+
+    void request(const std::string& verb) {
+        (*cluster_.find("Deployment",
+                        "shop-canary"))["metadata"]["annotations"][plan::kCanaryRequestAnnotation] =
+            verb + " " + said("release");
+        steps();
+    }
+
+    std::string said(const std::string& field) const {
+        return base::textAt(cluster_.last.status, "/canary/" + field);
+    }
+    std::string recordedStep() const { return said("step"); }
+    std::string reason() const { return condition(cluster_.last, "Ready")->reason; }
+    bool stalled() const { return condition(cluster_.last, "Stalled") != nullptr; }
+    std::string share() {
+        return plan::annotationOf(*cluster_.find("Pod", "lb-0"), plan::kShareAnnotation);
+    }
+    int64_t replicas(const std::string& name) {
+        const auto* deployment = cluster_.find("Deployment", name);
+        return deployment == nullptr ? -1 : base::intAt(*deployment, "/spec/replicas").value_or(-1);
+    }
+    std::string image(const std::string& name = "shop-web") {
+        const auto* deployment = cluster_.find("Deployment", name);
+        return deployment == nullptr
+                   ? ""
+                   : base::textAt(*deployment, "/spec/template/spec/containers/0/image");
+    }
+    // Of web pods, workers and jobs.
+    std::string images() {
+        return image() + " " + image("shop-worker-mail") + " " +
+               base::textAt(*cluster_.find("CronJob", "shop-job-report"),
+                            "/spec/jobTemplate/spec/template/spec/containers/0/image");
+    }
+
+    virtual std::string reportOfBalancer(size_t /*index*/) {
+        std::istringstream text(share());
+        int64_t expiry = 0;
+        int64_t percent = 0;
+        char colon = 0;
+        std::string skipped;
+        if (text >> expiry) {
+            text >> test_ >> colon >> percent >> skipped >> skipped >> draw_;
+        }
+        const bool inForce = expiry > std::chrono::system_clock::to_time_t(cluster_.seen.now);
+        Json body{{"test", test_},
+                  {"percent", inForce ? percent : 0},
+                  {"servers", podsReady_ && reachable_ ? 1 : 0},
+                  {"new", countsOf(new_)},
+                  {"old", countsOf(old_)}};
+        if (!outdated_) {
+            body["draw"] = {{"id", draw_}, {"new", countsOf(new_)}, {"old", countsOf(old_)}};
+        }
+        return base::dumpJson(body);
+    }
+
+    Simulation cluster_{app()};
+    plan::VisitorCounts new_;
+    plan::VisitorCounts old_;
+    bool podsReady_ = true;
+    bool reachable_ = true;
+    bool silent_ = false;
+    bool outdated_ = false;  // the balancers have the rules of operator 0.3
+    int restarts_ = 0;
+    std::vector<std::string> events_;
+
+  private:
+    Json podOf(const std::string& name, const char* tier, bool ready) const {
+        Json out = plan::childOf(cluster_.app, "v1", "Pod", name, tier);
+        out["metadata"].erase("ownerReferences");
+        out["spec"]["nodeName"] = std::string("node-") + tier;
+        out["status"] = {
+            {"phase", "Running"},
+            {"podIP", "10.0.0.1"},
+            {"conditions",
+             Json::array({{{"type", "Ready"}, {"status", ready ? "True" : "False"}}})},
+            {"containerStatuses", Json::array({{{"name", "web"}, {"restartCount", restarts_}}})}};
+        return out;
+    }
+
+    void runCanaryPods() {
+        std::erase_if(cluster_.seen.children, [](const Json& child) {
+            return child["kind"] == "Pod" && plan::tierOf(child) == plan::kCanaryTier &&
+                   !child["metadata"].contains("deletionTimestamp");
+        });
+        for (int64_t i = 0; i < replicas("shop-canary"); ++i) {
+            auto pod = podOf("canary-" + std::to_string(i), plan::kCanaryTier, podsReady_);
+            pod["metadata"]["annotations"] = (*cluster_.find(
+                "Deployment", "shop-canary"))["spec"]["template"]["metadata"]["annotations"];
+            cluster_.seen.children.push_back(std::move(pod));
+        }
+    }
+
+    void answer() {
+        cluster_.seen.answers.clear();
+        size_t index = 0;
+        for (const auto& poll : plan::pollsOf(cluster_.app, cluster_.seen)) {
+            if (poll.path == "/release" && !silent_) {
+                cluster_.seen.answers[poll.id] = {200, reportOfBalancer(index++)};
+            }
+        }
+    }
+
+    int64_t test_ = 0;
+    int64_t draw_ = 0;
+};
+
+}  // namespace plan_test
