@@ -5,6 +5,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/release.h"
 #include "plan/migration/guard.h"
+#include "plan/pod/bindings.h"
 
 namespace plan {
 namespace {
@@ -18,18 +19,6 @@ constexpr const char* kGuardedPurpose = "migration";
 
 std::string guardedSecretName(const ScalableApp& app) {
     return databaseSecretName(app) + "-migration";
-}
-
-void replaceSecret(const ScalableApp& app, Json& pod) {
-    const Json leaves = pod.flatten();
-    for (const auto& leaf : leaves.items()) {
-        const auto& path = leaf.key();
-        if (leaf.value() == databaseBindingName(app) &&
-            (path.ends_with("/secretKeyRef/name") || path.ends_with("/secretRef/name") ||
-             path.ends_with("/secret/name") || path.ends_with("/secret/secretName"))) {
-            pod[Json::json_pointer(path)] = guardedSecretName(app);
-        }
-    }
 }
 
 }  // namespace
@@ -48,7 +37,8 @@ bool hasOwnDatabaseUrl(const ScalableApp& app) {
     for (const auto* variables : {&app.migration->settings.env, &app.web.env, &app.env}) {
         const auto found = std::ranges::find(*variables, "DATABASE_URL", &api::EnvVar::name);
         if (found != variables->end()) {
-            return found->secretKeyRef ? found->secretKeyRef->name != databaseBindingName(app)
+            return found->secretKeyRef ? found->secretKeyRef->name != databaseBindingName(app) &&
+                                             found->secretKeyRef->name != poolerName(app)
                                        : found->value.value_or("").find("$(") == std::string::npos;
         }
     }
@@ -56,7 +46,7 @@ bool hasOwnDatabaseUrl(const ScalableApp& app) {
 }
 
 void putUnderGuard(const ScalableApp& app, const std::string& run, Json& job) {
-    replaceSecret(app, job["spec"]["template"]);
+    replaceSecret(job["spec"]["template"], databaseBindingName(app), guardedSecretName(app));
     auto& annotations = job["metadata"]["annotations"];
     annotations[kGuardRunAnnotation] = run;
     // A Job that the guard has stopped is replaced when this changes.

@@ -69,7 +69,51 @@ void add(const Binding& binding, bool direct, Json& podTemplate) {
     }
 }
 
+std::vector<Json::json_pointer> referencesToSecret(const Json& pod, const std::string& secret) {
+    std::vector<Json::json_pointer> out;
+    const Json leaves = pod.flatten();
+    for (const auto& leaf : leaves.items()) {
+        const auto& path = leaf.key();
+        if (leaf.value() == secret &&
+            (path.ends_with("/secretKeyRef/name") || path.ends_with("/secretRef/name") ||
+             path.ends_with("/secret/name") || path.ends_with("/secret/secretName"))) {
+            out.emplace_back(path);
+        }
+    }
+    return out;
+}
+
+bool takesAddressFrom(const Json& pod, const std::string& secret) {
+    return std::ranges::any_of(referencesToSecret(pod, secret), [&](const auto& reference) {
+        const auto key = base::textAt(pod.at(reference.parent_pointer()), "/key");
+        return key.empty() || key == "host" || key.ends_with("uri");
+    });
+}
+
 }  // namespace
+
+void replaceSecret(Json& podTemplate, const std::string& from, const std::string& to) {
+    for (const auto& reference : referencesToSecret(podTemplate, from)) {
+        podTemplate[reference] = to;
+    }
+}
+
+void bypassPoolers(const api::ScalableApp& app, Json& podTemplate) {
+    // The spec may refer to a new pooler before the bindings do.
+    auto pooled = app;
+    pooled.remembered.poolerBound = true;
+    for (const auto& tier : tiers()) {
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            continue;
+        }
+        for (const auto& binding : tier.bindings(pooled)) {
+            // A pod that has the pooler's address from elsewhere still needs the pooler's password.
+            if (!binding.directSecret.empty() && takesAddressFrom(podTemplate, binding.secret)) {
+                replaceSecret(podTemplate, binding.secret, binding.directSecret);
+            }
+        }
+    }
+}
 
 void bind(const api::ScalableApp& app, Json& podTemplate, bool direct) {
     bool any = false;

@@ -7,6 +7,8 @@
 // changes the template, so that the pods get its binding by a rollout. Thread safety: pure.
 #pragma once
 
+#include <string>
+
 #include "api/scalable_app.h"
 #include "base/json.h"
 
@@ -14,5 +16,11 @@ namespace plan {
 
 // Into the first container of the template. `direct`: past any pooler.
 void bind(const api::ScalableApp& app, base::Json& podTemplate, bool direct = false);
+
+// Points the user's own references to a pooler's Secret at the server's. Call it after overrides.
+void bypassPoolers(const api::ScalableApp& app, base::Json& podTemplate);
+
+// In the variables and volumes of all containers.
+void replaceSecret(base::Json& podTemplate, const std::string& from, const std::string& to);
 
 }  // namespace plan

@@ -49,7 +49,11 @@ base::Result<Json> programPod(const ScalableApp& app, ProgramPod pod) {
         addServerPullSecrets(app, overrides);
     }
     addParts(pod.parts, out);
-    return withOverrides(std::move(out), overrides, pod.labels);
+    auto patched = withOverrides(std::move(out), overrides, pod.labels);
+    if (patched && pod.direct) {
+        bypassPoolers(app, *patched);
+    }
+    return patched;
 }
 
 base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
