@@ -158,6 +158,7 @@ class GuardedRun:
 class Guard:
     release: str  # changes when another release has rolled out
     run: GuardedRun | None = None
+    canary: bool | None = None  # pods of a release that is being tested may send statements
 
 
 # One document for each reader.

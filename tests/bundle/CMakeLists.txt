@@ -46,6 +46,7 @@ bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
 
 bundle_test(Guard guard CLASSES Locks Statements Texts ENVIRONMENT POSTGRESQL=17)
+bundle_test(Guard.Evidence guard_evidence CLASSES Schema Statistics ENVIRONMENT POSTGRESQL=17)
 bundle_test(Guard.Members guard CLASSES Members MoreLocks ENVIRONMENT POSTGRESQL=17)
 bundle_test(Guard.On15 guard CLASSES Locks Statements)
 bundle_test(Guard.On18 guard CLASSES Locks Statements ENVIRONMENT POSTGRESQL=18)

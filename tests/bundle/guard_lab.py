@@ -115,6 +115,11 @@ class GuardLab(Lab):
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.strip()
 
+    def refused(self, *commands: str, url: str = MIGRATION) -> str:
+        done = self.psql(url, *commands)
+        self.assertIn("the migration would break the running release: ", done.stderr)
+        return done.stderr.split("release: ")[1].split("\n")[0]
+
     def dump(self) -> list[str]:
         """With data, owners and privileges. Without the values of sequences, which no rollback takes back."""
         text = sh("pg_dump", "-h", self.primary.folder, "-U", "postgres", "app", **self.primary.options())

@@ -37,11 +37,6 @@ class WithUsers(GuardLab):
         print(f"{self._testMethodName}: waited {milliseconds:.0f} ms")
         self.assertGreater(milliseconds, 2000)
 
-    def refused(self, *commands: str, url: str = MIGRATION) -> str:
-        done = self.psql(url, *commands)
-        self.assertIn("the migration would break the running release: ", done.stderr)
-        return done.stderr.split("release: ")[1].split("\n")[0]
-
 
 class Locks(WithUsers):
     def test_it_queues_behind_a_long_report(self) -> None:
@@ -231,7 +226,26 @@ class Members(WithUsers):
         self.roll_out()
         self.succeed(APPLICATION, "SELECT email FROM users")
         self.restart(self.primary)
-        self.assertEqual(self.arm().statements, 1)
+        tag = self.arm()
+        self.assertEqual((tag.statements, tag.unenforced), (1, None))
+
+    def test_a_standby_renews_stale_entries_and_reports_its_crash(self) -> None:
+        standby = self.add_standby()
+        self.roll_out()
+        of_standby = APPLICATION.replace("@pg", "@pg-s1")
+        self.succeed(of_standby, "SELECT email FROM users")
+        self.succeed(APPLICATION, "ALTER TABLE users RENAME email TO mail")
+        eventually("the standby has the new name", lambda: self.psql(of_standby, "SELECT mail FROM users").returncode == 0)
+        self.roll_out()
+        self.succeed(of_standby, "SELECT mail FROM users")
+        with self.guarded():
+            self.refused("ALTER TABLE users DROP mail")
+        self.end(standby.agent)
+        standby.run("pg_ctl", "stop", "-m", "immediate", "-D", standby.data)
+        standby.server.wait()
+        standby.start_postgres(*self.settings)
+        standby.start_agent()
+        self.assertIn("emptied a member's statistics", self.arm().unenforced or "")
 
     def restart(self, member: Member, *settings: str) -> None:
         self.end(member.agent)
@@ -261,7 +275,19 @@ class Texts(unittest.TestCase):
     def test_the_columns_of_an_insert(self) -> None:
         found = texts.inserts('WITH a AS (INSERT INTO "S"."t" AS x ("A""b", Id) VALUES ($1, $2)), b AS (insert into u default values) '
                               "INSERT INTO v (SELECT a FROM w)")
-        self.assertEqual(found, [texts.Insert('"S"."t"', ['A"b', "id"]), texts.Insert("u", []), texts.Insert("v", None)])
+        self.assertEqual(found, [texts.Insert('"S"."t"', ['A"b', "id"], frozenset({0, 1})), texts.Insert("u", []),
+                                 texts.Insert("v", None)])
+
+    def test_the_columns_that_an_insert_gives_a_value(self) -> None:
+        for rest, given in {"(c, b, a) VALUES (f($1, $2), DEFAULT, 'default,')": "ca", "VALUES (ARRAY[$1, $2], $3) RETURNING a, b": "ab",
+                            "(a, b) OVERRIDING SYSTEM VALUE VALUES ($1, $2), (default, $3) ON CONFLICT (a, b) DO NOTHING": "b",
+                            "SELECT * FROM u": "abc", "DEFAULT VALUES": ""}.items():
+            self.assertEqual(texts.inserts("INSERT INTO t " + rest)[0].given(list("abc")), list(given), rest)
+
+    def test_the_names_in_a_statement(self) -> None:
+        found = texts.names("""SELECT a, t.b, "U".c AS d, count(*), 'e'::f /* g */ FROM s.t, (v JOIN "U" USING (h)) ORDER BY a, i""")
+        self.assertEqual(found.tables, {("s", "t"), ("", "v"), ("", "U")})
+        self.assertEqual(found.columns_of("t") & set("abcdefghi*"), set("abhi"))
 
     def test_only_one_statement_is_prepared(self) -> None:
         self.assertEqual(texts.for_prepare("-- a\n/* b */ (SELECT interval $1);"), "-- a\n/* b */ (SELECT $1::interval)")

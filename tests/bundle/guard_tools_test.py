@@ -49,7 +49,7 @@ class Django(DjangoLab):
                     self.assertEqual(self.django(name, MIGRATION).stderr, "")
         self.assertEqual(findings, [])
         self.assertGreater(self.basis.statements or 0, 10)
-        self.assertEqual(self.basis.unchecked, 0)
+        self.assertEqual((self.basis.unchecked, self.primary.tag().unenforced), (0, None))
         self.assertEqual(self.django("serve").stderr, "")
 
 
@@ -74,7 +74,7 @@ class ToolLab(GuardLab):
             self.primary.write("migrations/" + name, text)
             with self.guarded() as findings:
                 done = migrate()
-            self.assertEqual((done.returncode, findings), (0, []), done.stderr)
+            self.assertEqual((done.returncode, findings, self.primary.tag().unenforced), (0, [], None), done.stderr)
             self.roll_out()
             serve()
         self.succeed(APPLICATION, "SELECT note FROM users")

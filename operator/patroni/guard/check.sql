@@ -6,11 +6,18 @@ DROP SCHEMA IF EXISTS scalableapp_guard CASCADE;
 CREATE SCHEMA scalableapp_guard;
 
 CREATE TABLE scalableapp_guard.run (
-    id text PRIMARY KEY, search_path text, refusal_file text, accept boolean, statements int, unchecked int, seconds int);
+    id text PRIMARY KEY, refusal_file text, accept boolean, statements int, unchecked int, seconds int, gaps text[], fingerprint numeric);
 -- `relations` is null where they are not known.
-CREATE TABLE scalableapp_guard.statements (query text, calls bigint, relations oid[]);
+CREATE TABLE scalableapp_guard.statements (query text, path text, calls bigint, relations oid[]);
 -- `columns` need no default: the statement names them, or works without them already.
-CREATE TABLE scalableapp_guard.inserts (name text, columns name[], calls bigint);
+CREATE TABLE scalableapp_guard.inserts (relation oid, name text, path text, columns name[], calls bigint);
+-- The tables and columns in use, as they were before the migration. `column_name` is null for the table itself.
+-- `by_name`: a statement that is not prepared names it. `needs_default`: an INSERT leaves it to its default.
+CREATE TABLE scalableapp_guard.uses (
+    relation oid, schema_name name, table_name name, column_name name, column_number int2, calls bigint, by_name boolean,
+    has_values boolean, needs_default boolean);
+-- A row for each transaction that was checked and committed.
+CREATE TABLE scalableapp_guard.commits ();
 -- The schema changes of the open transaction. No row is ever committed.
 CREATE UNLOGGED TABLE scalableapp_guard.pending (locks_its_tables boolean);
 CREATE TABLE scalableapp_guard.accepted (problem text);
@@ -52,14 +59,66 @@ EXCEPTION WHEN syntax_error_or_access_rule_violation THEN
     RETURN NULL;
 END $$;
 
--- The columns that an INSERT has to name. A trigger that mentions a column is taken to fill it.
-CREATE FUNCTION scalableapp_guard.required(relation oid) RETURNS SETOF name LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
-    SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-    WHERE attrelid = relation AND attnum > 0 AND NOT attisdropped AND (attnotnull OR typnotnull) AND NOT atthasdef AND attidentity = ''
-      AND typdefault IS NULL
+-- The columns that are NULL unless an INSERT gives them a value. A trigger that mentions a column is taken to fill it.
+CREATE FUNCTION scalableapp_guard.unfilled(relation oid) RETURNS TABLE (column_name name, is_required boolean) LANGUAGE sql
+SET search_path = pg_catalog, pg_temp AS $$
+    SELECT attname, attnotnull OR typnotnull FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+    WHERE attrelid = relation AND attnum > 0 AND NOT attisdropped AND NOT atthasdef AND attidentity = '' AND typdefault IS NULL
       AND NOT EXISTS (SELECT FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid  -- 7: before each row that is inserted
                       WHERE tgrelid = relation AND tgtype & 7 = 7 AND tgenabled <> 'D'
                         AND strpos(lower(prosrc || encode(tgargs, 'escape')), lower(attname)) > 0)
+$$;
+
+CREATE FUNCTION scalableapp_guard.required(relation oid) RETURNS SETOF name LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    SELECT column_name FROM scalableapp_guard.unfilled(relation) WHERE is_required
+$$;
+
+-- The columns that are known to be NULL in every row, and '' if there is no row. A large table is not read to its end.
+CREATE FUNCTION scalableapp_guard.without_values(relation oid) RETURNS text[] LANGUAGE plpgsql
+SET search_path = pg_catalog, pg_temp SET row_security = off AS $$
+DECLARE
+    names text[];
+BEGIN
+    IF EXISTS (SELECT FROM pg_class WHERE oid = relation AND relkind IN ('r', 'p')) THEN
+        EXECUTE format($query$SELECT ARRAY[CASE count(*) WHEN 0 THEN '' END %s] FROM (TABLE %s LIMIT 1000) t HAVING count(*) < 1000$query$,
+                       (SELECT string_agg(format(', CASE count(t.%I) WHEN 0 THEN %L END', attname, attname), '') FROM pg_attribute
+                        WHERE attrelid = relation AND attnum > 0 AND NOT attisdropped), relation::regclass) INTO names;
+    END IF;
+    RETURN coalesce(array_remove(names, NULL), '{}');
+EXCEPTION WHEN OTHERS THEN  -- such as row-level security
+    RETURN '{}';
+END $$;
+
+-- Whether a view or a parent table shows the rows of `original`.
+CREATE FUNCTION scalableapp_guard.leads_to(successor oid, original oid) RETURNS boolean LANGUAGE sql
+SET search_path = pg_catalog, pg_temp AS $$
+    SELECT EXISTS (SELECT FROM pg_inherits WHERE inhparent = successor AND inhrelid = original)
+        OR EXISTS (SELECT FROM pg_rewrite r JOIN pg_depend ON classid = 'pg_rewrite'::regclass AND objid = r.oid
+                   WHERE ev_class = successor AND refclassid = 'pg_class'::regclass AND refobjid = original)
+$$;
+
+-- What PREPARE does not notice. `touched`: null for all tables.
+CREATE FUNCTION scalableapp_guard.broken_uses(touched oid[]) RETURNS TABLE (problem text, calls bigint) LANGUAGE sql
+SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+    SELECT CASE
+        WHEN c.oid IS NULL THEN
+            CASE WHEN by_name THEN format('relation "%s.%s" does not exist', schema_name, table_name) END
+        WHEN column_name IS NULL THEN
+            CASE WHEN has_values AND c.oid <> relation AND NOT scalableapp_guard.leads_to(c.oid, relation)
+                 THEN format('table "%s" had rows, and is replaced by another of the same name', table_name) END
+        WHEN attnum IS NULL THEN
+            CASE WHEN by_name THEN format('column "%s" of "%s" does not exist', column_name, table_name) END
+        WHEN has_values AND c.oid = relation AND attnum <> column_number AND attgenerated = '' THEN
+            format('column "%s" of "%s" had values, and is replaced by another of the same name; ALTER COLUMN ... TYPE keeps them',
+                   column_name, table_name)
+        WHEN needs_default AND NOT atthasdef AND relkind <> 'v'
+             AND attname IN (SELECT u.column_name FROM scalableapp_guard.unfilled(c.oid) u) THEN
+            format('column "%s" of "%s" loses the default that an INSERT relies on', column_name, table_name)
+        END, calls
+    FROM scalableapp_guard.uses LEFT JOIN pg_namespace n ON nspname = schema_name
+    LEFT JOIN pg_class c ON relnamespace = n.oid AND relname = table_name
+    LEFT JOIN pg_attribute ON attrelid = c.oid AND attname = column_name
+    WHERE touched IS NULL OR relation = ANY(touched)
 $$;
 
 -- A refused transaction leaves no row, so the agent learns the reason from a file. This calls only built-in functions, on text.
@@ -75,24 +134,32 @@ END $$;
 CREATE FUNCTION scalableapp_guard.first_problem(everything boolean) RETURNS text LANGUAGE plpgsql
 SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    path text := (SELECT search_path FROM scalableapp_guard.run);
+    touched oid[] := ARRAY(SELECT relation FROM pg_locks WHERE pid = pg_backend_pid() AND mode <> 'AccessShareLock');
     changed oid[] := ARRAY(SELECT relation FROM pg_locks WHERE pid = pg_backend_pid() AND mode = 'AccessExclusiveLock');
     one record;
     problem text;
 BEGIN
-    FOR one IN SELECT query, calls FROM scalableapp_guard.statements
+    -- The locks on a table or view that an earlier transaction has replaced do not have the recorded number.
+    everything := everything OR EXISTS (SELECT FROM scalableapp_guard.uses WHERE column_name IS NULL
+                                        AND NOT EXISTS (SELECT FROM pg_class WHERE oid = relation AND relname = table_name));
+    FOR one IN SELECT query, path, calls FROM scalableapp_guard.statements
                WHERE everything OR relations IS NULL OR relations && changed ORDER BY calls DESC, query LOOP
-        problem := (scalableapp_guard.probe(one.query, path, false)).problem;
+        problem := (scalableapp_guard.probe(one.query, one.path, false)).problem;
         EXIT WHEN problem IS NOT NULL;
     END LOOP;
     IF problem IS NULL THEN
+        SELECT * INTO one FROM scalableapp_guard.broken_uses(CASE WHEN NOT everything THEN touched END) broken
+        WHERE broken.problem IS NOT NULL ORDER BY calls DESC, broken.problem LIMIT 1;
+        problem := one.problem;
+    END IF;
+    IF problem IS NULL THEN
         SELECT name, missing, calls INTO one
         FROM scalableapp_guard.inserts, scalableapp_guard.required(scalableapp_guard.table_named(name, path)) AS missing
-        WHERE missing <> ALL(columns) ORDER BY calls DESC, name, missing LIMIT 1;
+        WHERE (everything OR relation = ANY(touched)) AND missing <> ALL(columns) ORDER BY calls DESC, name, missing LIMIT 1;
         IF NOT FOUND THEN
             RETURN NULL;
         END IF;
-        problem := format('column "%s" is required and has no default, but an INSERT into %s does not name it', one.missing, one.name);
+        problem := format('column "%s" is required and has no default, but an INSERT into %s gives it no value', one.missing, one.name);
     END IF;
     RETURN format('%s (%s call%s)', left(problem, 260), one.calls, CASE WHEN one.calls <> 1 THEN 's' END);
 END $$;
@@ -110,6 +177,7 @@ BEGIN
     IF everything IS NULL THEN  -- an earlier row's trigger has checked
         RETURN NULL;
     END IF;
+    INSERT INTO scalableapp_guard.commits DEFAULT VALUES;
     problem := scalableapp_guard.first_problem(everything);
     IF problem IS NULL THEN
         RETURN NULL;
@@ -147,4 +215,4 @@ END $$;
 GRANT USAGE ON SCHEMA scalableapp_guard TO app;
 GRANT SELECT ON ALL TABLES IN SCHEMA scalableapp_guard TO app;
 GRANT INSERT, DELETE ON scalableapp_guard.pending TO app;
-GRANT INSERT ON scalableapp_guard.accepted TO app;
+GRANT INSERT ON scalableapp_guard.accepted, scalableapp_guard.commits TO app;

@@ -8,11 +8,19 @@ from typing import Any
 
 from .. import contract, logins, paths, sql
 from ..mover import access, catalog
-from . import BREAKS, LONGEST_MESSAGE, SCHEMA, texts
+from . import BREAKS, LONGEST_MESSAGE, SCHEMA
+from .usage import Usage
 
 # Only a superuser can create an event trigger, so the schema of its function is not one that the application has made.
 IS_INSTALLED = ("SELECT FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid JOIN pg_namespace n ON n.oid = pronamespace "
                 f"JOIN pg_roles r ON r.oid = nspowner WHERE evtname = '{SCHEMA}' AND nspname = '{SCHEMA}' AND rolsuper")
+# Of the tables and columns. Without partitions, which applications add while they serve, and the tables of declared extensions.
+FINGERPRINT = """
+    SELECT coalesce(sum(hashtextextended(concat_ws(' ', c.oid, nspname, relname, attname, atttypid, atttypmod, attnotnull, atthasdef),
+                                         0)), 0)
+    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_attribute ON attrelid = c.oid AND attnum > 0
+    WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'v') AND relpersistence <> 't' AND NOT relispartition AND nspname !~ '^scalableapp'
+      AND relowner <> 'postgres'::regrole"""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -20,6 +28,7 @@ class Basis:
     statements: int
     unchecked: int
     seconds: int
+    gaps: list[str]
 
 
 @contextlib.contextmanager
@@ -33,11 +42,25 @@ def refusal_file(database: str) -> str:
     return os.path.join(paths.SOCKETS, "scalableapp-refusal-" + database)
 
 
+def run_row(cursor: Any) -> dict[str, Any]:
+    """Empty: nothing is installed. A former primary with the bundle of 0.3 has installed neither `gaps` nor `fingerprint`."""
+    found = sql.rows(cursor, IS_INSTALLED) and sql.rows(cursor, f"SELECT to_json(run) FROM {SCHEMA}.run")
+    return dict(found[0][0]) if found else {}
+
+
 def installed(database: str, run: str) -> Basis | None:
     with connect(database) as cursor:
-        found = sql.rows(cursor, IS_INSTALLED) and sql.rows(cursor, f"SELECT statements, unchecked, seconds FROM {SCHEMA}.run "
-                                                                    "WHERE id = %s", run)
-    return Basis(*found[0]) if found else None
+        row = run_row(cursor)
+    return Basis(row["statements"], row["unchecked"], row["seconds"], row.get("gaps", [])) if row.get("id") == run else None
+
+
+def was_bypassed(database: str) -> bool:
+    """Whether the schema has changed although the guarded login has committed no change. PostgreSQL does not count a role's logins."""
+    with connect(database) as cursor:
+        before = run_row(cursor).get("fingerprint")
+        if before is None or sql.rows(cursor, f"SELECT FROM {SCHEMA}.commits LIMIT 1"):
+            return False
+        return bool(sql.rows(cursor, FINGERPRINT)[0][0] != before)
 
 
 def search_path(cursor: Any) -> str:
@@ -49,38 +72,19 @@ def search_path(cursor: Any) -> str:
     return str(path.replace("$user", logins.OWNER))
 
 
-def covered_columns(as_owner: Any, insert: texts.Insert, path: str) -> list[str]:
-    return [name for name, in sql.rows(
-        as_owner, f"SELECT attname FROM pg_attribute WHERE attrelid = {SCHEMA}.table_named(%s, %s) AND attnum > 0 AND "
-                  f"(%s OR attname = ANY(%s::name[]) OR attname IN (SELECT {SCHEMA}.required(attrelid)))",
-        insert.table, path, insert.columns is None, insert.columns or [])]
-
-
 def install(database: str, run: contract.GuardedRun, calls: Mapping[str, int], seconds: int) -> Basis:
-    """calls: of the running release, by text. Keeps the statements that PREPARE accepts now."""
+    """calls: of the running release, by text."""
     with contextlib.suppress(FileNotFoundError):
         os.remove(refusal_file(database))
     with connect(database) as cursor, access.local(database, logins.OWNER).connect() as as_owner:
         catalog.check_event_functions(cursor)
         cursor.execute(pathlib.Path(__file__).with_name("check.sql").read_text(encoding="utf-8"))
-        path = search_path(as_owner)
-        kept, inserts, unchecked = [], [], 0
-        for text, count in calls.items():
-            query = texts.for_prepare(text)
-            problem, relations = sql.rows(as_owner, f"SELECT * FROM {SCHEMA}.probe(%s, %s, true)", query, path)[0] if query else ("", None)
-            if not texts.uses_data(text) or (not relations and texts.names_catalog(text)) or (relations == [] and "(" not in text):
-                continue  # such as the questions of drivers and poolers
-            if problem is not None:
-                unchecked += 1
-                continue
-            kept.append((query, count, relations))
-            inserts += [(insert.table, covered_columns(as_owner, insert, path), count) for insert in texts.inserts(text)]
-        basis = Basis(len(kept) + unchecked, unchecked, seconds)
+        usage = Usage(as_owner, search_path(as_owner), calls)
+        basis = Basis(usage.checked + usage.unchecked, usage.unchecked, seconds, usage.gaps())
+        usage.store(cursor)
         cursor.execute("BEGIN")
-        cursor.executemany(f"INSERT INTO {SCHEMA}.statements VALUES (%s, %s, %s::oid[])", kept)
-        cursor.executemany(f"INSERT INTO {SCHEMA}.inserts VALUES (%s, %s::name[], %s)", inserts)
-        cursor.execute(f"INSERT INTO {SCHEMA}.run VALUES (%s, %s, %s, %s, %s, %s, %s)",
-                       (run.id, path, refusal_file(database), run.accept, *dataclasses.astuple(basis)))
+        cursor.execute(f"INSERT INTO {SCHEMA}.run VALUES (%s, %s, %s, %s, %s, %s, %s, ({FINGERPRINT}))",
+                       (run.id, refusal_file(database), run.accept, *dataclasses.astuple(basis)))
         cursor.execute(f"CREATE EVENT TRIGGER {SCHEMA} ON ddl_command_end EXECUTE FUNCTION {SCHEMA}.note_change(); "
                        f"CREATE EVENT TRIGGER {SCHEMA}_drop ON sql_drop EXECUTE FUNCTION {SCHEMA}.note_change(); COMMIT")
     return basis

@@ -13,20 +13,19 @@ import psycopg2
 
 from .. import contract, http_api, logins, sql
 from ..mover import Problem
-from . import BREAKS, LONGEST_MESSAGE, commit_check, group_of, locks, statements
+from . import BREAKS, commit_check, group_of, locks, statements
 from .commit_check import Basis
+from .databases import guarded_databases
 
 STARTING, WAITING, PASSWORD, READY, DISARMED = "Starting", "Waiting", "NeedsPassword", "Ready", "Disarmed"
 LONGEST_WAIT_SECONDS = 60  # for long transactions, and for a commit check that cannot be installed
 MOST_FINDINGS = 8
 BASELINE = "statement-counts.json"  # beside the data directory
+LONGEST_GAPS = 512
+BYPASSED = (f"the schema changed, but not through the guarded login {logins.MIGRATION}: take the migration's host, user and password "
+            "from DATABASE_URL or the database's Secret")
 
 logger = logging.getLogger(__name__)
-
-
-def guarded_databases(cursor: Any) -> list[str]:
-    return [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND "
-                                               "has_database_privilege(%s, oid, 'CONNECT') ORDER BY 1", logins.OWNER) if group_of(name)]
 
 
 def armed_run(cursor: Any) -> str | None:
@@ -45,6 +44,11 @@ def prepare_login(cursor: Any, run: str) -> None:
 
 def can_log_in(cursor: Any) -> bool:
     return bool(sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s AND rolcanlogin", logins.MIGRATION))
+
+
+def joined(gaps: list[str]) -> str | None:
+    """The operator splits the text at the semicolons."""
+    return "; ".join(dict.fromkeys(filter(None, gaps)))[:LONGEST_GAPS] or None
 
 
 class Guard:
@@ -77,6 +81,7 @@ class Guard:
     def follow(self, wanted: contract.Guard | None, is_primary: bool, standbys: Callable[[], list[str]]) -> None:
         """standbys: gives the addresses of the other members."""
         run = wanted.run if wanted else None
+        self.recorder.follow_canary(bool(wanted and wanted.canary))
         if not is_primary:
             self._watched = None
             self._begin(None)
@@ -121,8 +126,11 @@ class Guard:
             except (OSError, contract.MissingKey) as error:
                 logger.warning("cannot get the statements of the standby %s: %s", host, error)
         if len(parts) <= len(standbys):
-            gaps.append("the statements that were sent to a standby are not checked, because it did not list them")
-        return statements.merged(parts)
+            gaps.append("the statements that were sent to a standby are not checked, because it did not list them: wait until all members "
+                        "are ready before a release")
+        seen = statements.merged(parts)
+        gaps += seen.gaps()
+        return seen
 
     def _install(self, run: contract.GuardedRun, databases: list[str], standbys: Callable[[], list[str]]) -> contract.GuardTag:
         bases = {database: basis for database in databases if (basis := commit_check.installed(database, run.id))}
@@ -145,7 +153,7 @@ class Guard:
         return contract.GuardTag(id=run.id, step=WAITING, statements=sum(one.statements for one in of_groups) + left_out,
                                  unchecked=sum(one.unchecked for one in of_groups) + left_out,
                                  seconds=min((one.seconds for one in of_groups), default=0),
-                                 unenforced="; ".join(gaps)[:LONGEST_MESSAGE] or None)
+                                 unenforced=joined([*gaps, *(gap for one in bases.values() for gap in one.gaps)]))
 
     def _disarm(self) -> None:
         """Also what a former primary, a restored backup or an earlier operator has left."""
@@ -157,6 +165,8 @@ class Guard:
                 for database in guarded_databases(cursor):
                     self._note(commit_check.refusal(database))
                     self._note(commit_check.accepted(database))
+                    if commit_check.was_bypassed(database):
+                        self._tag = dataclasses.replace(self._tag, unenforced=joined([BYPASSED, *(self._tag.unenforced or "").split("; ")]))
                     commit_check.remove(database)
                 logins.hand_over_objects(cursor, logins.MIGRATION)
                 sql.run(cursor, "COMMENT ON ROLE {} IS NULL", logins.MIGRATION)

@@ -4,13 +4,14 @@ import contextlib
 import dataclasses
 import json
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from .. import logins, sql
-from . import group_of
+from . import group_of, renames
 
 MOST_CHARACTERS = 8 << 20  # of all texts, because a member has little memory to spare
+DAY = 86400
 
 
 @dataclasses.dataclass(frozen=True)
@@ -18,16 +19,27 @@ class Seen:
     seconds: int  # the period
     calls: Mapping[str, Mapping[str, int]]  # by group of databases and text
     left_out: int = 0  # statements whose text was too long or is lost
+    evicted: bool = False  # PostgreSQL has dropped entries to make room
+    lost: bool = False  # the period is shorter than the release has run
+
+    def gaps(self) -> list[str]:
+        return [text for applies, text in (
+            (self.lost, "a crash or a reset has emptied a member's statistics, so earlier statements are not checked: let the release "
+                        "run its jobs again before a migration"),
+            (self.evicted, "PostgreSQL has evicted rare statements from pg_stat_statements, so they are not checked: send fewer "
+                           "distinct ones, such as `= ANY($1)` for IN lists"),
+            (self.left_out, "the longest statements are not checked, because their texts are too large or lost: send smaller batches"),
+        ) if applies]
 
 
-def merged(parts: Iterable[Seen]) -> Seen:
+def merged(parts: list[Seen]) -> Seen:
     calls: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
-    seconds = left_out = 0
     for part in parts:
-        seconds, left_out = max(seconds, part.seconds), left_out + part.left_out
         for group, counts in part.calls.items():
             calls[group].update(counts)
-    return Seen(seconds, calls, left_out)
+    # A standby that was added later has a short period too, but has lost nothing.
+    seconds = min((part.seconds for part in parts if part.lost), default=max(part.seconds for part in parts))
+    return Seen(seconds, calls, sum(part.left_out for part in parts), any(part.evicted for part in parts), any(part.lost for part in parts))
 
 
 def extension_schema(cursor: Any) -> str | None:
@@ -40,10 +52,15 @@ def extension_schema(cursor: Any) -> str | None:
     return str(found[0][0]) if found else None
 
 
-def reset_and_now(cursor: Any, schema: str) -> tuple[float, float]:
-    reset, now = sql.rows(cursor, "SELECT extract(epoch FROM stats_reset)::float8, extract(epoch FROM now())::float8 "
-                                  f"FROM {schema}.pg_stat_statements_info()")[0]
-    return reset, now
+def reset_now_and_evictions(cursor: Any, schema: str) -> tuple[float, float, int]:
+    reset, now, evictions = sql.rows(cursor, "SELECT extract(epoch FROM stats_reset)::float8, extract(epoch FROM now())::float8, dealloc "
+                                             f"FROM {schema}.pg_stat_statements_info()")[0]
+    return reset, now, evictions
+
+
+def call_counts(cursor: Any, schema: str) -> dict[str, int]:
+    return dict(sql.rows(cursor, f"SELECT concat_ws(' ', userid, dbid, queryid), calls FROM {schema}.pg_stat_statements(false) "
+                                 "WHERE toplevel"))
 
 
 class Recorder:
@@ -64,14 +81,37 @@ class Recorder:
             return
         if self._noted is not None and self._noted["release"] == release:
             return
-        # When the guard is new, nobody knows since when the release runs, so all that was counted belongs to it.
-        noted: dict[str, Any] = {"release": release}
-        if self._noted is not None:
-            with sql.superuser() as cursor:
-                if schema := extension_schema(cursor):
-                    noted["reset"], noted["at"] = reset_and_now(cursor, schema)
-                    noted["calls"] = dict(sql.rows(cursor, "SELECT concat_ws(' ', userid, dbid, queryid), calls "
-                                                           f"FROM {schema}.pg_stat_statements(false) WHERE toplevel"))
+        noted: dict[str, Any] = {"release": release, "canary": bool(self._noted and self._noted.get("canary"))}
+        with sql.superuser() as cursor:
+            schema = extension_schema(cursor)
+            if schema and self._noted is None:
+                # When the guard is new, nobody knows since when the release runs, so all that was counted belongs to it.
+                reset = reset_now_and_evictions(cursor, schema)[0]
+                noted.update(reset=reset, at=reset, evictions=0, calls={})
+            elif schema and self._noted:
+                names, before = renames.current_names(cursor), self._noted.get("names")
+                renames.reset_stale(cursor, schema, None if before is None else {(one[0], one[1], one[2]) for one in before} - names)
+                reset, now, evictions = reset_now_and_evictions(cursor, schema)
+                noted.update(reset=reset, at=now, evictions=evictions, calls=call_counts(cursor, schema), names=list(names))
+        self._store(noted)
+
+    def follow_canary(self, runs: bool) -> None:
+        """PostgreSQL does not know who sent a statement. Those that first appeared during a canary's test count only if they are sent
+        again after it. A rollout during the test discards `known`, so nothing of a promoted release is ignored."""
+        if self._noted is None or self._noted.get("canary", False) == runs:
+            return
+        noted: dict[str, Any] = {**self._noted, "canary": runs}
+        known, ignored = noted.pop("known", None), noted.get("ignored", {})
+        with sql.superuser() as cursor:
+            if schema := extension_schema(cursor):
+                counts = call_counts(cursor, schema)
+                if runs:
+                    noted["known"] = [key for key, calls in counts.items() if ignored.get(key) != calls]
+                elif known is not None:
+                    noted["ignored"] = {key: counts[key] for key in counts.keys() - set(known)}
+        self._store(noted)
+
+    def _store(self, noted: dict[str, Any]) -> None:
         with open(self._path + ".new", "w", encoding="utf-8") as file:
             json.dump(noted, file)
         os.replace(self._path + ".new", self._path)
@@ -82,8 +122,13 @@ class Recorder:
         with sql.superuser() as cursor:
             if not (schema := extension_schema(cursor)):
                 return None
-            reset, now = reset_and_now(cursor, schema)
-            noted = self._noted if self._noted and self._noted.get("reset") == reset else {"at": reset, "calls": {}}
+            reset, now, evictions = reset_now_and_evictions(cursor, schema)
+            noted, lost = self._noted or {}, False
+            ignored = noted.get("ignored", {})
+            if noted.get("reset") != reset:
+                # The loss stops mattering when the statistics cover a day, and more time than was lost.
+                lost = "reset" in noted and bool(noted["release"]) and now - reset < max(DAY, reset - noted["at"])
+                noted = {"at": reset, "calls": {}, "evictions": 0}
             # A count that has fallen is that of an entry which was evicted and has come back.
             rows = sql.rows(cursor, f"""
                 SELECT datname, calls, CASE WHEN sum(length(query)) OVER (ORDER BY length(query) ROWS UNBOUNDED PRECEDING) <= %s
@@ -93,7 +138,8 @@ class Recorder:
                       LEFT JOIN (SELECT key, value::int8 AS before FROM json_each_text(%s)) noted
                                 ON key = concat_ws(' ', userid, dbid, queryid)
                       WHERE toplevel AND NOT rolsuper AND shobj_description(r.oid, 'pg_authid') IS DISTINCT FROM %s) grown
-                WHERE calls > 0""", MOST_CHARACTERS, json.dumps(noted["calls"]), logins.MOVER)
-        seconds = max(int(now - noted["at"]), 0)
-        return merged([Seen(seconds, {}), *(Seen(0, {group: {text: calls}}) if text else Seen(0, {}, 1)
-                                            for database, calls, text in rows if (group := group_of(database)))])
+                WHERE calls > 0""", MOST_CHARACTERS, json.dumps({**noted["calls"], **ignored}), logins.MOVER)
+        # The bundle of 0.3 has not noted the evictions, so any of them may be recent.
+        period = Seen(max(int(now - noted["at"]), 0), {}, evicted=evictions > noted.get("evictions", 0), lost=lost)
+        return merged([period, *(Seen(0, {group: {text: calls}}) if text else Seen(0, {}, 1)
+                                 for database, calls, text in rows if (group := group_of(database)))])

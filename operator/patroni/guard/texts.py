@@ -1,6 +1,8 @@
 """What the commit check has to know about the text of a statement. PostgreSQL does the real parsing."""
 import dataclasses
+import itertools
 import re
+from collections.abc import Iterator
 
 COMMENTS = r"(?:\s|--[^\n]*+|/\*(?>.*?\*/))*+"
 NAME = r'(?:"(?:[^"]|"")++"|[^\W\d][\w$]*+)'
@@ -10,12 +12,35 @@ INSERT = re.compile(rf"\binsert\s+into\s+({NAME}(?:\s*\.\s*{NAME})?)(?:\s+as\s+{
 PREPARABLE = ("select", "insert", "update", "delete", "merge", "with")
 # They use tables too, but PREPARE does not take them.
 UNPREPARABLE = ("call", "copy", "declare", "do", "execute", "prepare", "refresh", "truncate")
+# Comments, strings and numbers match without a group. The body of a DO block is read as SQL.
+TOKEN = re.compile(rf"--[^\n]*+|/\*(?>.*?\*/)|[eE]'(?:[^'\\]|\\.|'')*+'|'[^']*+'|\$\w*+\$?|\d[\w.]*+|({NAME}|::|\S)", re.DOTALL)
+BEFORE_TABLE = ("from", "join", "into", "update", "copy", "truncate", "table", "only", "using", "view")
+AFTER_TABLES = ("select", "where", "set", "group", "order", "returning", "window", ";")
+OF_PG_DUMP = re.compile(rf"COPY {NAME}\.{NAME} (?:\(.*\))? (?:TO stdout|FROM stdin);?|SELECT last_value, is_called FROM {NAME}\.{NAME}")
+
+Mention = tuple[str, str]  # a qualifier, which may be empty, and a name
+
+
+@dataclasses.dataclass(frozen=True)
+class Names:
+    words: frozenset[Mention]  # with keywords, and with a `*` that stands for columns
+    tables: frozenset[Mention]  # those that stand where a table can
+
+    def columns_of(self, table: str) -> set[str]:
+        """The words that may be its columns."""
+        others = {name for _, name in self.tables} - {table}
+        return {name for qualifier, name in self.words if qualifier not in others}
 
 
 @dataclasses.dataclass(frozen=True)
 class Insert:
     table: str  # as it is written
-    columns: list[str] | None  # None: all, by position
+    columns: list[str] | None  # None: by position
+    positions: frozenset[int] | None = None  # that have a value other than DEFAULT in every row; None: all
+
+    def given(self, of_table: list[str]) -> list[str]:
+        return [name for position, name in enumerate(of_table if self.columns is None else self.columns)
+                if self.positions is None or position in self.positions]
 
 
 def first_word(text: str) -> str:
@@ -42,9 +67,84 @@ def for_prepare(text: str) -> str | None:
     return re.sub(r"\bextract\s*\(\s*(\$\d+)\s+from\b", r"pg_catalog.extract(\1,", text, flags=re.IGNORECASE)
 
 
-def inserts(text: str) -> list[Insert]:
-    def unquoted(name: str) -> str:
-        return name[1:-1].replace('""', '"') if name.startswith('"') else name.lower()
+def is_administration(text: str) -> bool:
+    """A dump names every column, and a block of DDL those that it changes, whether or not the release uses them."""
+    return bool(OF_PG_DUMP.fullmatch(text)) or (
+        first_word(text) == "do" and any(token.lower() in ("create", "alter", "drop") for token in tokens(text)))
 
-    return [Insert(table, [unquoted(name) for name in re.findall(NAME, columns)] if columns or defaults else None)
-            for table, columns, defaults in INSERT.findall(text)]
+
+def quoted(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def unquoted(name: str) -> str:
+    return name[1:-1].replace('""', '"') if name.startswith('"') else name.encode().lower().decode()  # PostgreSQL folds only ASCII
+
+
+def listed_names(text: str) -> list[str]:
+    return [unquoted(name) for name in re.findall(NAME, text)]
+
+
+def word_pattern(name: str) -> str:
+    """A regular expression for PostgreSQL that finds the name in a statement."""
+    return r"(^|\W)" + re.escape(name.replace('"', '""')) + r"(\W|$)"
+
+
+def tokens(text: str, start: int = 0) -> Iterator[str]:
+    return (found[1] for found in TOKEN.finditer(text, start) if found[1])
+
+
+def schemas_set_by(text: str) -> list[str]:
+    found = re.match(rf"{COMMENTS}set\s+(?:(?:session|local)\s+)?(?:search_path\s*(?:=|to\b)|schema\b)(.*)", text, re.I | re.DOTALL)
+    return listed_names(found[1].replace("'", '"')) if found else []
+
+
+def names(text: str) -> Names:
+    words: set[Mention] = set()
+    tables: set[Mention] = set()
+    lists_tables = [False]  # for each open parenthesis
+    before = qualifier = ""
+    for token, following in itertools.pairwise(itertools.chain(tokens(text), [""])):
+        if "." in (token, following):
+            qualifier = qualifier if token == "." else unquoted(token)
+            continue
+        word, expects_table = token.lower(), before in BEFORE_TABLE or (before in (",", "(") and lists_tables[-1])
+        if token == "(":
+            lists_tables.append(expects_table and before != "using")
+        elif token == ")" and len(lists_tables) > 1:
+            lists_tables.pop()
+        elif token == "*" and (qualifier or before in ("select", "distinct", "returning", ",") or following.lower() == "from"):
+            words.add((qualifier, token))
+        elif re.fullmatch(NAME, token) and before not in ("as", "::", "declare"):
+            words.add((qualifier, unquoted(token)))
+            if expects_table:
+                tables.add((qualifier, unquoted(token)))
+        if word in ("from", "truncate", *AFTER_TABLES):
+            lists_tables[-1] = word not in AFTER_TABLES
+        before, qualifier = word, ""
+    return Names(frozenset(words), frozenset(tables))
+
+
+def positions_with_values(text: str, start: int) -> frozenset[int] | None:
+    """start: after the columns of an INSERT. None: no VALUES follows."""
+    rest = itertools.dropwhile(("overriding", "system", "user", "value").__contains__, map(str.lower, tokens(text, start)))
+    if next(rest, "") != "values":
+        return None
+    depth = position = 0
+    defaults = set()
+    for token in rest:
+        if depth == 0 and token not in ("(", ","):
+            break
+        if depth == 0:
+            position = 0
+        elif depth == 1 and token == ",":
+            position += 1
+        elif depth == 1 and token == "default":
+            defaults.add(position)
+        depth += (token in ("(", "[")) - (token in (")", "]"))
+    return frozenset(range(position + 1)) - defaults
+
+
+def inserts(text: str) -> list[Insert]:
+    return [Insert(found[1], listed_names(found[2] or "") if found[2] or found[3] else None, positions_with_values(text, found.end()))
+            for found in INSERT.finditer(text)]

@@ -263,10 +263,12 @@ struct GuardedRun {
 struct Guard {
     std::string release = {};  // changes when another release has rolled out
     std::optional<GuardedRun> run = {};
+    std::optional<bool> canary = {};  // pods of a release that is being tested may send statements
 
     static void keys(auto& self, auto& key) {
         key("release", self.release);
         key("run", self.run);
+        key("canary", self.canary);
     }
 };
 

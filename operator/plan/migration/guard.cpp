@@ -85,12 +85,18 @@ void enterStep(GuardRecord& record, GuardStep step, base::WallTime now) {
     }
 }
 
-void addUnenforced(GuardRecord& record, const std::string& text) {
-    const auto line = base::oneLine(text);
-    if (record.unenforced.find(line) == std::string::npos) {
-        record.unenforced = lineWithin(
-            record.unenforced + (record.unenforced.empty() ? "" : "; ") + line, kLongestUnenforced);
+// A primary repeats its earlier causes when it adds one, and primaries may share some.
+void addUnenforced(GuardRecord& record, const std::string& causes) {
+    const auto line = base::oneLine(causes);
+    for (size_t begin = 0; begin < line.size();) {
+        const auto end = std::min(line.find("; ", begin), line.size());
+        const auto cause = line.substr(begin, end - begin);
+        if (record.unenforced.find(cause) == std::string::npos) {
+            record.unenforced.append(record.unenforced.empty() ? "" : "; ").append(cause);
+        }
+        begin = end + 2;
     }
+    record.unenforced = lineWithin(record.unenforced, kLongestUnenforced);
 }
 
 void collectFindings(const Primaries& primaries, GuardRecord& record) {
@@ -98,6 +104,10 @@ void collectFindings(const Primaries& primaries, GuardRecord& record) {
         const auto* tag = tagOfRun(tags, record.run);
         if (tag == nullptr) {
             continue;
+        }
+        // Only then does a primary know whether the Job has bypassed its login.
+        if (tag->step == "Disarmed") {
+            addUnenforced(record, tag->unenforced);
         }
         for (const auto& one : tag->findings) {
             const GuardFinding finding{.run = record.run,

@@ -1,7 +1,9 @@
 #include "plan/migration/guard_settings.h"
 
+#include <algorithm>
 #include <set>
 
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
@@ -34,6 +36,15 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
     return ofWeb.size() == 1 ? *ofWeb.begin() : before;
 }
 
+// From before its first pod, because the members learn of it seconds later.
+bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observed) {
+    return app.remembered.canary.step == canary_step::kStarting ||
+           std::ranges::any_of(observed.children, [](const base::Json& child) {
+               return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
+                      tierIn(tierOf(child)) == kCanaryTier;
+           });
+}
+
 void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
     // The first settings are part of the pod template, which the field must not change.
     if (given.observed == nullptr) {
@@ -44,6 +55,9 @@ void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
     const auto record = guardRecordOf(app);
     const auto guard = app.migration ? app.migration->guard : std::nullopt;
     contract::Guard wanted{.release = runningRelease(*given.observed, before.release)};
+    if (canaryMaySendStatements(app, *given.observed)) {
+        wanted.canary = true;
+    }
     if (guard && record.isArmed()) {
         // `accept` may have moved on to a release that waits for this one's Job.
         const bool accept =

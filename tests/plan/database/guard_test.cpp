@@ -310,6 +310,44 @@ TEST_F(Guard, AReleaseRunsUntilItsLastPodHasEnded) {
     EXPECT_EQ(settings(first, {pod("web", "shop:2"), pod("web", "shop:1")}), first);
     EXPECT_EQ(settings(first, {pod("web", "shop:2"), pod("workers", "shop:1")}), first);
     EXPECT_NE(settings(first, {pod("web", "shop:2"), pod("migration", "shop:1")}), first);
+
+    const auto tested = settings(first, {pod("web", "shop:1"), pod("canary", "shop:2")});
+    EXPECT_EQ(tested, (Json{{"release", first["release"]}, {"canary", true}}));
+    EXPECT_EQ(settings(tested, {pod("web", "shop:1")}), first);
+}
+
+TEST_F(Guard, ACauseThatAPrimaryFindsAtTheEndIsAdded) {
+    run(kAlone, guarded());
+    answer("Ready", {{"unenforced", "evicted"}});
+    endJob(job(), "Complete");
+    answer("Disarmed", {{"unenforced", "another login; evicted"}});
+    EXPECT_EQ(recorded("unenforced"), "evicted; another login");
+    EXPECT_THAT(warnings(), AllOf(HasSubstr("PartiallyEnforced"), HasSubstr("another login")));
+}
+
+TEST_F(Guard, ALoginFromThePoolersSecretIsGuardedAndWebKeepsThePooler) {
+    run(kAlone);  // the pooler comes with the release
+    run(R"({"replicas": 0, "pooler": {}})", R"({"migration": {"command": ["migrate"], "guard": {}},
+        "env": [{"name": "DB_HOST", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "host"}}},
+                {"name": "DB_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "password"}}},
+                {"name": "DATABASE_URL", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "uri"}}}]})");
+    answer("Ready");
+    EXPECT_THAT(objects_.at(job()).dump(),
+                AllOf(HasSubstr(R"("name":"shop-pg-migration","key":"host")"),
+                      Not(HasSubstr("\"shop-pooler\""))));
+    endJob(job(), "Complete");
+    answer("Disarmed");
+    EXPECT_EQ(recorded("unenforced"), "");
+    EXPECT_THAT(objects_.at("Deployment/shop-web").dump(),
+                HasSubstr(R"("name":"shop-pooler","key":"host")"));
+}
+
+TEST_F(Guard, AJobWithThePoolersAddressAsTextKeepsThePoolersPassword) {
+    run(R"({"replicas": 0, "pooler": {}})", R"({"migration": {"command": ["migrate"], "guard": {}},
+        "env": [{"name": "DB_HOST", "value": "shop-pooler"},
+                {"name": "DB_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "password"}}}]})");
+    answer("Ready");
+    EXPECT_THAT(objects_.at(job()).dump(), HasSubstr(R"("name":"shop-pooler","key":"password")"));
 }
 
 TEST_F(Guard, EachShardsJobIsGuardedAndHasItsOwnReason) {
