@@ -1,4 +1,5 @@
 """The two guards of a migration, with plain SQL."""
+import os
 import subprocess
 import time
 import unittest
@@ -241,8 +242,8 @@ class Members(WithUsers):
         with self.guarded():
             self.refused("ALTER TABLE users DROP mail")
         self.end(standby.agent)
-        standby.run("pg_ctl", "stop", "-m", "immediate", "-D", standby.data)
-        standby.server.wait()
+        standby.stop_postgres()
+        os.remove(standby.data + "/pg_stat/pg_stat_statements.stat")  # a server that crashes does not write it
         standby.start_postgres(*self.settings)
         standby.start_agent()
         self.assertIn("emptied a member's statistics", self.arm().unenforced or "")
