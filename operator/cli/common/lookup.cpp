@@ -1,8 +1,10 @@
 #include "cli/common/lookup.h"
 
+#include <iostream>
 #include <memory>
 
 #include "api/labels.h"
+#include "cli/common/deployers.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
 #include "runtime/store.h"
@@ -53,8 +55,19 @@ int complainOfApp(const kube::ObjectKey& key, const kube::ApiError& error) {
     return complain(error.str(), kFailed);
 }
 
+kube::ApiResult<kube::ObjectPtr> NamedApp::edit(kube::PatchType type,
+                                                const base::Json& patch) const {
+    auto out = client.patch(reconcile::scalableApps(), key, type, patch, {});
+    if (out) {
+        for (const auto& note : notesForDeployers(managedFields, json, (*out)->json())) {
+            std::cerr << "note: " << note << '\n';
+        }
+    }
+    return out;
+}
+
 kube::ApiResult<kube::ObjectPtr> NamedApp::merge(const base::Json& patch) const {
-    return client.patch(reconcile::scalableApps(), key, kube::PatchType::MergePatch, patch, {});
+    return edit(kube::PatchType::MergePatch, patch);
 }
 
 kube::ApiResult<kube::ObjectPtr> NamedApp::again() const {
@@ -71,7 +84,16 @@ int withApp(const Globals& globals, const std::string& name,
                  .key = {session->namespace_, name},
                  .json = {},
                  .session = *session};
-    auto found = app.again();
+    // As text, because the client drops `managedFields` from the objects that it returns.
+    const auto& type = reconcile::scalableApps();
+    const auto text = app.client.getRaw(type.path(app.key), {});
+    if (!text) {
+        return complainOfApp(app.key, text.error());
+    }
+    if (const auto whole = base::parseJson(*text)) {
+        app.managedFields = base::arrayAt(*whole, "/metadata/managedFields");
+    }
+    auto found = kube::Object::parse(*text, type.apiVersion(), type.kind);
     if (!found) {
         return complainOfApp(app.key, found.error());
     }

@@ -31,7 +31,11 @@ struct NamedApp {
     kube::ObjectKey key;
     base::Json json;
     const Session& session;
+    base::Json managedFields = base::Json::array();
 
+    // Every edit of the spec goes through these two. They print on stderr what the next deployment
+    // by Helm or a GitOps tool needs.
+    kube::ApiResult<kube::ObjectPtr> edit(kube::PatchType type, const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> merge(const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> again() const;
 };
