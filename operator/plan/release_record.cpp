@@ -4,7 +4,6 @@
 #include <set>
 
 #include "plan/common/annotations.h"
-#include "plan/pod/environment.h"
 
 namespace plan {
 namespace {
@@ -15,14 +14,23 @@ constexpr size_t kMostReleases = 10;
 // Kubernetes allows 256 kB for all annotations of an object, and copies them to each ReplicaSet.
 constexpr size_t kLongestRecord = 96 << 10;
 
-Json variablesAsInSpec(const std::vector<api::EnvVar>& variables) {
-    auto out = environmentOf(variables);
-    for (auto& variable : out) {
-        if (base::at(variable, "/valueFrom/fieldRef") != nullptr) {
-            variable["valueFrom"]["fieldRef"].erase("apiVersion");
-        }
+bool endsInField(const std::string& path, std::initializer_list<std::string_view> fields) {
+    return std::ranges::count(fields, std::string_view(path).substr(path.rfind('.') + 1)) > 0;
+}
+
+bool isPartOfRelease(const std::string& path) {
+    return !endsInField(path,
+                        {"replicas", "scaling", "imagePullSecrets", release_fact::kTiers,
+                         release_fact::kStandby, release_fact::kMigrated, release_fact::kReturned});
+}
+
+bool knowsSetting(const Json& settings, const std::string& path) {
+    const bool ofJob = path.starts_with("jobs.");
+    if (settings.contains(release_fact::kStandby) && (ofJob || path.starts_with("workers."))) {
+        return false;
     }
-    return out;
+    return hasAllSettings(settings) ||
+           (!ofJob && endsInField(path, {"name", "image", "command", "args", "env", "envFrom"}));
 }
 
 Json settingIn(const Json& settings, const std::string& path) {
@@ -87,41 +95,28 @@ std::vector<RecordedRelease> parseReleases(const std::string& text) {
 
 }  // namespace
 
-Json releaseSettings(const api::ScalableApp& app) {
-    auto out = Json::object();
-    const auto put = [&](const std::string& path, Json value) {
-        if (value.is_string() ? !base::viewAt(value, "").empty() : !value.empty()) {
-            out[path] = std::move(value);
+bool hasAllSettings(const Json& settings) {
+    return settings.contains("web.port");
+}
+
+std::vector<std::string> differingSettings(const Json& before, const Json& after) {
+    const auto changes = differingMembers(before, after);
+    std::vector<std::string> out;
+    for (const auto& change : changes.items()) {
+        const std::string& path = change.key();
+        if (isPartOfRelease(path) && knowsSetting(before, path) && knowsSetting(after, path)) {
+            out.push_back(path);
         }
-    };
-    const auto putProgram = [&](const std::string& prefix, const auto& program) {
-        put(prefix + "image", program.image);
-        put(prefix + "command", program.command);
-        put(prefix + "args", program.args);
-        put(prefix + "env", variablesAsInSpec(program.env));
-        put(prefix + "envFrom", environmentSourcesOf(program.parts.envFrom));
-    };
-    put("env", variablesAsInSpec(app.env));
-    put("envFrom", environmentSourcesOf(app.envFrom));
-    putProgram("web.", app.web);
-    for (const auto& worker : app.workers) {
-        put("workers." + worker.name + ".name", worker.name);
-        putProgram("workers." + worker.name + ".", worker);
-    }
-    // An earlier image may lack the program that the present command names.
-    if (app.migration) {
-        put("migration.command", app.migration->command);
     }
     return out;
 }
 
 std::vector<std::string> changedSettings(const Json& before, const Json& after) {
-    const auto changes = differingMembers(before, after);
+    const auto paths = differingSettings(before, after);
     std::vector<std::string> out;
-    for (const auto& change : changes.items()) {
-        const std::string& path = change.key();
+    for (const auto& path : paths) {
         const auto owner = path.substr(0, path.rfind('.'));
-        if (changes.contains(owner + ".name")) {  // the whole worker came or went
+        if (std::ranges::count(paths, owner + ".name") > 0) {  // a worker or job came or went
             if (path.ends_with(".name")) {
                 out.push_back(owner);
             }
@@ -129,7 +124,7 @@ std::vector<std::string> changedSettings(const Json& before, const Json& after) 
         }
         const auto variables = path == "env" || path.ends_with(".env")
                                    ? differingMembers(variablesByName(settingIn(before, path)),
-                                                      variablesByName(change.value()))
+                                                      variablesByName(settingIn(after, path)))
                                    : Json::object();
         for (const auto& variable : variables.items()) {
             out.push_back(path + "." + variable.key());

@@ -23,12 +23,31 @@ struct RecordedRelease {
     base::Json settings;
 };
 
-// Images, commands, arguments and environment, by their path and in the form of the spec:
+// Keys that stand beside the settings. A change of them starts no release.
+namespace release_fact {
+inline constexpr const char* kTiers = "tiers";  // the data tiers in the spec
+// Present if the region ran no workers or no jobs, so that the record does not know them.
+inline constexpr const char* kStandby = "standby";
+// Present once the database has the release's migration.
+inline constexpr const char* kMigrated = "migrated";
+// Present if the release is a return that needed no migration Job.
+inline constexpr const char* kReturned = "returned";
+}  // namespace release_fact
+
+// All that web pods, workers and jobs need to run, by its path and in the form of the spec:
 // {"web.image": "shop:2", "workers.mail.args": ["-v"]}. Fields that are not set are missing, and each
-// worker has "workers.NAME.name".
+// worker and job has a "name". Their "replicas", "scaling" and "imagePullSecrets" serve only to create
+// them again, and are no part of a release.
 base::Json releaseSettings(const api::ScalableApp& app);
 
-// The paths that differ, with the name of each variable in place of `env`. Never values.
+// False for a release that operator 0.3 recorded. It has only images, commands, arguments and
+// environment, and no jobs.
+bool hasAllSettings(const base::Json& settings);
+
+// The paths that differ, among those that are part of a release and that both records know.
+std::vector<std::string> differingSettings(const base::Json& before, const base::Json& after);
+
+// The same for people, with the name of each variable in place of `env`. Never values.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
 // The newest record among these Deployments, the oldest release first.

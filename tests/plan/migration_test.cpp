@@ -135,6 +135,8 @@ TEST(Migration, ThatFailsIsTheCause) {
     EXPECT_EQ(ready->reason, "MigrationFailed");
     EXPECT_THAT(ready->message, HasSubstr("exit code 3"));
     EXPECT_THAT(ready->message, HasSubstr("kubectl logs -n ns job/shop-migration-"));
+    EXPECT_THAT(ready->message, HasSubstr("kubectl delete job -n ns " +
+                                          base::textAt(plan.status, "/migration/job")));
     EXPECT_EQ(condition(plan, "Stalled")->status, api::kTrue);
 }
 

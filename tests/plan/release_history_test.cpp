@@ -4,8 +4,10 @@
 
 #include "cli/release/history_commands.h"
 #include "cli/release/settings_rollback.h"
+#include "cli/status/remedies.h"
 #include "plan/objects.h"
 #include "plan/release_record.h"
+#include "support/spec_fields.h"
 
 namespace release_history_test {
 namespace {
@@ -72,6 +74,22 @@ class ReleaseHistory : public testing::Test {
         resource_ = resource_.patch(rollback.patch);
         release("{}");
     }
+
+    // Completes the migration, and rolls out. The Jobs of earlier releases are gone afterwards.
+    void releaseWithMigration(const std::string& image) {
+        edit(R"({"migration":{"command":["m"]},"web":{"image":")" + image + "\"}}");
+        auto job = plan_test::object(reconcile(), "Job");
+        ASSERT_FALSE(job.is_null());
+        job["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+        auto unheld = parsed();
+        unheld.migration.reset();
+        seen_ = plan_test::seenAfter(unheld);
+        seen_.children.push_back(job);
+        storeRecord();
+        reconcile();
+    }
+
+    bool migrates() { return !plan_test::object(reconcile(), "Job").is_null(); }
 
     Json entries() const { return base::arrayAt(resource_, "/status/web/releases"); }
 
@@ -160,14 +178,145 @@ TEST_F(ReleaseHistory, RollbackRestoresEveryKindOfSettingOfWebAndWorkers) {
     EXPECT_TRUE(base::sameJson(resource_["spec"], first)) << base::dumpJson(resource_["spec"]);
 }
 
-TEST_F(ReleaseHistory, RollbackLeavesANewWorkerAndSaysSo) {
-    release("{}");
-    release(R"({"web":{"image":"shop:2"},"workers":[{"name":"mail","command":["m"]}]})");
-    EXPECT_EQ(entries().back()["changes"], (Json{"web.image", "workers.mail"}));
-    const auto back = rollback().value();
-    EXPECT_THAT(back.notes, ElementsAre(HasSubstr("workers.mail")));
+TEST_F(ReleaseHistory, RollbackUndoesARenameAndKeepsCountsCredentialsAndDataTiers) {
+    release(R"({"workers":[{"name":"same","replicas":1},{"name":"old","replicas":2}]})");
+    release(R"({"web":{"image":"shop:2","replicas":5,"health":{"path":"/up"},
+                       "overrides":{"serviceAccountName":"a","imagePullSecrets":[{"name":"new"}]}},
+        "cache":{},"workers":[{"name":"same","replicas":4},{"name":"new"}],
+        "jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
+    const auto back = rollback(1).value();
+    EXPECT_THAT(back.changes,
+                ElementsAre("jobs.report: removed", "web.health", "web.image: shop:2 -> shop:1",
+                            "web.overrides", "workers.new: removed", "workers.old: added"));
+    EXPECT_THAT(back.notes, ElementsAre(HasSubstr("stay: `cache`")));
     carryOut(back);
-    EXPECT_EQ(textAt(resource_, "/spec/workers/0/command/0"), "m");
+    const auto app = parsed();
+    EXPECT_EQ(app.web.health.path, "/healthz");
+    EXPECT_EQ(app.web.replicas, 5);
+    EXPECT_THAT(app.web.overrides.imagePullSecrets, ElementsAre("new"));
+    EXPECT_EQ(app.workers.at(0).replicas, 4);
+    EXPECT_EQ(app.workers.at(1).replicas, 2);
+    EXPECT_TRUE(app.cache.has_value());
+    EXPECT_EQ(entries().back()["returnsTo"], 1);
+}
+
+TEST_F(ReleaseHistory, RollbackRestoresEveryFieldOfThePrograms) {
+    int tried = 0;
+    for (const auto& field : test::specFields(test::specSchema(CRDS))) {
+        const auto isUnder = [&](std::initializer_list<const char*> prefixes) {
+            return std::ranges::any_of(
+                prefixes, [&](const char* one) { return field.path.starts_with(one); });
+        };
+        if (!isUnder({"web.", "workers", "jobs", "env", "runAsUser"}) ||
+            isUnder({"web.replicas", "web.autoscaling", "web.canary", "web.restartOnConfigChange",
+                     "web.overrides.imagePullSecrets"})) {
+            continue;
+        }
+        for (const auto& spec : field.specs) {
+            resource_["spec"] = spec;
+            const auto then = parsed();
+            resource_["spec"]["web"] = {{"image", "other:1"}};
+            for (const char* dropped : {"workers", "jobs", "env", "envFrom", "runAsUser"}) {
+                resource_["spec"].erase(dropped);
+            }
+            const auto back = cli::planRollback(
+                resource_, {{.number = 1, .settings = plan::releaseSettings(then)}}, 1);
+            ASSERT_TRUE(back) << field.path << ": " << back.error().message;
+            resource_ = resource_.patch(back->patch);
+            const auto now = api::parseScalableApp(resource_).value();
+            EXPECT_TRUE(now.web == then.web && now.workers == then.workers &&
+                        now.jobs == then.jobs && now.env == then.env &&
+                        now.envFrom == then.envFrom && now.runAsUser == then.runAsUser)
+                << field.path << ": " << base::dumpJson(spec) << " became "
+                << base::dumpJson(resource_["spec"]);
+            ++tried;
+        }
+    }
+    EXPECT_GT(tried, 200);
+}
+
+TEST_F(ReleaseHistory, ARecordOfOperator03KeepsItsNumbersAndSaysWhatItLacks) {
+    release("{}");
+    release(R"({"web":{"image":"shop:2","port":9000},"workers":[{"name":"mail"}],
+        "jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
+    const auto before = outcomes();
+    record_ = R"([{"number":1,"set":{"web.image":"shop:1"}},
+                  {"number":2,"set":{"web.image":"shop:2","workers.mail.name":"mail"}}])";
+    storeRecord();
+    reconcile();
+    EXPECT_THAT(reconcile().annotations, IsEmpty());
+    EXPECT_EQ(outcomes(), before);
+    const auto back = rollback().value();
+    EXPECT_THAT(back.changes, ElementsAre("web.image: shop:2 -> shop:1"));
+    EXPECT_THAT(back.notes,
+                ElementsAre(HasSubstr("recorded by operator 0.3"), HasSubstr("workers.mail")));
+    release(R"({"web":{"port":9001}})");
+    EXPECT_THAT(rollback(2).value().changes, ElementsAre("web.port")) << "its record was completed";
+}
+
+TEST_F(ReleaseHistory, ARegionThatStopsItsJobsStartsNoReleaseAndARollbackKeepsThem) {
+    release(R"({"jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
+    auto draining = parsed();
+    draining.remembered.region.drainingSince = seen_.now;
+    const auto planned = plan::planApp(draining, seen_);
+    EXPECT_EQ(base::arrayAt(planned.status, "/web/releases").size(), 1U);
+    record_ = planned.annotations.at(0).value;
+    storeRecord();
+    release(R"({"web":{"image":"shop:2"}})");
+    EXPECT_THAT(rollback().value().changes, ElementsAre("web.image: shop:2 -> shop:1"));
+}
+
+TEST_F(ReleaseHistory, AReturnRunsNoMigrationEvenWithoutItsJobAndTheStatus) {
+    releaseWithMigration("shop:1");
+    releaseWithMigration("shop:2");
+    resource_ = resource_.patch(rollback().value().patch);
+    resource_.erase("status");
+    EXPECT_EQ(textAt(plan_test::object(reconcile(), "Deployment"),
+                     "/spec/template/spec/containers/0/image"),
+              "shop:1");
+    for (int i = 0; i < 12; ++i) {
+        edit(R"({"web":{"args":[")" + std::to_string(i) + "\"]}}");
+        EXPECT_FALSE(migrates()) << i;
+    }
+}
+
+TEST_F(ReleaseHistory, AReturnToAReleaseOfOperator03RunsNoMigration) {
+    releaseWithMigration("shop:1");
+    releaseWithMigration("shop:2");
+    record_ = R"([{"number":1,"set":{"web.image":"shop:1","migration.command":["m"]}},
+                  {"number":2,"set":{"web.image":"shop:2"}}])";
+    storeRecord();
+    edit(R"({"web":{"image":"shop:1"}})");
+    EXPECT_FALSE(migrates());
+}
+
+TEST_F(ReleaseHistory, TheWayForwardMigratesAgainIfItsJobWasDeleted) {
+    releaseWithMigration("shop:1");
+    releaseWithMigration("shop:2");
+    edit(R"({"web":{"image":"shop:1"}})");
+    seen_.children.pop_back();
+    edit(R"({"web":{"image":"shop:2"}})");
+    EXPECT_TRUE(migrates());
+    edit(R"({"web":{"image":"shop:3"}})");
+    edit(R"({"web":{"image":"shop:4"}})");
+    edit(R"({"web":{"image":"shop:3"}})");
+    EXPECT_TRUE(migrates()) << "it never completed";
+}
+
+TEST_F(ReleaseHistory, RollbackRemovesAMigrationThatTheReleaseDidNotHave) {
+    release("{}");
+    releaseWithMigration("shop:2");
+    const auto back = rollback().value();
+    EXPECT_THAT(back.changes, Contains("migration: removed"));
+    carryOut(back);
+    EXPECT_FALSE(parsed().migration.has_value());
+}
+
+TEST_F(ReleaseHistory, NoAdviceDeletesTheJobsOfEarlierReleases) {
+    for (const char* reason : {"MigrationFailed", "MigrationBlocked"}) {
+        EXPECT_THAT(cli::remedyFor(reason, {.namespace_ = "ns", .app = "shop"}),
+                    AllOf(HasSubstr("only the Job"), Not(HasSubstr(" -l "))));
+    }
 }
 
 TEST_F(ReleaseHistory, RollbackSkipsReleasesThatNeverServed) {

@@ -46,13 +46,13 @@ kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& a
 }
 
 void announceRollback(const std::string& name, const SettingsRollback& rollback) {
+    for (const auto& note : rollback.notes) {
+        std::cout << "Note: " << note << '\n';
+    }
     std::cout << "Rolling " << name << " back to release " << rollback.number << " ("
               << rollback.image << ") changes:\n";
     for (const auto& change : rollback.changes) {
         std::cout << "  " << change << '\n';
-    }
-    for (const auto& note : rollback.notes) {
-        std::cout << "Note: " << note << '\n';
     }
     std::cout.flush();
 }
@@ -103,9 +103,15 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
                                 "repair the schema and add --force",
                             kFailed);
         }
+        if (!rollback->missingTiers.empty() && !flags.force) {
+            return complain("release " + std::to_string(rollback->number) + " ran with " +
+                                rollback->missingTiers +
+                                ", which the spec no longer has: add that to the spec again first, "
+                                "or add --force to run without it",
+                            kFailed);
+        }
         if (!flags.dryRun) {
-            const auto patched = app.client.patch(reconcile::scalableApps(), app.key,
-                                                  kube::PatchType::JsonPatch, rollback->patch, {});
+            const auto patched = app.edit(kube::PatchType::JsonPatch, rollback->patch);
             if (!patched) {
                 return complainOfApp(app.key, patched.error());
             }

@@ -1,7 +1,6 @@
 #include "cli/release/settings_rollback.h"
 
 #include <algorithm>
-#include <map>
 
 #include "api/scalable_app.h"
 
@@ -21,59 +20,173 @@ std::string outcomeOfRelease(const Json& app, int64_t number) {
     return "";
 }
 
-// Where the spec has each setting that can be put back. A worker or a migration that only one of the
-// two releases has is left alone: the record lacks the rest of its fields.
-std::map<std::string, std::string> restorablePaths(const Json& app, const Json& then) {
-    std::map<std::string, std::string> out{{"env", "/spec/env"}, {"envFrom", "/spec/envFrom"}};
-    const auto addProgram = [&](const std::string& prefix, const std::string& pointer) {
-        for (const char* field : {"image", "command", "args", "env", "envFrom"}) {
-            out[prefix + field] = pointer + field;
+// Sets `field` of a program, or of the spec, to its value in the record.
+void restoreField(Json& object, const std::string& prefix, const std::string& field,
+                  const Json& then) {
+    auto value = then.value(prefix + field, Json());
+    if (const auto* secrets = base::at(object, "/overrides/imagePullSecrets");
+        secrets != nullptr && field == "overrides") {
+        value["imagePullSecrets"] = *secrets;
+    }
+    if (value.is_null()) {
+        object.erase(field);
+    } else {
+        object[field] = std::move(value);
+    }
+}
+
+void restoreProgram(Json& program, const std::string& prefix, const std::vector<std::string>& paths,
+                    const Json& then) {
+    for (const auto& path : paths) {
+        if (!path.starts_with(prefix)) {
+            continue;
         }
-    };
-    addProgram("web.", "/spec/web/");
-    const auto& workers = base::arrayAt(app, "/spec/workers");
-    for (size_t i = 0; i < workers.size(); ++i) {
-        if (const auto prefix = "workers." + textAt(workers[i], "/name") + ".";
-            then.contains(prefix + "name")) {
-            addProgram(prefix, "/spec/workers/" + std::to_string(i) + "/");
+        const auto field = path.substr(prefix.size());
+        restoreField(program, prefix, field, then);
+        // The present count stays, unless the worker is added or is counted in another way.
+        if (field == "name" || field == "queue" || field == "redis" || field == "singleton") {
+            restoreField(program, prefix, "replicas", then);
+            restoreField(program, prefix, "scaling", then);
         }
     }
-    if (base::at(app, "/spec/migration") != nullptr && then.contains("migration.command")) {
-        out["migration.command"] = "/spec/migration/command";
+}
+
+// `list` is "workers" or "jobs". A record of operator 0.3 is too incomplete to add or remove one.
+void restorePrograms(Json& spec, const std::string& list, const std::vector<std::string>& paths,
+                     const Json& then) {
+    const bool complete = plan::hasAllSettings(then);
+    auto programs = Json::array();
+    for (auto program : base::arrayAt(spec, "/" + list)) {
+        const auto prefix = list + "." + textAt(program, "/name") + ".";
+        const bool isNewer = std::ranges::count(paths, prefix + "name") > 0;
+        if (!isNewer) {
+            restoreProgram(program, prefix, paths, then);
+        }
+        if (!isNewer || !complete) {
+            programs.push_back(std::move(program));
+        }
+    }
+    for (const auto& path : paths) {
+        if (complete && path.starts_with(list) && path.ends_with(".name") && then.contains(path)) {
+            const auto prefix = path.substr(0, path.rfind('.') + 1);
+            auto program = Json::object();
+            restoreProgram(program, prefix, paths, then);
+            if (then.contains(prefix + "imagePullSecrets")) {
+                program["overrides"]["imagePullSecrets"] = then.at(prefix + "imagePullSecrets");
+            }
+            programs.push_back(std::move(program));
+        }
+    }
+    if (!programs.empty()) {
+        spec[list] = std::move(programs);
+    } else if (!base::arrayAt(spec, "/" + list).empty()) {
+        spec.erase(list);
+    }
+}
+
+Json restoredSpec(Json spec, const Json& now, const Json& then) {
+    const auto paths = plan::differingSettings(now, then);
+    for (const char* field : {"env", "envFrom", "runAsUser"}) {
+        if (std::ranges::count(paths, field) > 0) {
+            restoreField(spec, "", field, then);
+        }
+    }
+    restoreProgram(spec["web"], "web.", paths, then);
+    restorePrograms(spec, "workers", paths, then);
+    restorePrograms(spec, "jobs", paths, then);
+    // A newer `migration` would run with the old image, and hold the rollback if it failed.
+    if (!then.contains("migration.command")) {
+        spec.erase("migration");
+    } else if (spec.contains("migration")) {
+        restoreField(spec["migration"], "migration.", "command", then);
+    }
+    return spec;
+}
+
+Json patchToSpec(const Json& app, const Json& spec) {
+    auto out = Json::array();
+    out.push_back({{"op", "test"},
+                   {"path", "/metadata/generation"},
+                   {"value", base::intAt(app, "/metadata/generation").value_or(0)}});
+    const auto& present = app.at("spec");
+    for (const auto& field : present.items()) {
+        if (!spec.contains(field.key())) {
+            out.push_back({{"op", "remove"}, {"path", "/spec/" + field.key()}});
+        }
+    }
+    for (const auto& field : spec.items()) {
+        if (!base::sameJson(present.value(field.key(), Json()), field.value())) {
+            out.push_back(
+                {{"op", "add"}, {"path", "/spec/" + field.key()}, {"value", field.value()}});
+        }
     }
     return out;
 }
 
-SettingsRollback rollbackTo(const Json& app, const Json& now,
-                            const plan::RecordedRelease& release) {
-    const auto& then = release.settings;
-    SettingsRollback out{.number = release.number, .image = textAt(then, "/web.image")};
-    out.patch.push_back({{"op", "test"},
-                         {"path", "/metadata/generation"},
-                         {"value", base::intAt(app, "/metadata/generation").value_or(0)}});
-    auto after = now;
-    for (const auto& [path, pointer] : restorablePaths(app, then)) {
-        if (base::sameJson(now.value(path, Json()), then.value(path, Json()))) {
-            continue;
-        }
-        if (then.contains(path)) {
-            after[path] = then.at(path);
-            out.patch.push_back({{"op", "add"}, {"path", pointer}, {"value", then.at(path)}});
-        } else {
-            after.erase(path);
-            out.patch.push_back({{"op", "remove"}, {"path", pointer}});
+std::string tiersOnlyIn(const Json& settings, const Json& other) {
+    const auto pointer = std::string("/") + plan::release_fact::kTiers;
+    std::string out;
+    for (const auto& tier : base::arrayAt(settings, pointer)) {
+        if (std::ranges::count(base::arrayAt(other, pointer), tier) == 0) {
+            out += (out.empty() ? "`" : ", `") + textAt(tier, "") + "`";
         }
     }
-    for (const auto& name : plan::changedSettings(now, after)) {
-        const bool isImage =
-            name.ends_with(".image") && (now.contains(name) || then.contains(name));
-        out.changes.push_back(isImage ? name + ": " + textAt(now, "/" + name, "web.image") +
-                                            " -> " + textAt(then, "/" + name, "web.image")
-                                      : name);
+    return out;
+}
+
+void noteWhatIsNotRestored(const Json& after, const Json& then, SettingsRollback& out) {
+    const auto release = "release " + std::to_string(out.number);
+    if (!plan::hasAllSettings(then)) {
+        out.notes.push_back(
+            release +
+            " was recorded by operator 0.3, so only images, commands, arguments and environment "
+            "are restored. If ports, health checks, resources, volumes, jobs or data tiers have "
+            "changed since then, apply that release's manifest instead");
+    } else if (const auto added = tiersOnlyIn(after, then); !added.empty()) {
+        out.notes.push_back("data tiers that were added since then stay: " + added);
+    }
+    if (then.contains(plan::release_fact::kStandby)) {
+        out.notes.push_back(release +
+                            " was recorded while this region was not the primary, so workers and "
+                            "jobs stay as they are now");
+    }
+    out.missingTiers = tiersOnlyIn(then, after);
+    if (!out.missingTiers.empty()) {
+        out.notes.push_back("data tiers that were removed since then are not restored: " +
+                            out.missingTiers);
     }
     for (const auto& name : plan::changedSettings(after, then)) {
         out.notes.push_back(name + " was added or removed since then, and stays as it is now");
     }
+}
+
+base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
+                                          const plan::RecordedRelease& release) {
+    const auto& then = release.settings;
+    auto restored = app;
+    restored["spec"] = restoredSpec(app.at("spec"), now, then);
+    const auto parsed = api::parseScalableApp(restored, api::UnknownFields::Ignore);
+    if (!parsed) {
+        return base::fail("release " + std::to_string(release.number) +
+                          " does not fit the rest of the present spec: " + parsed.error().message);
+    }
+    const auto after = plan::releaseSettings(*parsed);
+    SettingsRollback out{.number = release.number, .image = textAt(then, "/web.image")};
+    out.patch = patchToSpec(app, restored.at("spec"));
+    for (const auto& name : plan::changedSettings(now, after)) {
+        const bool isImage =
+            name.ends_with(".image") && (now.contains(name) || then.contains(name));
+        if (isImage) {
+            out.changes.push_back(name + ": " + textAt(now, "/" + name, "web.image") + " -> " +
+                                  textAt(then, "/" + name, "web.image"));
+        } else if (now.contains(name + ".name") || after.contains(name + ".name")) {
+            out.changes.push_back(name + (now.contains(name + ".name") ? ": removed" : ": added"));
+        } else {
+            out.changes.push_back(
+                name == "migration.command" && !after.contains(name) ? "migration: removed" : name);
+        }
+    }
+    noteWhatIsNotRestored(after, then, out);
     return out;
 }
 
@@ -109,8 +222,12 @@ base::Result<SettingsRollback> planRollback(const Json& app,
         if (number == 0 ? !outcome.empty() && outcome != "Released" : release->number != number) {
             continue;
         }
-        if (auto out = rollbackTo(app, now, *release); !out.changes.empty()) {
-            addMigrationsSince(app, out);
+        auto out = rollbackTo(app, now, *release);
+        if (!out) {
+            return out;
+        }
+        if (!out->changes.empty()) {
+            addMigrationsSince(app, *out);
             return out;
         }
         if (number != 0) {

@@ -23,11 +23,13 @@ struct SettingsRollback {
     std::vector<std::string> changes = {};
     std::vector<std::string> notes = {};  // what it does not undo
     int64_t brokenBy = 0;  // a later release whose migration broke the statements of this one
+    std::string missingTiers =
+        {};  // "`cache`, `queue`": the release had them, and the spec does not
     base::Json patch = base::Json::array();  // RFC 6902; it fails if the spec has changed since
 };
 
 // `number` 0: the newest release that was rolled out, not rolled back, and differs from the spec.
-// Error: there is no such release, or it would change nothing.
+// Error: there is no such release, it would change nothing, or the spec would be invalid.
 base::Result<SettingsRollback> planRollback(const base::Json& app,
                                             const std::vector<plan::RecordedRelease>& releases,
                                             int64_t number);

@@ -3,14 +3,36 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
 #include "plan/diff.h"
+#include "plan/release_record.h"
 
 namespace plan {
 
 using base::Json;
+
+namespace {
+
+bool haveSameMigration(const Json& one, const Json& other) {
+    return base::viewAt(one, "/web.image") == base::viewAt(other, "/web.image") &&
+           base::arrayAt(one, "/migration.command") == base::arrayAt(other, "/migration.command");
+}
+
+// For a release of operator 0.3, only the status tells.
+bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
+    return release.settings.contains(release_fact::kMigrated) ||
+           std::ranges::any_of(app.remembered.release.history, [&](const Json& entry) {
+               const auto outcome = base::viewAt(entry, "/migration");
+               return base::intAt(entry, "/number") == release.number &&
+                      (outcome == "Completed" || outcome == "BreaksPrevious" ||
+                       base::viewAt(entry, "/outcome") == "Released");
+           });
+}
+
+}  // namespace
 
 std::string migrationName(const api::ScalableApp& app) {
     constexpr size_t kDigits = 10;
@@ -47,6 +69,42 @@ bool migrationHasArrived(const api::ScalableApp& app) {
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed) {
     return !app.migration || observed.assumeServing || migrationHasArrived(app) ||
            (writesHere(app) && isMigratedHere(app, observed));
+}
+
+bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed) {
+    // A second region learns of a migration only from the primary region's Job.
+    if (!app.migration || (app.geo && !app.geo->regions.empty()) ||
+        findChild(observed, "Job", migrationName(app)) != nullptr) {
+        return false;
+    }
+    const Json wanted{{"web.image", app.web.image}, {"migration.command", app.migration->command}};
+    const auto isWanted = [&](const RecordedRelease& one) {
+        return haveSameMigration(one.settings, wanted);
+    };
+    const auto releases = recordedReleases(liveWebDeployments(observed));
+    // The mark outlasts the older releases, of which the record keeps only ten.
+    if (!releases.empty() && isWanted(releases.back()) &&
+        releases.back().settings.contains(release_fact::kReturned)) {
+        return true;
+    }
+    // Removing `migration` and adding it again does not leave a release.
+    const auto left = std::find_if(releases.rbegin(), releases.rend(), [&](const auto& one) {
+        return !isWanted(one) && (one.settings.contains("migration.command") ||
+                                  base::viewAt(one.settings, "/web.image") != app.web.image);
+    });
+    if (left == releases.rend()) {
+        return false;
+    }
+    // Only backwards: a user who has undone a newer migration deletes its Job to run it again.
+    const auto firstOfLeft = std::ranges::find_if(
+        releases, [&](const auto& one) { return haveSameMigration(one.settings, left->settings); });
+    return std::any_of(releases.begin(), firstOfLeft,
+                       [&](const auto& one) { return isWanted(one) && wasMigrated(app, one); });
+}
+
+bool previousReleaseServes(const api::ScalableApp& app, const Observed& observed) {
+    return !mayReplacePods(app, observed) &&
+           (!liveWebDeployments(observed).empty() || !app.remembered.release.image.empty());
 }
 
 const Json* unfinishedMigration(const Observed& observed, const std::vector<const Json*>& except) {

@@ -31,6 +31,13 @@ bool migrationHasArrived(const api::ScalableApp& app);
 // Nothing is to be migrated for the release, or it has been.
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 
+// The spec goes back to an older release whose migration has completed and whose Job is gone. To run
+// it again would be wrong: some tools fail on a schema that is newer than they are.
+bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed);
+
+// A migration or a canary holds the spec's release, and there is an earlier one that has to keep running.
+bool previousReleaseServes(const api::ScalableApp& app, const Observed& observed);
+
 // A Job or a pod of a migration that has not ended, other than these Jobs and their pods; null: none.
 const base::Json* unfinishedMigration(const Observed& observed,
                                       const std::vector<const base::Json*>& except = {});

@@ -170,6 +170,25 @@ TierIntents migrationIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+void recoverMigration(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    recoverGuard(app, observed, out);
+    // As in a second region, the database has the result although there is no Job.
+    if (returnsToMigratedRelease(app, observed)) {
+        out.region.migrated = migrationName(app);
+    }
+}
+
+// The command names one Job, because the others record which releases and shards are migrated. The
+// cause for a shard has such a command already.
+TierState stateWithRetryCommand(const ScalableApp& app, const Observed& observed) {
+    auto out = migrationState(app, observed);
+    if (out.cause && out.cause->reason == "MigrationFailed" && out.cause->part.empty()) {
+        out.cause->detail +=
+            "; to run it again: kubectl delete job -n " + app.namespace_ + " " + out.cause->subject;
+    }
+    return out;
+}
+
 bool migrationWanted(const ScalableApp& app) {
     return app.migration.has_value();
 }
@@ -182,16 +201,16 @@ Tier migrationTier() {
             .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
             .wanted = migrationWanted,
             .intents = migrationIntents,
-            .state = migrationState,
-            .recover = recoverGuard,
+            .state = stateWithRetryCommand,
+            .recover = recoverMigration,
             .lingering = underWay,
             .remedies = {
                 {"MigrationFailed",
-                 "fix the error in its log; to run it again unchanged: kubectl -n $NS "
-                 "delete jobs -l $PODS"},
+                 "fix the error in its log; to run it again unchanged, delete only the Job that "
+                 "the message names"},
                 {kMigrationBlocked,
-                 "end the transaction that the message names, and run the migration again: kubectl "
-                 "-n $NS delete jobs -l $PODS"},
+                 "end the transaction that the message names, and then delete only the Job that it "
+                 "names"},
                 {kMigrationBlocks,
                  "change the migration so that it holds its locks for less time, raise "
                  "`migration.guard.maxBlockSeconds`, or set `migration.guard.accept` to the image"},

@@ -7,6 +7,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
+#include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/common/rollout.h"
 #include "plan/release_record.h"
@@ -30,10 +31,30 @@ struct ReleaseRecord {
     bool stored = false;                    // a Deployment has it already
 };
 
-ReleaseRecord currentRecord(const ScalableApp& app, const std::vector<const Json*>& deployments) {
-    auto releases = recordedReleases(deployments);
-    auto settings = releaseSettings(app);
-    if (!releases.empty() && base::sameJson(releases.back().settings, settings)) {
+bool isSameRelease(const Json& one, const Json& other) {
+    return differingSettings(one, other).empty();
+}
+
+Json settingsWithFacts(const ScalableApp& app, const Observed& observed) {
+    auto out = releaseSettings(app);
+    if (!writesHere(app) || isDraining(app)) {
+        out[release_fact::kStandby] = true;
+    }
+    if (app.migration && mayRollOut(app, observed)) {
+        out[release_fact::kMigrated] = true;
+    }
+    if (returnsToMigratedRelease(app, observed)) {
+        out[release_fact::kReturned] = true;
+    }
+    return out;
+}
+
+ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
+    auto releases = recordedReleases(liveWebDeployments(observed));
+    auto settings = settingsWithFacts(app, observed);
+    if (!releases.empty() && isSameRelease(releases.back().settings, settings)) {
+        // This also completes a record of operator 0.3 under its number.
+        releases.back().settings = std::move(settings);
         return {.releases = std::move(releases), .stored = true};
     }
     // Without a record the status keeps its last number. One more would count up with every plan
@@ -100,7 +121,8 @@ Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>
     if (releases.size() < 2) {
         return out;
     }
-    auto changes = changedSettings(releases[releases.size() - 2].settings, last.settings);
+    const auto& previous = releases[releases.size() - 2].settings;
+    auto changes = changedSettings(previous, last.settings);
     if (changes.size() > kListedChanges) {
         const size_t more = changes.size() - kListedChanges + 1;
         changes.resize(kListedChanges);
@@ -108,7 +130,8 @@ Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>
     }
     out["changes"] = changes;
     const auto same = std::find_if(releases.rbegin() + 1, releases.rend(), [&](const auto& one) {
-        return base::sameJson(one.settings, last.settings);
+        // An incomplete record can match both, and then shows no return.
+        return isSameRelease(one.settings, last.settings) && !isSameRelease(one.settings, previous);
     });
     if (same != releases.rend()) {
         out["returnsTo"] = same->number;
@@ -155,7 +178,7 @@ void recordReleases(const ScalableApp& app, const Observed& observed, TierIntent
     if (deployments.empty()) {
         return;
     }
-    const auto text = releasesText(currentRecord(app, deployments).releases);
+    const auto text = releasesText(currentRecord(app, observed).releases);
     for (const auto* deployment : deployments) {
         if (annotationOf(*deployment, kReleasesAnnotation) != text) {
             out.annotations.push_back(annotationPatch(*deployment, kReleasesAnnotation, text));
@@ -172,7 +195,7 @@ void reportHistory(const ScalableApp& app, const Observed& observed, TierState& 
         }
         return;
     }
-    const auto record = currentRecord(app, deployments);
+    const auto record = currentRecord(app, observed);
     const int64_t number = record.releases.back().number;
     const auto now = base::formatTime(observed.now);
     std::erase_if(history, [&](const Json& entry) { return numberOfRelease(entry) > number; });

@@ -1,0 +1,238 @@
+// Writes the programs of a parsed spec back in the spec's form. A test walks over the schema, and
+// fails for a new field of web, workers or jobs that is missing here.
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "plan/pod/environment.h"
+#include "plan/release_record.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+Json withoutUnsetFields(const Json& fields) {
+    auto out = Json::object();
+    for (const auto& field : fields.items()) {
+        const Json& value = field.value();
+        const bool unset = value.is_string()    ? base::viewAt(value, "").empty()
+                           : value.is_boolean() ? !value.get<bool>()
+                                                : value.empty();
+        if (!unset) {
+            out[field.key()] = value;
+        }
+    }
+    return out;
+}
+
+Json numberIfSet(const std::optional<int64_t>& number) {
+    return number ? Json(*number) : Json();
+}
+
+Json referenceIfSet(const char* key, const std::string& name) {
+    return withoutUnsetFields({{key, name}});
+}
+
+template <class Item>
+Json listAsInSpec(const std::vector<Item>& items, Json (*write)(const Item&)) {
+    auto out = Json::array();
+    for (const auto& item : items) {
+        out.push_back(write(item));
+    }
+    return out;
+}
+
+Json variablesAsInSpec(const std::vector<api::EnvVar>& variables) {
+    auto out = environmentOf(variables);
+    for (auto& variable : out) {
+        if (base::at(variable, "/valueFrom/fieldRef") != nullptr) {
+            variable["valueFrom"]["fieldRef"].erase("apiVersion");
+        }
+    }
+    return out;
+}
+
+Json pairAsInSpec(const api::NameValue& pair) {
+    return {{"name", pair.name}, {"value", pair.value}};
+}
+
+Json portAsInSpec(const api::Port& port) {
+    return {{"name", port.name}, {"port", port.port}};
+}
+
+Json pullSecretAsInSpec(const std::string& name) {
+    return referenceIfSet("name", name);
+}
+
+Json resourcesAsInSpec(const api::Resources& resources) {
+    return withoutUnsetFields({{"requests", resources.requests}, {"limits", resources.limits}});
+}
+
+Json mountAsInSpec(const api::VolumeMount& mount) {
+    return withoutUnsetFields({{"name", mount.name},
+                               {"mountPath", mount.mountPath},
+                               {"subPath", mount.subPath},
+                               {"readOnly", mount.readOnly}});
+}
+
+Json volumeAsInSpec(const api::Volume& volume) {
+    auto out = mountAsInSpec(volume.mount);
+    out.update(
+        withoutUnsetFields({{"configMap", referenceIfSet("name", volume.configMap)},
+                            {"secret", referenceIfSet("secretName", volume.secret)},
+                            {"persistentVolumeClaim", referenceIfSet("claimName", volume.claim)}}));
+    if (volume.emptyDir) {
+        out["emptyDir"] = withoutUnsetFields({{"medium", volume.emptyDir->inMemory ? "Memory" : ""},
+                                              {"sizeLimit", volume.emptyDir->sizeLimit}});
+    }
+    return out;
+}
+
+Json containerAsInSpec(const api::Container& container) {
+    return withoutUnsetFields(
+        {{"name", container.name},
+         {"image", container.image},
+         {"command", container.command},
+         {"args", container.args},
+         {"env", variablesAsInSpec(container.env)},
+         {"envFrom", environmentSourcesOf(container.envFrom)},
+         {"volumeMounts", listAsInSpec(container.volumeMounts, mountAsInSpec)},
+         {"resources", resourcesAsInSpec(container.resources)},
+         {"runAsUser", numberIfSet(container.runAsUser)}});
+}
+
+Json tolerationAsInSpec(const api::Toleration& toleration) {
+    return withoutUnsetFields({{"key", toleration.key},
+                               {"operator", toleration.operator_},
+                               {"value", toleration.value},
+                               {"effect", toleration.effect},
+                               {"tolerationSeconds", numberIfSet(toleration.tolerationSeconds)}});
+}
+
+// Without `imagePullSecrets`: credentials change independently of releases.
+Json overridesAsInSpec(const api::Overrides& overrides) {
+    const auto patch = base::parseJson(overrides.podTemplatePatch);
+    // In an object, a later `kubectl apply` would take a null for the removal of that member.
+    const bool asText = !patch || base::dumpJson(*patch).find(":null") != std::string::npos;
+    return withoutUnsetFields(
+        {{"labels", listAsInSpec(overrides.labels, pairAsInSpec)},
+         {"annotations", listAsInSpec(overrides.annotations, pairAsInSpec)},
+         {"nodeSelector", overrides.nodeSelector},
+         {"tolerations", listAsInSpec(overrides.tolerations, tolerationAsInSpec)},
+         {"serviceAccountName", overrides.serviceAccountName},
+         {"podTemplatePatch", asText ? Json(overrides.podTemplatePatch) : *patch}});
+}
+
+template <class Program>
+Json programAsInSpec(const Program& program) {
+    return {{"image", program.image},
+            {"command", program.command},
+            {"args", program.args},
+            {"env", variablesAsInSpec(program.env)},
+            {"envFrom", environmentSourcesOf(program.parts.envFrom)},
+            {"volumes", listAsInSpec(program.parts.volumes, volumeAsInSpec)},
+            {"initContainers", listAsInSpec(program.parts.initContainers, containerAsInSpec)},
+            {"sidecars", listAsInSpec(program.parts.sidecars, containerAsInSpec)},
+            {"resources", resourcesAsInSpec(program.resources)},
+            {"overrides", overridesAsInSpec(program.overrides)}};
+}
+
+Json webAsInSpec(const api::Web& web) {
+    auto out = programAsInSpec(web);
+    out["port"] = web.port;
+    out["ports"] = listAsInSpec(web.ports, portAsInSpec);
+    out["drainSeconds"] = web.drainSeconds;
+    out["health"] =
+        withoutUnsetFields({{"path", web.health.path},
+                            {"livenessPath", web.health.livenessPath},
+                            {"startupSeconds", web.health.startupSeconds},
+                            {"headers", listAsInSpec(web.health.headers, pairAsInSpec)}});
+    return out;
+}
+
+Json workerAsInSpec(const api::Worker& worker) {
+    auto out = programAsInSpec(worker);
+    out["name"] = worker.name;
+    out["queue"] = worker.queue;
+    out["redis"] = withoutUnsetFields({{"lists", worker.redisLists}});
+    out["maxProcessingSeconds"] = worker.maxProcessingSeconds;
+    out["singleton"] = worker.singleton;
+    out["replicas"] = numberIfSet(worker.replicas);
+    out["imagePullSecrets"] = listAsInSpec(worker.overrides.imagePullSecrets, pullSecretAsInSpec);
+    if (const auto& health = worker.health; health != api::WorkerHealth()) {
+        out["health"] = withoutUnsetFields({{"command", health.command},
+                                            {"port", numberIfSet(health.port)},
+                                            {"path", health.path},
+                                            {"periodSeconds", health.periodSeconds},
+                                            {"timeoutSeconds", health.timeoutSeconds},
+                                            {"startupSeconds", health.startupSeconds},
+                                            {"minReadySeconds", health.minReadySeconds}});
+    }
+    if (const auto& scaling = worker.scaling; scaling != api::WorkerScaling()) {
+        out["scaling"] = {{"mode", scaling.external ? "External" : "Backlog"},
+                          {"minReplicas", scaling.minReplicas},
+                          {"maxReplicas", scaling.maxReplicas},
+                          {"messagesPerWorker", scaling.messagesPerWorker},
+                          {"drainTargetSeconds", scaling.drainTargetSeconds},
+                          {"cooldownSeconds", scaling.cooldownSeconds}};
+    }
+    return out;
+}
+
+Json jobAsInSpec(const api::Job& job) {
+    const auto& overrides = job.settings.overrides;
+    return {{"name", job.name},
+            {"schedule", job.schedule},
+            {"timeZone", job.timeZone},
+            {"command", job.command},
+            {"timeoutSeconds", job.timeoutSeconds},
+            {"retries", job.retries},
+            {"env", variablesAsInSpec(job.settings.env)},
+            {"resources", resourcesAsInSpec(job.settings.resources)},
+            {"overrides", overridesAsInSpec(overrides)},
+            {"imagePullSecrets", listAsInSpec(overrides.imagePullSecrets, pullSecretAsInSpec)}};
+}
+
+Json dataTiersInSpec(const api::ScalableApp& app) {
+    auto out = Json::array();
+    for (const auto& [name, present] : {std::pair{"database", app.database || app.externalDatabase},
+                                        {"cache", app.cache.has_value()},
+                                        {"queue", app.queue.has_value()},
+                                        {"bucket", app.bucket.has_value()}}) {
+        if (present) {
+            out.push_back(name);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Json releaseSettings(const api::ScalableApp& app) {
+    auto out = withoutUnsetFields({{"env", variablesAsInSpec(app.env)},
+                                   {"envFrom", environmentSourcesOf(app.envFrom)},
+                                   {"runAsUser", numberIfSet(app.runAsUser)},
+                                   {release_fact::kTiers, dataTiersInSpec(app)}});
+    const auto put = [&](const std::string& prefix, const Json& program) {
+        const auto fields = withoutUnsetFields(program);
+        for (const auto& field : fields.items()) {
+            out[prefix + field.key()] = field.value();
+        }
+    };
+    put("web.", webAsInSpec(app.web));
+    for (const auto& worker : app.workers) {
+        put("workers." + worker.name + ".", workerAsInSpec(worker));
+    }
+    for (const auto& job : app.jobs) {
+        put("jobs." + job.name + ".", jobAsInSpec(job));
+    }
+    // An earlier image may lack the program that the present command names.
+    if (app.migration) {
+        out["migration.command"] = app.migration->command;
+    }
+    return out;
+}
+
+}  // namespace plan
