@@ -4,6 +4,8 @@
 #include <iterator>
 #include <set>
 
+#include "plan/bucket/address.h"
+#include "plan/cache/sets.h"
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
@@ -12,8 +14,12 @@
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
+#include "plan/common/release.h"
 #include "plan/common/requeue.h"
+#include "plan/database/names.h"
 #include "plan/diff.h"
+#include "plan/jobs/jobs.h"
+#include "plan/pooler/binding.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
 #include "plan/stateful/volumes.h"
@@ -288,15 +294,34 @@ class Planner {
         }
     }
 
-    // A release that a canary holds may have dropped a worker, a job or a server from the spec.
+    // A held release may have dropped a worker, a job or a server from the spec.
     void keepForPreviousRelease() {
-        if (gate_ != CopyGate::Open || !heldByCanary(app_, observed_)) {
+        if (gate_ != CopyGate::Open || !previousReleaseServes(app_, observed_)) {
             return;
         }
-        keep_.insert(keep_.end(), {kWorkersTier, kJobsTier});
+        TierIntents dropped;
+        keepDroppedWorkers(app_, observed_, dropped);
+        keepDroppedJobs(app_, observed_, dropped);
+        stay(dropped.staying);
+        plan_.scales.insert(plan_.scales.end(), dropped.scales.begin(), dropped.scales.end());
+        for (auto& patch : dropped.patches) {
+            plan_.patches.emplace_back(std::move(patch)).tier = kJobsTier;
+        }
         for (const auto& tier : tiers()) {
             if (tier.bindings != nullptr && !tier.wanted(app_)) {
                 keep_.emplace_back(tier.name);
+            }
+        }
+        if (!app_.database) {
+            keep_.insert(keep_.end(), {kPoolerTier, kBackupTier});
+        }
+        // These can lose a server and stay in the spec: one of two Redis sets, the embedded bucket.
+        for (const char* tier : {kCacheTier, kBucketTier}) {
+            if (std::ranges::any_of(childrenOf(observed_, tier), [&](const Json* child) {
+                    return hasPods(*child) && ownedByApp(*child, app_) && !named(*child) &&
+                           !staying_.contains(child);
+                })) {
+                keep_.emplace_back(tier);
             }
         }
     }

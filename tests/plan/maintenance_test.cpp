@@ -108,6 +108,24 @@ TEST_F(Maintenance, SuspendsJobsAlsoWhileAMigrationHoldsTheRelease) {
     EXPECT_FALSE(suspendedAfter(held));
 }
 
+TEST_F(Maintenance, HoldsTheAutoscalersMinimumUntilThePageHasGone) {
+    auto app =
+        plan_test::app(R"({"image":"shop:1","autoscaling":{"minReplicas":2,"maxReplicas":9}})");
+    seen_ = plan_test::seenAfter(app);
+    (*plan_test::find(seen_, "Deployment", "shop-web"))["spec"]["replicas"] = 6;
+    const auto minimum = [&](bool enabled) {
+        app.maintenance.enabled = enabled;
+        return base::intAt(plan_test::object(plan::planApp(app, seen_), "HorizontalPodAutoscaler"),
+                           "/spec/minReplicas");
+    };
+    EXPECT_EQ(minimum(true), 6);
+    EXPECT_EQ(minimum(false), 2);
+    auto& balancer = addPod("loadBalancer", "old");
+    balancer["metadata"]["annotations"][plan::kMaintenancePageAnnotation] = "x";
+    balancer["status"]["phase"] = "Running";
+    EXPECT_EQ(minimum(false), 6);
+}
+
 TEST_F(Maintenance, AJobThatAPersonSuspendedStaysSuspended) {
     (*plan_test::find(seen_, "CronJob"))["spec"]["suspend"] = true;
     EXPECT_TRUE(suspendedAfter(shop(true)));

@@ -12,6 +12,7 @@
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
+#include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/pod_template.h"
@@ -70,16 +71,26 @@ std::vector<const Json*> runsOf(const std::string& job, const Observed& observed
     return out;
 }
 
-// CronJobs that the spec no longer has, but whose deletion would kill a run.
-std::vector<const Json*> finishing(const ScalableApp& app, const Observed& observed) {
+std::vector<const Json*> droppedCronJobs(const ScalableApp& app, const Observed& observed) {
     auto out = childrenOf(observed, kJobsTier);
     std::erase_if(out, [&](const Json* child) {
-        if (textAt(*child, "/kind") != "CronJob" ||
-            base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
-            std::any_of(app.jobs.begin(), app.jobs.end(),
-                        [&](const api::Job& job) { return job.name == roleOf(*child); })) {
-            return true;
-        }
+        return textAt(*child, "/kind") != "CronJob" ||
+               base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
+               std::any_of(app.jobs.begin(), app.jobs.end(),
+                           [&](const api::Job& job) { return job.name == roleOf(*child); });
+    });
+    return out;
+}
+
+// A region that gives up its writes stops the jobs of every release.
+bool droppedJobsStillRun(const ScalableApp& app, const Observed& observed) {
+    return writesHere(app) && !isDraining(app) && previousReleaseServes(app, observed);
+}
+
+// CronJobs that the spec no longer has, but whose deletion would kill a run.
+std::vector<const Json*> finishing(const ScalableApp& app, const Observed& observed) {
+    auto out = droppedCronJobs(app, observed);
+    std::erase_if(out, [&](const Json* child) {
         auto runs = runsOf(roleOf(*child), observed);
         return std::none_of(runs.begin(), runs.end(),
                             [&](const Json* run) { return isUnderWay(*run, observed); });
@@ -135,7 +146,9 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     // A new program may need what the migration has not done yet.
     bool held = !mayReplacePods(app, observed);
     for (const auto* cronJob : finishing(app, observed)) {
-        out.objects.push_back(suspended(app, *cronJob));
+        if (!droppedJobsStillRun(app, observed)) {
+            out.objects.push_back(suspended(app, *cronJob));
+        }
     }
     for (const auto& job : app.jobs) {
         endOverdueRuns(job, observed, out);
@@ -232,9 +245,11 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+// A job that a held release has dropped can start a run after the tier has left the status.
 void recoverJobs(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     out.hadJobs =
-        out.hadJobs || (hasLostStatus(app, observed) && !finishing(app, observed).empty());
+        out.hadJobs || ((hasLostStatus(app, observed) || app.migration || app.web.canary) &&
+                        !finishing(app, observed).empty());
 }
 
 // The tier outlives its last job until that job's run has ended.
@@ -243,6 +258,16 @@ bool jobsWanted(const ScalableApp& app) {
 }
 
 }  // namespace
+
+void keepDroppedJobs(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    if (!droppedJobsStillRun(app, observed)) {
+        return;
+    }
+    for (const auto* cronJob : droppedCronJobs(app, observed)) {
+        out.staying.push_back(cronJob);
+        suspendForMaintenance(app, *cronJob, out);
+    }
+}
 
 Tier jobsTier() {
     return {.name = kJobsTier,

@@ -8,8 +8,10 @@
 #include "plan/common/children.h"
 #include "plan/common/load_minimum.h"
 #include "plan/common/lost_zones.h"
+#include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
+#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/config.h"
@@ -134,6 +136,15 @@ void followFallingFloor(const WebGroup& bounds, const WebFloor& floor, const Obs
     }
 }
 
+// The web pods are idle until the last balancer with the page has gone, and then get all visitors.
+bool maintenanceKeepsVisitorsAway(const ScalableApp& app, const Observed& observed) {
+    return app.maintenance.enabled ||
+           std::ranges::any_of(childrenOf(observed, kBalancerTier), [](const Json* child) {
+               return servesMaintenancePage(*child) &&
+                      base::viewAt(*child, "/status/phase") == "Running";
+           });
+}
+
 void putCount(const ScalableApp& app, const WebGroup& group, const Handover& handover,
               const std::optional<WebFloor>& floor, const Observed& observed, TierIntents& out) {
     Scale scale{.apiVersion = "apps/v1",
@@ -143,7 +154,7 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
                 .replicas = group.count};
     if (app.web.autoscaling) {
         auto bounds = group;
-        if (canaryTakesVisitors(app)) {
+        if (canaryTakesVisitors(app) || maintenanceKeepsVisitorsAway(app, observed)) {
             bounds.least = std::max(group.least, std::min(group.present, group.most));
         }
         if (floor) {
@@ -172,11 +183,11 @@ void putDeployment(const ScalableApp& app, Json wanted, const std::vector<const 
     sooner(out.requeueAfter, resize.requeueAfter);
 }
 
-// A zone that is added while a canary holds the release gets the pods of the other zones.
+// A zone that is added while the release is held gets the pods of the other zones.
 std::optional<Json> copyOfRunningRelease(const ScalableApp& app, const WebGroup& group,
                                          const Observed& observed) {
     auto out = deploymentOf(app, group);
-    if (!out || !heldByCanary(app, observed)) {
+    if (!out || liveWebDeployments(observed).empty()) {
         return std::nullopt;
     }
     const auto& running = *liveWebDeployments(observed).front();
@@ -189,8 +200,10 @@ std::optional<Json> copyOfRunningRelease(const ScalableApp& app, const WebGroup&
         }
     }
     pod["spec"] = std::move(spec);
-    (*out)["metadata"]["annotations"][kReleaseIdAnnotation] =
-        annotationOf(running, kReleaseIdAnnotation);
+    if (app.web.canary) {
+        (*out)["metadata"]["annotations"][kReleaseIdAnnotation] =
+            annotationOf(running, kReleaseIdAnnotation);
+    }
     return std::move(*out);
 }
 
@@ -249,7 +262,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         sooner(out.requeueAfter, untilAfter(*until, observed.now));
     }
     out.objects.push_back(publicService(app, observed));
-    if (!app.web.ports.empty()) {
+    if (const auto* ports = findChild(observed, "Service", app.name + "-ports");
+        ports != nullptr && previousReleaseServes(app, observed)) {
+        out.staying.push_back(ports);
+    } else if (!app.web.ports.empty()) {
         out.objects.push_back(portsService(app));
     }
     putBudgets(app, handover, out);

@@ -10,6 +10,8 @@
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
+#include "plan/common/region.h"
+#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/config.h"
 #include "plan/pod/environment.h"
@@ -17,6 +19,7 @@
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
 #include "plan/queue/backlog.h"
+#include "plan/release_record.h"
 #include "plan/workers/backlog.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
@@ -242,6 +245,25 @@ TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
+// The count for a dropped worker that has no pod. Its backlog is no longer read, so it needs at least
+// one. 0: the record does not know the worker, or another autoscaler decides.
+int64_t recordedWorkerCount(const Json& deployment, const Observed& observed) {
+    const auto prefix =
+        "/workers." + deployment.at("metadata").at("labels").value(api::kRoleLabel, "") + ".";
+    int64_t out = 0;
+    for (const auto& release : recordedReleases(liveWebDeployments(observed))) {
+        const auto& settings = release.settings;
+        if (hasAllSettings(settings) && base::at(settings, prefix + "name") != nullptr) {
+            const auto least = base::intAt(settings, prefix + "scaling/minReplicas").value_or(0);
+            out = base::viewAt(settings, prefix + "scaling/mode") == "External"
+                      ? 0
+                      : base::intAt(settings, prefix + "replicas")
+                            .value_or(std::max<int64_t>(least, 1));
+        }
+    }
+    return out;
+}
+
 // Only then does it matter which pods are busy.
 bool mayScaleDown(const api::Worker& worker, const Count& present, base::WallTime now) {
     return exceedsFixedCount(worker, present) ||
@@ -283,6 +305,34 @@ std::vector<TierRow> workersRows(const base::Json& app) {
 
 std::string workerName(const ScalableApp& app, const api::Worker& worker) {
     return app.name + "-worker-" + worker.name;
+}
+
+void keepDroppedWorkers(const ScalableApp& app, const Observed& observed, TierIntents& out) {
+    if (!writesHere(app) || !previousReleaseServes(app, observed)) {
+        return;
+    }
+    for (const auto* child : childrenOf(observed, kWorkersTier)) {
+        const auto name = textAt(*child, "/metadata/name");
+        if (base::viewAt(*child, "/kind") != "Deployment" ||
+            base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
+            std::ranges::any_of(app.workers,
+                                [&](const auto& one) { return workerName(app, one) == name; })) {
+            continue;
+        }
+        out.staying.push_back(child);
+        // In maintenance, the migration waits until every worker has stopped.
+        const int64_t present = base::intAt(*child, "/spec/replicas").value_or(0);
+        const int64_t count = app.maintenance.enabled ? 0
+                              : present > 0           ? present
+                                                      : recordedWorkerCount(*child, observed);
+        if (count != present) {
+            out.scales.push_back({.apiVersion = "apps/v1",
+                                  .kind = "Deployment",
+                                  .namespace_ = app.namespace_,
+                                  .name = name,
+                                  .replicas = count});
+        }
+    }
 }
 
 Tier workersTier() {
