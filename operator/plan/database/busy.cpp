@@ -21,12 +21,13 @@ std::vector<Work> awaitedBy(Work wanted) {
         case Split:
         case Move:  // logical replication copies no change of the schema
             return {Upgrade, Restore, Handover, Migration};
-        case Cutover:  // it closes the source, which would cut a migration off
-            return {Upgrade, Migration};
+        case Cutover:  // it closes the source, which a migration and held pods still use
+            return {Upgrade, Migration, Release};
         case Handover:
             return {Upgrade, Import, Restore, Move, Migration};
         case Migration:  // an import copies again after it, and a split may need it to go on
             return {Upgrade, Cutover, Restore, Move, Handover};
+        case Release:  // only its migration waits
         case Import:
         case Restore:  // they create the cluster, so nothing is under way before them
             break;
@@ -75,6 +76,12 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
             return db.spec.restore && db.remembered.database.timeline == 0 ? "the restore" : "";
         case Handover:
             return isDraining(app) || app.remembered.region.handingOver ? "the handover" : "";
+        case Release:
+            return previousReleaseServes(app, observed)
+                       ? "the release of " + app.web.image +
+                             ", which keeps the pods on the source until it is rolled out or "
+                             "rolled back,"
+                       : "";
         case Migration: {
             const auto* migration = unfinishedMigration(observed);
             return migration == nullptr

@@ -18,7 +18,18 @@ namespace plan {
 
 // Split: from the first shard that has left `app` to the last. Each of its steps is also a Move.
 // Import: until the cutover has ended. Cutover: also the cancellation of an import.
-enum class Work : uint8_t { Upgrade, Split, Move, Import, Cutover, Restore, Handover, Migration };
+// Release: while a migration or a canary holds it, also after a failure or a withdrawal.
+enum class Work : uint8_t {
+    Upgrade,
+    Split,
+    Move,
+    Import,
+    Cutover,
+    Restore,
+    Handover,
+    Migration,
+    Release
+};
 
 struct Busy {
     Work work;

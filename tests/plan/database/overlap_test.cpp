@@ -219,14 +219,28 @@ TEST_F(Overlap, AMigrationRunsDuringAnImportButNotDuringItsCutover) {
     EXPECT_EQ(operationOf("shop-pg"), "Cutover Failed");
     EXPECT_THAT(operationOf("shop-pg", "/message"), HasSubstr("is running: try again"));
     endJob(jobNamed("shop-migration"), "Complete");
-    app_.web.image = "shop:2";
     requestCutover("Cutover 2");
+    app_.web.image = "shop:2";
+    advance();
     EXPECT_EQ(operationOf("shop-pg"), "Cutover Requested");
     EXPECT_FALSE(has("Job/" + plan::migrationName(app_)));
     tags_["import"] = {{"step", "Done"}, {"request", "Cutover 2"}};
     advance();
     EXPECT_THAT(objects_.at("Job/" + plan::migrationName(app_)).dump(),
                 testing::Not(HasSubstr("\"source\"")));
+}
+
+TEST_F(Overlap, ACutoverIsRefusedWhileAReleaseIsHeld) {
+    tags_["import"] = {{"step", "Following"}};
+    ask({kImporting});
+    ask({kImporting}, {kMigrates});
+    endJob(jobNamed("shop-migration"), "Failed");
+    requestCutover("Cutover 1");
+    EXPECT_EQ(operationOf("shop-pg"), "Cutover Failed");
+    EXPECT_THAT(operationOf("shop-pg", "/message"), HasSubstr("keeps the pods on the source"));
+    ask({kImporting});
+    requestCutover("Cutover 2");
+    EXPECT_EQ(operationOf("shop-pg"), "Cutover Requested");
 }
 
 TEST_F(Overlap, AHandoverWaitsForAMigrationAndNoOtherStarts) {
