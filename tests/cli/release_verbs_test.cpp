@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "cli/stub_cluster.h"
+#include "plan/common/maintenance.h"
 #include "plan/release_record.h"
 
 namespace release_verbs_test {
@@ -20,9 +21,11 @@ using testing::Not;
 
 class ReleaseVerbs : public testing::Test {
   protected:
-    ReleaseVerbs() {
+    ReleaseVerbs() { recordFirstRelease({{"web.image", "shop:1"}}); }
+
+    void recordFirstRelease(const Json& settings) {
         const auto record =
-            plan::releasesText({{.number = 1, .settings = {{"web.image", "shop:1"}}},
+            plan::releasesText({{.number = 1, .settings = settings},
                                 {.number = 2, .settings = {{"web.image", "shop:2"}}}});
         const Json web{{"apiVersion", "apps/v1"},
                        {"kind", "Deployment"},
@@ -80,6 +83,60 @@ TEST_F(ReleaseVerbs, RollbackBehindABreakingMigrationNeedsForce) {
     EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("--force"));
     EXPECT_THAT(patches(), IsEmpty());
     EXPECT_TRUE(run({"release", "rollback", "shop", "--force"}).ok());
+}
+
+TEST_F(ReleaseVerbs, RollbackSaysFirstThatADataTierIsMissingAndNeedsForce) {
+    recordFirstRelease(
+        {{"web.image", "shop:1"}, {"web.port", 8080}, {"tiers", Json::array({"cache"})}});
+    const auto refused = run({"release", "rollback", "shop"});
+    EXPECT_THAT(refused.out, testing::StartsWith("Note: data tiers that were removed"));
+    EXPECT_THAT(refused.err, AllOf(HasSubstr("ran with `cache`"), HasSubstr("--force")));
+    EXPECT_THAT(patches(), IsEmpty());
+    EXPECT_TRUE(run({"release", "rollback", "shop", "--force"}).ok());
+}
+
+TEST_F(ReleaseVerbs, AnEditSaysWhatTheDeployingToolNeeds) {
+    auto edited = shop_;
+    edited["spec"]["web"]["image"] = "shop:1";
+    const auto noteOf = [&](const std::vector<std::string>& verb, const char* manager,
+                            const char* operation) {
+        shop_["metadata"]["managedFields"] =
+            Json::array({{{"manager", manager}, {"operation", operation}}});
+        cluster_.answer(kShopPath, {{200, shop_}, {200, edited}});
+        return cluster_.run(verb).err;
+    };
+    const std::vector<std::string> pause{"pause", "shop"};
+    for (const auto& verb :
+         {pause, {"release", "rollback", "shop"}, {"maintenance", "on", "shop"}}) {
+        EXPECT_THAT(noteOf(verb, "helm", "Apply"),
+                    AllOf(HasSubstr("for `web.image`, the"), HasSubstr("--force-conflicts")));
+    }
+    EXPECT_THAT(noteOf(pause, "helm", "Update"),
+                AllOf(HasSubstr("Helm"), Not(HasSubstr("--force"))));
+    EXPECT_THAT(noteOf(pause, "kustomize-controller", "Apply"), HasSubstr("suspend kustomization"));
+    EXPECT_THAT(noteOf(pause, "helm-controller", "Update"), HasSubstr("suspend helmrelease"));
+    EXPECT_THAT(noteOf(pause, "argocd-controller", "Update"), HasSubstr("Argo CD"));
+    EXPECT_THAT(noteOf(pause, "kubectl-client-side-apply", "Update"), IsEmpty());
+    edited = shop_;
+    EXPECT_THAT(noteOf(pause, "helm", "Apply"), IsEmpty()) << "nothing has changed";
+}
+
+TEST_F(ReleaseVerbs, MaintenanceOffWaitsForThePageToGoAndNotForReady) {
+    shop_["status"]["web"]["ready"] = 2;
+    shop_["status"]["conditions"] =
+        Json::array({{{"type", "Ready"}, {"status", "False"}, {"message", "MigrationFailed"}}});
+    const Json balancer{
+        {"metadata", {{"name", "lb"}, {"annotations", {{plan::kMaintenancePageAnnotation, "x"}}}}},
+        {"status", {{"phase", "Running"}}}};
+    const auto listOf = [](const Json& items) {
+        return Json{{"metadata", {{"resourceVersion", "1"}}}, {"items", items}};
+    };
+    cluster_.answer("/api/v1/namespaces/ns/pods",
+                    {{200, listOf(Json::array({balancer}))}, {200, listOf(Json::array())}});
+    const auto done = run({"maintenance", "off", "shop", "--timeout", "20"});
+    EXPECT_TRUE(done.ok());
+    EXPECT_THAT(done.out, HasSubstr("to stop sending the page\nshop serves again"));
+    EXPECT_THAT(done.err, HasSubstr("not Ready: MigrationFailed"));
 }
 
 TEST_F(ReleaseVerbs, TheOlderRollbackWarnsOfWhatItCannotUndo) {

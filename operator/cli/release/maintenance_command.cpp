@@ -1,15 +1,19 @@
 #include "cli/release/maintenance_command.h"
 
+#include <algorithm>
 #include <chrono>
 #include <iostream>
 #include <thread>
 #include <utility>
 
 #include "api/condition.h"
+#include "api/labels.h"
 #include "api/maintenance.h"
 #include "base/json.h"
 #include "cli/common/lookup.h"
 #include "kube/encoding.h"
+#include "plan/common/maintenance.h"
+#include "plan/common/names.h"
 
 namespace cli {
 namespace {
@@ -39,8 +43,37 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
     return page;
 }
 
+// Empty: no load balancer that gets new connections sends the page.
+std::string progressOfRemovingPage(const NamedApp& app) {
+    kube::ListOptions options;
+    options.namespace_ = app.key.namespace_;
+    options.labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
+                            api::kTierLabel + "=" + plan::kBalancerTier;
+    const auto pods = app.client.list({"", "v1", "pods", "Pod", true}, options, {});
+    if (!pods) {
+        return pods.error().str();
+    }
+    const bool sent = std::ranges::any_of(pods->items, [](const kube::ObjectPtr& item) {
+        const Json pod = item->json();
+        return plan::servesMaintenancePage(pod) &&
+               base::viewAt(pod, "/status/phase") == "Running" &&
+               base::at(pod, "/metadata/deletionTimestamp") == nullptr;
+    });
+    return sent ? "waiting for the load balancers to stop sending the page" : "";
+}
+
+void warnIfNotReady(const std::string& name, const Json& app) {
+    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
+    const auto* ready = api::findCondition(conditions, "Ready");
+    if (ready != nullptr && ready->status != api::kTrue) {
+        std::cerr << "warning: the maintenance has ended, but " << name
+                  << " is not Ready: " << ready->message << '\n';
+    }
+}
+
 // Empty: the change is in force.
-std::string maintenanceProgress(const Json& app, int64_t generation, bool enabled) {
+std::string maintenanceProgress(const NamedApp& named, const Json& app, int64_t generation,
+                                bool enabled) {
     if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
         return "waiting for the operator";
     }
@@ -49,7 +82,12 @@ std::string maintenanceProgress(const Json& app, int64_t generation, bool enable
     if (condition == nullptr) {
         return "the operator does not report it: is it older than this plugin?";
     }
-    return condition->status == api::kTrue ? "" : condition->message;
+    if (condition->status == api::kTrue) {
+        return "";
+    }
+    // A held release keeps `Ready` False although the previous one serves.
+    const bool canServe = !enabled && base::intAt(app, "/status/web/ready").value_or(0) > 0;
+    return canServe ? progressOfRemovingPage(named) : condition->message;
 }
 
 int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, const NamedApp& app,
@@ -64,13 +102,16 @@ int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, cons
             return complainOfApp(app.key, now.error());
         }
         const auto progress =
-            now ? maintenanceProgress((*now)->json(), generation, enabled) : now.error().str();
+            now ? maintenanceProgress(app, (*now)->json(), generation, enabled) : now.error().str();
         if (progress.empty()) {
             const Json done = (*now)->json();
             for (const auto& warning : base::arrayAt(done, "/status/warnings")) {
                 if (base::viewAt(warning, "/tier") == "maintenance") {
                     std::cerr << "warning: " << base::textAt(warning, "/message") << '\n';
                 }
+            }
+            if (!enabled) {
+                warnIfNotReady(flags.name, done);
             }
             std::cout << (text ? flags.name + (enabled ? " is in maintenance\n" : " serves again\n")
                                : render({{"name", flags.name}, {"maintenance", enabled}},

@@ -28,7 +28,8 @@ void declareReleaseGroup(CLI::App& app, CommandLine& line) {
         ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
         ->type_name("NUMBER");
     back->add_flag("--dry-run", flags->dryRun, "only say what would change");
-    back->add_flag("--force", flags->force, "even if a later migration has broken that release");
+    back->add_flag("--force", flags->force,
+                   "even after a breaking migration, or without a data tier");
     addOutput(*back, line.globals);
     declareCanaryVerbs(*group, line);
 }
@@ -46,7 +47,7 @@ void declareMaintenance(CLI::App& app, CommandLine& line) {
     };
     auto [on, flags] = declare("on", "begins it, and waits for running work", maintenanceOnCommand);
     on->add_option("--page", flags->pageFile, "an HTML file to show")->type_name("FILE");
-    declare("off", "ends it, and waits until the application is ready", maintenanceOffCommand);
+    declare("off", "ends it, and waits until visitors are served", maintenanceOffCommand);
 }
 
 }  // namespace

@@ -77,6 +77,7 @@ TEST_F(MaintenanceMode, StopsVisitorsWorkersAndJobsAndLetsAMigrationRun) {
     const auto off = plugin({"maintenance", "off", "shop"}, 120s);
     ASSERT_TRUE(off.ok()) << off.out << off.err;
     EXPECT_TRUE(eventually(10s, "visitors are served", [&] { return ask(entry).status == 200; }));
+    ASSERT_TRUE(becomesReady("shop"));
     EXPECT_EQ(readyPods("shop", "workers").size(), 1U);
     EXPECT_EQ(get("cronjob", "shop-job-report").value()["spec"]["suspend"], false);
 }
