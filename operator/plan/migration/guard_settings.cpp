@@ -38,7 +38,7 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
 
 // From before its first pod, because the members learn of it seconds later.
 bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observed) {
-    return app.remembered.canary.step == canary_step::kStarting ||
+    return base::viewAt(app.remembered.canary, "/step") == canary_step::kStarting ||
            std::ranges::any_of(observed.children, [](const base::Json& child) {
                return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
                       tierIn(tierOf(child)) == kCanaryTier;

@@ -228,7 +228,7 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     tags_ = {{"guard", {{"step", "Disarmed"}}}};
     start(R"("tls": {"required": false})",
           R"({"migration": {"command": ["migrate"], "guard": {}}})");
-    app_.remembered.canary.step = "Starting";
+    app_.remembered.canary = {{"step", "Starting"}};
     written_["member-guard"] = member();
 
     tags_ = {{"major", 17}, {"keptMajor", 15}};
