@@ -317,7 +317,7 @@ where the component is named otherwise, and "restartPolicy" "OnFailure" where it
 
 {{/*
 Where an alert's runbook is: a link, where `alerts.runbookBase` says where the documentation is served, else page and
-heading. Arguments: dict "root" $ "page" "docs/status.md" "alert" "ScalableAppStalled"
+heading. Arguments: dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppStalled"
 */}}
 {{- define "scalableapp.runbook" -}}
 {{- with (.root.Values.alerts).runbookBase -}}

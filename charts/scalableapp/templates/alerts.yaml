@@ -20,7 +20,7 @@ spec:
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} has not been Ready for ten minutes'
             description: "The application does not match its spec. Old pods may still be serving."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppNotReady") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppNotReady") | nindent 12 }}
         - alert: ScalableAppStalled
           expr: max by (namespace, name) (scalableapp_stalled) == 1
           for: 1m
@@ -28,7 +28,7 @@ spec:
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled'
             description: "Retries will not fix it. Correct the spec, or the dependency that the Stalled condition names."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppStalled") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppStalled") | nindent 12 }}
         - alert: ScalableAppReleaseWithdrawn
           expr: max by (namespace, name) (scalableapp_canary_step{step="Withdrawn"}) == 1
           for: 1m
@@ -36,7 +36,7 @@ spec:
           annotations:
             summary: A release of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} was withdrawn
             description: "The previous release serves. Apply a corrected release, or the previous one."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppReleaseWithdrawn") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppReleaseWithdrawn") | nindent 12 }}
         - alert: ScalableAppCircuitOpen
           expr: max by (namespace, name) (scalableapp_circuit_open) == 1 unless on (namespace, name) scalableapp_maintenance
           for: 2m
@@ -44,7 +44,7 @@ spec:
           annotations:
             summary: A circuit breaker of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is open
             description: "The web pods return errors, so the load balancer rejects requests."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppCircuitOpen") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppCircuitOpen") | nindent 12 }}
         - alert: ScalableAppAutoscalerOff
           expr: max by (namespace, name) (scalableapp_autoscaling_active) == 0 unless on (namespace, name) scalableapp_maintenance
           for: 10m
@@ -52,7 +52,7 @@ spec:
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not scale'
             description: "The autoscaler has no CPU metrics, so the number of pods does not follow the load."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppAutoscalerOff") | nindent 12 }}
         - alert: ScalableAppBucketAlmostFull
           expr: max by (namespace, name) (scalableapp_bucket_used_percent) >= 80
           for: 5m
@@ -60,7 +60,7 @@ spec:
           annotations:
             summary: The bucket of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is almost full
             description: "Uploads fail once it is full. Raise bucket.storage.sizeGiB, or delete files."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/bucket.md" "alert" "ScalableAppBucketAlmostFull") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppBucketAlmostFull") | nindent 12 }}
         - alert: ScalableAppBackupOld
           expr: max by (namespace, name) (scalableapp_backup_current) == 0
           for: 1h
@@ -68,7 +68,7 @@ spec:
           annotations:
             summary: The database of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} has no current backup
             description: "Backups fail or do not start. A restore has to replay more WAL, or is impossible."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppBackupOld") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppBackupOld") | nindent 12 }}
         - alert: ScalableAppShardBackupBroken
           expr: max by (namespace, name) (scalableapp_shards_backed_up) == 0
           for: 15m
@@ -76,7 +76,7 @@ spec:
           annotations:
             summary: A cluster of shards of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is not backed up
             description: "Its backups, its WAL archive or its rehearsals fail."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppShardBackupBroken") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppShardBackupBroken") | nindent 12 }}
         - alert: ScalableAppRegionsOutOfSync
           expr: max by (namespace, name) (scalableapp_regions_in_sync) == 0
           for: 5m
@@ -84,7 +84,7 @@ spec:
           annotations:
             summary: The standby region of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} does not follow
             description: "A failover would lose the writes since it last caught up."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppRegionsOutOfSync") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppRegionsOutOfSync") | nindent 12 }}
         - alert: ScalableAppArchiveBroken
           expr: max by (namespace, name) (scalableapp_archive_healthy) == 0
           for: 5m
@@ -92,7 +92,7 @@ spec:
           annotations:
             summary: The WAL archive of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled or has a gap
             description: "Recent writes cannot be restored, and WAL that waits fills the primary's volume."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppArchiveBroken") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppArchiveBroken") | nindent 12 }}
         - alert: ScalableAppRehearsalFailed
           expr: max by (namespace, name) (scalableapp_rehearsal_passed) == 0
           for: 1m
@@ -100,7 +100,7 @@ spec:
           annotations:
             summary: The last restore rehearsal of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} failed
             description: "The newest backup could not be restored, or the query failed in the restored copy."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppRehearsalFailed") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppRehearsalFailed") | nindent 12 }}
         - alert: ScalableAppOperatorBehind
           expr: >-
             rate(workqueue_queue_duration_seconds_sum{controller="scalableapp"}[5m])
@@ -110,7 +110,7 @@ spec:
           annotations:
             summary: The operator is falling behind
             description: "Reconciles wait more than 5 s on average, so workers scale late."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorBehind") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppOperatorBehind") | nindent 12 }}
         - alert: ScalableAppOperatorAbsent
           expr: absent(leader_election_master_status{name="scalableapp-operator"} == 1)
           for: 10m
@@ -118,7 +118,7 @@ spec:
           annotations:
             summary: No operator is running as leader
             description: "Applications keep running, but they are not repaired and spec changes are not applied."
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/status.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
     - name: scalableapp-tiers
       rules:
         {{- range .Files.Get "files/tier-alerts.yaml" | fromYamlArray }}
@@ -128,6 +128,6 @@ spec:
           labels: {{ toJson .labels }}
           annotations:
             {{- toYaml .annotations | nindent 12 }}
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/monitoring.md" "alert" .alert) | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" .alert) | nindent 12 }}
         {{- end }}
 {{- end }}

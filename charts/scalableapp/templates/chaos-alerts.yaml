@@ -22,14 +22,14 @@ spec:
             description: >-
               A node may be cordoned, cut off or without power, or a NetworkPolicy left, past the end of its run. The log
               of the chaos controller says which, and why.
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosFaultNotReverted") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosFaultNotReverted") | nindent 12 }}
         - alert: ScalableAppChaosRunFailed
           expr: sum by (namespace, app) (increase(scalableapp_chaos_runs_total{verdict="Failed"}[1h])) > 0
           labels: {severity: warning}
           annotations:
             summary: A chaos run of {{ "{{ $labels.namespace }}/{{ $labels.app }}" }} has failed
             description: The application did not meet the expectations of the experiment.
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosRunFailed") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosRunFailed") | nindent 12 }}
         - alert: ScalableAppChaosScheduleMissed
           expr: >-
             sum by (namespace, schedule, reason)
@@ -40,7 +40,7 @@ spec:
             description: >-
               The chaos controller was down for longer than startingDeadlineSeconds (TooLate), or it was down or another run
               was active until the next scheduled time (Overtaken).
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosScheduleMissed") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosScheduleMissed") | nindent 12 }}
         - alert: ScalableAppChaosProvesNothing
           expr: >-
             (sum by (namespace, app) (increase(scalableapp_chaos_runs_total{verdict="Inconclusive"}[1w])) > 1.5)
@@ -49,7 +49,7 @@ spec:
           annotations:
             summary: No chaos run of {{ "{{ $labels.namespace }}/{{ $labels.app }}" }} has been conclusive for a week
             description: There were at least two runs, and all were Inconclusive, so the application's resilience is not verified.
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosProvesNothing") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosProvesNothing") | nindent 12 }}
         - alert: ScalableAppChaosAbsent
           expr: absent(scalableapp_chaos_leftovers_total)
           for: 15m
@@ -57,5 +57,5 @@ spec:
           annotations:
             summary: The chaos controller is not running
             description: Scheduled experiments do not run, and only the operator can revert an active fault.
-            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/chaos.md" "alert" "ScalableAppChaosAbsent") | nindent 12 }}
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosAbsent") | nindent 12 }}
 {{- end }}
