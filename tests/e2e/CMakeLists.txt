@@ -89,3 +89,5 @@ sa_test(e2e_installations LABEL e2e SOURCES ${installations} LINK e2e_support PR
 target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release"
                                                      E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build"
                                                      E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik")
+add_test(NAME e2e.BuiltImages.ThePluginAndTheTestsRun COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/images/build tools)
+set_tests_properties(e2e.BuiltImages.ThePluginAndTheTestsRun PROPERTIES LABELS e2e TIMEOUT 3600 RUN_SERIAL TRUE)
