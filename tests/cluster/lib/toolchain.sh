@@ -9,6 +9,7 @@ with_go_env() (
     export GOENV="${GOENV:-${XDG_CONFIG_HOME:-$HOME/.config}/go/env}"
     export GOCACHE="$CACHE/go-build" GOMODCACHE="$CACHE/go-mod" GOPATH="$CACHE/go-path"
     export XDG_CONFIG_HOME="$CACHE/go-config" GOFLAGS=-modcacherw GOTOOLCHAIN=local GOWORK=off CGO_ENABLED=0
+    export GOGC=400 # trades the compiler's memory for CPU time
     "$@"
 )
 
