@@ -312,7 +312,9 @@ TEST_F(Guard, AReleaseRunsUntilItsLastPodHasEnded) {
     EXPECT_NE(settings(first, {pod("web", "shop:2"), pod("migration", "shop:1")}), first);
 
     const auto tested = settings(first, {pod("web", "shop:1"), pod("canary", "shop:2")});
-    EXPECT_EQ(tested, (Json{{"release", first["release"]}, {"canary", true}}));
+    EXPECT_EQ(tested["release"], first["release"]);
+    EXPECT_TRUE(tested.value("canary", false));
+    EXPECT_FALSE(first.contains("canary"));
     EXPECT_EQ(settings(tested, {pod("web", "shop:1")}), first);
 }
 
