@@ -112,14 +112,14 @@ spec:
               message: "`web.autoscaling.maxReplicas` must not be less than the number of `zones` with a `weight` above 0: raise it or drain zones"
             properties:
               management:
-                description: "`Manage` creates and repairs the application's objects. `Observe` changes nothing and only reports status: `Paused` is True, and `Ready` is False while the cluster differs from the spec."
+                description: "`Manage` creates and repairs the application's objects."
                 type: string
                 enum:
                 - Manage
                 - Observe
                 default: Manage
               deletionPolicy:
-                description: "What happens to the PVCs of the database, cache and queue when their section or the application is removed. `Retain` keeps them, and a new tier of the same name reuses the data."
+                description: What happens to the PVCs of the database, cache and queue when their section or the application is removed.
                 type: string
                 enum:
                 - Retain
@@ -128,14 +128,12 @@ spec:
               progressDeadlineSeconds:
                 description: How long a step towards the desired state may take before the application is reported as stalled, in seconds.
                 type: integer
-                format: int32
                 minimum: 30
                 maximum: 86400
                 default: 600
               env:
-                description: "Environment variables of every process: web, workers, migration and jobs. A variable of the same name in a process's own `env` takes precedence."
+                description: "Environment variables of every process: web, workers, migration and jobs."
                 type: array
-                minItems: 0
                 maxItems: 128
                 x-kubernetes-list-type: map
                 items:
@@ -155,14 +153,12 @@ spec:
                       - rule: "self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')"
                         message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                     value:
-                      description: Literal value. For sensitive data, reference a Secret instead.
+                      description: Literal value.
                       type: string
-                      minLength: 0
                       maxLength: 32768
                     valueFrom:
                       description: Source of the value.
                       type: object
-                      minProperties: 0
                       x-kubernetes-validations:
                       - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                         message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -222,7 +218,7 @@ spec:
                           - resource
                           properties:
                             resource:
-                              description: Resource to select. CPU is in whole cores, memory in bytes.
+                              description: Resource to select.
                               type: string
                               enum:
                               - limits.cpu
@@ -232,14 +228,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               envFrom:
-                description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence."
+                description: Secrets and ConfigMaps whose keys become environment variables.
                 type: array
-                minItems: 0
                 maxItems: 16
-                x-kubernetes-list-type: atomic
                 items:
                   type: object
-                  minProperties: 0
                   x-kubernetes-validations:
                   - rule: "has(self.secretRef) != has(self.configMapRef)"
                     message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -269,16 +262,14 @@ spec:
                     prefix:
                       description: Prefix added to each variable name.
                       type: string
-                      minLength: 0
                       maxLength: 64
               runAsUser:
-                description: "Numeric user ID of every process: web, workers, migration and jobs. Required if the image's USER is root or a name, such as `node`."
+                description: "Numeric user ID of every process: web, workers, migration and jobs."
                 type: integer
-                format: int32
                 minimum: 1
                 maximum: 2147483647
               web:
-                description: The stateless web tier. Any pod can serve any request.
+                description: The stateless web tier.
                 type: object
                 required:
                 - image
@@ -297,7 +288,7 @@ spec:
                   message: "`replicas` may not be set together with `autoscaling`: remove one of them"
                 properties:
                   image:
-                    description: "Container image. It must serve HTTP on `port` and, unless `spec.runAsUser` is set, have a numeric non-root USER."
+                    description: Container image.
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -307,34 +298,26 @@ spec:
                   command:
                     description: "Overrides the image's entrypoint."
                     type: array
-                    minItems: 0
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 4096
                   args:
                     description: "Arguments to `command`, or to the image's entrypoint."
                     type: array
-                    minItems: 0
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 4096
                   port:
-                    description: Port that the application listens on. Use a port above 1023, because it does not run as root.
+                    description: Port that the application listens on.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 65535
                     default: 8080
                   ports:
-                    description: "Additional container ports, such as for metrics or gRPC. The Service `<name>-ports` exposes them inside the cluster only, bypassing any tier in front of the web tier."
+                    description: Additional container ports, such as for metrics or gRPC.
                     type: array
-                    minItems: 0
                     maxItems: 8
                     x-kubernetes-list-type: map
                     items:
@@ -354,7 +337,6 @@ spec:
                         port:
                           description: Port number.
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 65535
                     x-kubernetes-list-map-keys:
@@ -362,7 +344,6 @@ spec:
                   env:
                     description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                     type: array
-                    minItems: 0
                     maxItems: 128
                     x-kubernetes-list-type: map
                     items:
@@ -382,11 +363,9 @@ spec:
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
                           type: string
-                          minLength: 0
                           maxLength: 32768
                         valueFrom:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                             message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -446,14 +425,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   envFrom:
-                    description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
+                    description: "Secrets and ConfigMaps whose keys become environment variables. Same fields as `spec.envFrom`."
                     type: array
-                    minItems: 0
                     maxItems: 16
-                    x-kubernetes-list-type: atomic
                     items:
                       type: object
-                      minProperties: 0
                       x-kubernetes-validations:
                       - rule: "has(self.secretRef) != has(self.configMapRef)"
                         message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -478,12 +454,10 @@ spec:
                               maxLength: 253
                         prefix:
                           type: string
-                          minLength: 0
                           maxLength: 64
                   volumes:
                     description: "Volumes of the pods, each with its source and its mount path in the application's container."
                     type: array
-                    minItems: 0
                     maxItems: 32
                     x-kubernetes-list-type: map
                     items:
@@ -503,7 +477,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !self.startsWith('binding-')"
                             message: "`name` of a volume must consist of lower-case letters, digits or '-', begin and end with a letter or digit, and may not begin with `binding-`"
                         mountPath:
-                          description: "Mount path in the application's container. If unset, only init containers and sidecars can mount the volume."
+                          description: "Mount path in the application's container."
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -513,7 +487,6 @@ spec:
                         subPath:
                           description: File or directory within the volume to mount instead of its root.
                           type: string
-                          minLength: 0
                           maxLength: 1024
                         readOnly:
                           description: "If true, the volume is mounted read-only. Default: false."
@@ -541,7 +514,7 @@ spec:
                               minLength: 1
                               maxLength: 253
                         persistentVolumeClaim:
-                          description: An existing PVC. Pods on different nodes can share it only if its access mode allows that.
+                          description: An existing PVC.
                           type: object
                           required:
                           - claimName
@@ -554,15 +527,14 @@ spec:
                         emptyDir:
                           description: "An empty directory that shares the pod's lifetime."
                           type: object
-                          minProperties: 0
                           properties:
                             medium:
-                              description: "Storage medium. `Memory` counts against the pod's memory limit. Defaults to the node's disk."
+                              description: "Storage medium. Defaults to the node's disk."
                               type: string
                               enum:
                               - Memory
                             sizeLimit:
-                              description: Maximum size, such as 64Mi. A pod that exceeds it is evicted.
+                              description: Maximum size, such as 64Mi.
                               type: string
                               minLength: 1
                               maxLength: 32
@@ -572,9 +544,8 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   initContainers:
-                    description: "Containers that run to completion, in order, before the application starts in each pod. Use `migration` for a task that must run once for all pods."
+                    description: Containers that run to completion, in order, before the application starts in each pod.
                     type: array
-                    minItems: 0
                     maxItems: 8
                     x-kubernetes-list-type: map
                     items:
@@ -591,34 +562,27 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                             message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                         image:
-                          description: "Container image. If unset, the container uses the application's image, environment and volumes."
+                          description: Container image.
                           type: string
                           minLength: 1
                           maxLength: 512
                         command:
                           description: "Overrides the image's entrypoint."
                           type: array
-                          minItems: 0
                           maxItems: 64
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 4096
                         args:
                           description: "Arguments to `command`, or to the image's entrypoint."
                           type: array
-                          minItems: 0
                           maxItems: 64
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 4096
                         env:
                           description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                           type: array
-                          minItems: 0
                           maxItems: 128
                           x-kubernetes-list-type: map
                           items:
@@ -638,11 +602,9 @@ spec:
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 32768
                               valueFrom:
                                 type: object
-                                minProperties: 0
                                 x-kubernetes-validations:
                                 - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                                   message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -702,14 +664,11 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                         envFrom:
-                          description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
+                          description: "Secrets and ConfigMaps whose keys become environment variables. Same fields as `spec.envFrom`."
                           type: array
-                          minItems: 0
                           maxItems: 16
-                          x-kubernetes-list-type: atomic
                           items:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "has(self.secretRef) != has(self.configMapRef)"
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -734,12 +693,10 @@ spec:
                                     maxLength: 253
                               prefix:
                                 type: string
-                                minLength: 0
                                 maxLength: 64
                         volumeMounts:
                           description: "Entries of `volumes` to mount in the container."
                           type: array
-                          minItems: 0
                           maxItems: 16
                           x-kubernetes-list-type: map
                           items:
@@ -764,7 +721,6 @@ spec:
                               subPath:
                                 description: File or directory within the volume to mount instead of its root.
                                 type: string
-                                minLength: 0
                                 maxLength: 1024
                               readOnly:
                                 description: "If true, the volume is mounted read-only. Default: false."
@@ -774,12 +730,10 @@ spec:
                         resources:
                           description: Resource requests and limits of the container.
                           type: object
-                          minProperties: 0
                           properties:
                             requests:
-                              description: "Resources reserved for each pod, by name; not greater than `limits`. Write `cpu: 500m`, not 0.5."
+                              description: "Resources reserved for each pod, by name; not greater than `limits`."
                               type: object
-                              minProperties: 0
                               maxProperties: 8
                               additionalProperties:
                                 anyOf:
@@ -791,7 +745,6 @@ spec:
                             limits:
                               description: Maximum resources that each pod may use, by name.
                               type: object
-                              minProperties: 0
                               maxProperties: 8
                               additionalProperties:
                                 anyOf:
@@ -803,15 +756,13 @@ spec:
                         runAsUser:
                           description: User ID of the container, for an image that would otherwise run as root.
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 2147483647
                     x-kubernetes-list-map-keys:
                     - name
                   sidecars:
-                    description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it. Same fields as `spec.web.initContainers`."
+                    description: "Containers that run alongside the application. Same fields as `spec.web.initContainers`."
                     type: array
-                    minItems: 0
                     maxItems: 8
                     x-kubernetes-list-type: map
                     items:
@@ -832,25 +783,18 @@ spec:
                           maxLength: 512
                         command:
                           type: array
-                          minItems: 0
                           maxItems: 64
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 4096
                         args:
                           type: array
-                          minItems: 0
                           maxItems: 64
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 4096
                         env:
                           type: array
-                          minItems: 0
                           maxItems: 128
                           x-kubernetes-list-type: map
                           items:
@@ -870,11 +814,9 @@ spec:
                                   message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 32768
                               valueFrom:
                                 type: object
-                                minProperties: 0
                                 x-kubernetes-validations:
                                 - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                                   message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -935,12 +877,9 @@ spec:
                           - name
                         envFrom:
                           type: array
-                          minItems: 0
                           maxItems: 16
-                          x-kubernetes-list-type: atomic
                           items:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "has(self.secretRef) != has(self.configMapRef)"
                               message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -965,11 +904,9 @@ spec:
                                     maxLength: 253
                               prefix:
                                 type: string
-                                minLength: 0
                                 maxLength: 64
                         volumeMounts:
                           type: array
-                          minItems: 0
                           maxItems: 16
                           x-kubernetes-list-type: map
                           items:
@@ -991,7 +928,6 @@ spec:
                                   message: "`mountPath` must begin with '/' and may not have a ':'"
                               subPath:
                                 type: string
-                                minLength: 0
                                 maxLength: 1024
                               readOnly:
                                 type: boolean
@@ -999,11 +935,9 @@ spec:
                           - mountPath
                         resources:
                           type: object
-                          minProperties: 0
                           properties:
                             requests:
                               type: object
-                              minProperties: 0
                               maxProperties: 8
                               additionalProperties:
                                 anyOf:
@@ -1014,7 +948,6 @@ spec:
                                 x-kubernetes-int-or-string: true
                             limits:
                               type: object
-                              minProperties: 0
                               maxProperties: 8
                               additionalProperties:
                                 anyOf:
@@ -1025,19 +958,16 @@ spec:
                                 x-kubernetes-int-or-string: true
                         runAsUser:
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 2147483647
                     x-kubernetes-list-map-keys:
                     - name
                   resources:
-                    description: "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to 100m, because utilization is measured against it. CPU and memory changes resize running pods in place if the cluster supports it, and otherwise cause a rollout. Same fields as `spec.web.initContainers.resources`."
+                    description: "Resource requests and limits of each pod. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1048,7 +978,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1058,9 +987,8 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   replicas:
-                    description: "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set (see `status.effective`). If this field is set, `kubectl scale` can change it."
+                    description: "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set (see `status.effective`)."
                     type: integer
-                    format: int32
                     minimum: 0
                     maximum: 1000
                   autoscaling:
@@ -1077,35 +1005,29 @@ spec:
                       minReplicas:
                         description: Minimum number of pods.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 1000
                         default: 2
                       maxReplicas:
                         description: Maximum number of pods.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 1000
                       targetCPUUtilizationPercent:
                         description: Target CPU utilization, as a percentage of the CPU request.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100
                         default: 70
                       targetConcurrentRequests:
-                        description: Target number of requests in flight for each pod, about 70 % of its threads. Implies the load balancer, which counts them. CPU utilization still applies.
+                        description: Target number of requests in flight for each pod, about 70 % of its threads.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100000
                       schedules:
-                        description: Times with a higher minimum number of pods. The highest minimum counts.
+                        description: Times with a higher minimum number of pods.
                         type: array
-                        minItems: 0
                         maxItems: 8
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
                           required:
@@ -1124,13 +1046,11 @@ spec:
                             minutes:
                               description: How long it lasts, in minutes.
                               type: integer
-                              format: int32
                               minimum: 1
                               maximum: 10080
                             minReplicas:
                               description: Minimum number of pods while it lasts.
                               type: integer
-                              format: int32
                               minimum: 1
                               maximum: 1000
                             timeZone:
@@ -1144,47 +1064,41 @@ spec:
                       scaleDownStabilizationSeconds:
                         description: How long load must stay low before a scale-down, in seconds.
                         type: integer
-                        format: int32
                         minimum: 0
                         maximum: 3600
                         default: 120
                   canary:
-                    description: Sends a share of the visitors to each new release first, and withdraws the release if more of them get errors or slow responses. Adds the load balancer.
+                    description: Sends a share of the visitors to each new release first, and withdraws the release if more of them get errors or slow responses.
                     type: object
-                    minProperties: 0
                     properties:
                       percent:
                         description: Share of the visitors that get the new release.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 50
                         default: 25
                       seconds:
                         description: How long the test lasts.
                         type: integer
-                        format: int32
                         minimum: 30
                         maximum: 86400
                         default: 300
                       slowMilliseconds:
                         description: A response that starts later than this counts as slow.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 600000
                         default: 1000
                       promotion:
-                        description: "`Manual` waits for `kubectl scalableapp release promote`. A failing release is withdrawn in both modes."
+                        description: "`Manual` waits for `kubectl scalableapp release promote`."
                         type: string
                         enum:
                         - Automatic
                         - Manual
                         default: Automatic
                   health:
-                    description: "Health check of the application. A status of 200 to 399 makes a pod ready; a pod that does not respond for a minute is restarted. The check should cover only the process itself, not its dependencies."
+                    description: Health check of the application.
                     type: object
-                    minProperties: 0
                     properties:
                       path:
                         description: Path to check with HTTP GET.
@@ -1196,7 +1110,7 @@ spec:
                         - rule: "self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')"
                           message: "`path` must begin with '/' and consist of letters, digits and -._~!&()*+,=:@%/? ; write any other character as '%' and two hexadecimal digits"
                       livenessPath:
-                        description: "Separate path for the liveness probe, if `path` checks more than liveness. When set, only this check restarts a pod, and only `path` removes it from traffic."
+                        description: "Separate path for the liveness probe, if `path` checks more than liveness."
                         type: string
                         minLength: 1
                         maxLength: 1024
@@ -1206,14 +1120,12 @@ spec:
                       startupSeconds:
                         description: How long a pod may take to pass its first check, in seconds.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 3600
                         default: 60
                       headers:
-                        description: "HTTP headers sent with every health check by the kubelet, the load balancers and the edges. Set `Host` for an application that validates it, such as Django."
+                        description: HTTP headers sent with every health check by the kubelet, the load balancers and the edges.
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -1242,25 +1154,22 @@ spec:
                         - name
                     default: {}
                   drainSeconds:
-                    description: How long a terminating pod keeps serving while traffic is drained from it, in seconds. It then receives SIGTERM and has 30 more seconds to exit.
+                    description: How long a terminating pod keeps serving while traffic is drained from it, in seconds.
                     type: integer
-                    format: int32
                     minimum: 0
                     maximum: 3600
                     default: 5
                   restartOnConfigChange:
-                    description: Whether a change to a ConfigMap that web pods or workers use triggers a rollout. Also applies to Secrets if the operator has RBAC permission to watch them.
+                    description: Whether a change to a ConfigMap that web pods or workers use triggers a rollout.
                     type: boolean
                     default: true
                   overrides:
                     description: Additional settings for the web pods.
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         description: Additional labels of the pods.
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1280,14 +1189,12 @@ spec:
                             value:
                               description: Value of the label.
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         description: Additional annotations of the pods.
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1304,28 +1211,22 @@ spec:
                             value:
                               description: Value of the annotation.
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         description: Labels that a node must have to run the pods.
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         description: Node taints that the pods tolerate.
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -1333,9 +1234,8 @@ spec:
                             message: "`value` may not be set when `operator` is `Exists`"
                           properties:
                             key:
-                              description: Key of the taint. Empty matches all taints.
+                              description: Key of the taint.
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               description: "How key and value are compared. Default: `Equal`."
@@ -1346,10 +1246,9 @@ spec:
                             value:
                               description: Value of the taint.
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
-                              description: Effect of the taint. Empty matches all effects.
+                              description: Effect of the taint.
                               type: string
                               enum:
                               - NoSchedule
@@ -1358,18 +1257,15 @@ spec:
                             tolerationSeconds:
                               description: "How long a `NoExecute` taint is tolerated, in seconds."
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         description: "The ServiceAccount of the pods; its token is not mounted."
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         description: Secrets with credentials for the image registry.
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -1385,14 +1281,13 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                       podTemplatePatch:
-                        description: "Strategic merge patch of the pod template, for settings that no field covers. An object or a JSON string, such as `{spec: {priorityClassName: high}}`. Containers, volumes, environment variables and similar lists are merged by key (`kubectl scalableapp plan` shows the container names); other lists are replaced. null or \"$patch\": \"delete\" removes an entry. Selector labels cannot be changed."
+                        description: Strategic merge patch of the pod template, for settings that no field covers. Selector labels cannot be changed.
                         maxLength: 16384
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               zones:
-                description: "Zones that the pods run in. Each gets a share of the pods by weight, in its own Deployment pinned to the zone. If a zone loses all its pods while the others are healthy, they take over its share until it recovers. Services route requests to web pods or edges in the same zone while it has any; a load balancer spreads them over all zones. If unset, pods are spread on a best-effort basis."
+                description: Zones that the pods run in.
                 type: array
-                minItems: 0
                 maxItems: 16
                 x-kubernetes-list-type: map
                 items:
@@ -1409,9 +1304,8 @@ spec:
                       - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                         message: "`name` of a zone must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                     weight:
-                      description: "Share of pods and traffic, relative to the weights of the other zones. 0 drains the zone: the other zones scale up, then the traffic moves, then the zone's pods are deleted. Default: 100."
+                      description: "Share of pods and traffic, relative to the weights of the other zones. Default: 100."
                       type: integer
-                      format: int32
                       minimum: 0
                       maximum: 1000
                 x-kubernetes-list-map-keys:
@@ -1420,9 +1314,8 @@ spec:
                 - rule: "size(self) == 0 || self.exists(zone, !has(zone.weight) || zone.weight > 0)"
                   message: "at least one of `zones` must have a `weight` above 0: with all of them drained nothing would serve"
               loadBalancer:
-                description: "How requests reach the web tier. By default, a plain Service routes them. Setting `algorithm` or a field of `resilience` puts HAProxy pods in front of the web pods."
+                description: How requests reach the web tier.
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "(self.exposure in ['Ingress', 'Gateway']) == has(self.host)"
                   message: "`host` must be set when `exposure` is `Ingress` or `Gateway`, and may not be set otherwise"
@@ -1434,12 +1327,12 @@ spec:
                   message: "`service.type` may only be `NodePort` when `exposure` is `Ingress` or `Gateway`"
                 properties:
                   image:
-                    description: "Container image with HAProxy 2.6 or later and a shell. It must run as a non-root user, on a port above 1023. Default: `haproxy:3.4.3`."
+                    description: "Container image with HAProxy 2.6 or later and a shell. Default: `haproxy:3.4.3`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   algorithm:
-                    description: "How a web pod is chosen. `RoundRobin`: each pod in turn. `WeightedRoundRobin`: a zone by weight, then each of its pods in turn. `LeastConnections`: the pod with the fewest requests in flight. `SourceIPHash`: the same pod for each client; adding or removing a pod moves few clients. With `SourceIPHash` and `exposure: LoadBalancer`, only nodes with a pod of the outermost tier accept external requests (`externalTrafficPolicy: Local`), to preserve client addresses."
+                    description: How a web pod is chosen.
                     type: string
                     enum:
                     - RoundRobin
@@ -1449,18 +1342,15 @@ spec:
                   replicas:
                     description: Number of HAProxy pods.
                     type: integer
-                    format: int32
                     minimum: 2
                     maximum: 32
                     default: 2
                   resources:
-                    description: "Resource requests and limits of each HAProxy pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger. Same fields as `spec.web.initContainers.resources`."
+                    description: "Resource requests and limits of each HAProxy pod. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1471,7 +1361,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1483,11 +1372,9 @@ spec:
                   overrides:
                     description: "Additional settings for the HAProxy pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1505,13 +1392,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1526,26 +1411,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -1554,7 +1433,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -1563,7 +1441,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -1573,16 +1450,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -1601,7 +1475,7 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
                   exposure:
-                    description: "How the application is exposed outside the cluster. `ClusterIP`: not exposed. `LoadBalancer`: the platform assigns the public Service an address, for plain HTTP on port 80. `Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an HTTPRoute for `host`; requires the Gateway API."
+                    description: How the application is exposed outside the cluster.
                     type: string
                     enum:
                     - ClusterIP
@@ -1618,27 +1492,24 @@ spec:
                     - rule: "self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$')"
                       message: "`host` must be a DNS name in lower case, for example `shop.example.com`"
                   hosts:
-                    description: "Additional DNS names to serve, such as `www.shop.example`. The wildcard in `*.shop.example` matches one label. The certificate must be valid for all names."
+                    description: "Additional DNS names to serve, such as `www.shop.example`."
                     type: array
-                    minItems: 0
                     maxItems: 16
                     x-kubernetes-list-type: set
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 253
                       x-kubernetes-validations:
                       - rule: "self.matches('^([*][.])?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$')"
                         message: "`hosts` must be DNS names in lower case, for example `www.shop.example`; only the first part may be `*`"
                   tlsSecretName:
-                    description: "Secret of type kubernetes.io/tls in the same namespace, with the certificate for `host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that depends on the controller's settings."
+                    description: "Secret of type kubernetes.io/tls in the same namespace, with the certificate for `host`."
                     type: string
                     minLength: 1
                     maxLength: 253
                   annotations:
-                    description: Annotations for the controller that exposes the application. They are set on the Ingress or Gateway (on the HTTPRoute if the Gateway is shared), or otherwise on the public Service.
+                    description: Annotations for the controller that exposes the application.
                     type: array
-                    minItems: 0
                     maxItems: 32
                     x-kubernetes-list-type: map
                     items:
@@ -1658,17 +1529,15 @@ spec:
                         value:
                           description: Value of the annotation.
                           type: string
-                          minLength: 0
                           maxLength: 4096
                     x-kubernetes-list-map-keys:
                     - name
                   service:
                     description: The public Service.
                     type: object
-                    minProperties: 0
                     properties:
                       type:
-                        description: "Its type behind an Ingress or Gateway. Some controllers need `NodePort`."
+                        description: Its type behind an Ingress or Gateway.
                         type: string
                         enum:
                         - ClusterIP
@@ -1677,7 +1546,6 @@ spec:
                       annotations:
                         description: Its annotations.
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1697,12 +1565,11 @@ spec:
                             value:
                               description: Value of the annotation.
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                   healthPath:
-                    description: Path that HAProxy pods and edges answer with 200 on their serving port, for the health check of a cloud load balancer. Their readiness probes use it too. Requests for it do not reach the application.
+                    description: Path that HAProxy pods and edges answer with 200 on their serving port, for the health check of a cloud load balancer.
                     type: string
                     minLength: 2
                     maxLength: 128
@@ -1710,16 +1577,14 @@ spec:
                     - rule: "self.matches('^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$')"
                       message: "`healthPath` must be a path of letters, digits, '-', '_' and '.', such as /lb-health"
                   drainSeconds:
-                    description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds. A cloud load balancer has to drop the pod in that time.
+                    description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 300
                     default: 10
               resilience:
                 description: How the HAProxy pods handle slow, failing or overloaded web pods.
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "!has(self.retry) || !has(self.timeoutSeconds) || self.retry.baseMilliseconds < self.timeoutSeconds * 1000"
                   message: "`retry.baseMilliseconds` must be less than `timeoutSeconds`: no retry would begin in time"
@@ -1729,46 +1594,39 @@ spec:
                   timeoutSeconds:
                     description: How long a web pod may take to respond, and how long a request may wait for a pod, in seconds. Defaults to 60.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 3600
                   circuitBreaker:
-                    description: Responds immediately, without forwarding to the web tier, while its error rate is too high. An error is a status of 500 or above, or no response. Each HAProxy pod counts only its own requests.
+                    description: Responds immediately, without forwarding to the web tier, while its error rate is too high.
                     type: object
-                    minProperties: 0
                     properties:
                       errorRatePercent:
                         description: Percentage of error responses within the window that opens the breaker.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100
                         default: 50
                       windowSeconds:
                         description: Window over which responses are counted, in seconds.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 300
                         default: 10
                       minimumRequests:
                         description: Minimum number of responses within the window before the breaker can open.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100000
                         default: 20
                       openSeconds:
                         description: How long the breaker stays open before it allows trial requests, in seconds.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 3600
                         default: 15
                       halfOpenRequests:
-                        description: Number of trial requests. The breaker closes if all succeed, and reopens if one fails.
+                        description: Number of trial requests.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100
                         default: 3
@@ -1779,29 +1637,26 @@ spec:
                     - maxConcurrentRequests
                     properties:
                       maxConcurrentRequests:
-                        description: Maximum number of concurrent requests per web pod. The limit is divided among the HAProxy pods.
+                        description: Maximum number of concurrent requests per web pod.
                         type: integer
-                        format: int32
                         minimum: 2
                         maximum: 100000
                       maxPendingRequests:
-                        description: "Maximum number of requests waiting for a web pod; more are rejected immediately. The limit is divided among the HAProxy pods."
+                        description: "Maximum number of requests waiting for a web pod; more are rejected immediately."
                         type: integer
-                        format: int32
                         minimum: 0
                         maximum: 100000
                         default: 100
                       order:
-                        description: "Which waiting request is served next. `Arrival`: the oldest. `Fair`: clients with few requests in flight and a cookie or `Authorization` go first, and the others get 429 before the queue is full. With `exposure: LoadBalancer`, it sets `externalTrafficPolicy: Local`."
+                        description: Which waiting request is served next.
                         type: string
                         enum:
                         - Arrival
                         - Fair
                         default: Arrival
                   retry:
-                    description: "Retries a request on another web pod after a 500, 502, 503 or 504, or if the connection closes without a response. Applies only to GET, HEAD, OPTIONS, PUT, DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that does not accept the connection is skipped immediately, for every method."
+                    description: Retries a request on another web pod after a 500, 502, 503 or 504, or if the connection closes without a response.
                     type: object
-                    minProperties: 0
                     x-kubernetes-validations:
                     - rule: "self.baseMilliseconds <= self.maxMilliseconds"
                       message: "`baseMilliseconds` must not be greater than `maxMilliseconds` (1000 when not given): the first wait would be above the longest"
@@ -1809,66 +1664,57 @@ spec:
                       attempts:
                         description: Maximum number of retries per request.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 10
                         default: 2
                       baseMilliseconds:
-                        description: Backoff before the first retry, in milliseconds. It doubles with each retry, minus up to 50% random jitter to spread retries out. 0 retries immediately.
+                        description: Backoff before the first retry, in milliseconds.
                         type: integer
-                        format: int32
                         minimum: 0
                         maximum: 10000
                         default: 50
                       maxMilliseconds:
                         description: Maximum backoff before a retry, in milliseconds.
                         type: integer
-                        format: int32
                         minimum: 0
                         maximum: 60000
                         default: 1000
                       budgetPercent:
                         description: Long-term limit on retries, as a percentage of requests.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 100
                         default: 20
                   degradation:
                     description: Fallback for when the web tier is unavailable.
                     type: object
-                    minProperties: 0
                     properties:
                       staticResponse:
                         description: Fixed response returned for every request.
                         type: object
-                        minProperties: 0
                         properties:
                           statusCode:
                             description: HTTP status code of the response.
                             type: integer
-                            format: int32
                             minimum: 200
                             maximum: 599
                             default: 503
                           body:
                             description: Body of the response.
                             type: string
-                            minLength: 0
                             maxLength: 4096
                             default: The service is not available at the moment.
                             x-kubernetes-validations:
                             - rule: "size(bytes(self)) <= 12288"
                               message: "`body` may not be longer than 12288 bytes in UTF-8: a load balancer could not send it; shorten it"
                           retryAfterSeconds:
-                            description: Value of the Retry-After header, in seconds. 0 omits the header.
+                            description: Value of the Retry-After header, in seconds.
                             type: integer
-                            format: int32
                             minimum: 0
                             maximum: 86400
                             default: 5
               cdn:
-                description: "Edge tier of nginx pods that caches responses in front of all other tiers; with `zones`, in every zone. Only responses to GET and HEAD are cached, and never one that sets a cookie, is marked private, no-store or no-cache, or belongs to a request with Authorization (unless that header is in `cacheKey`)."
+                description: "Edge tier of nginx pods that caches responses in front of all other tiers; with `zones`, in every zone."
                 type: object
                 required:
                 - paths
@@ -1881,25 +1727,21 @@ spec:
                   replicasPerZone:
                     description: "Number of nginx pods per zone, or in total if `zones` is not set."
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 16
                     default: 1
                   cacheSizeMiB:
-                    description: Disk cache size of each nginx pod, in MiB. The least recently used entries are evicted first.
+                    description: Disk cache size of each nginx pod, in MiB.
                     type: integer
-                    format: int32
                     minimum: 64
                     maximum: 1048576
                     default: 512
                   resources:
-                    description: "Resource requests and limits of each nginx pod. Requests default to 100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger. Same fields as `spec.web.initContainers.resources`."
+                    description: "Resource requests and limits of each nginx pod. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1910,7 +1752,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -1922,11 +1763,9 @@ spec:
                   overrides:
                     description: "Additional settings for the nginx pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1944,13 +1783,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -1965,26 +1802,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -1993,7 +1824,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -2002,7 +1832,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -2012,16 +1841,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -2040,7 +1866,7 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
                   paths:
-                    description: Cache rules by path. The first match applies, and requests that match no rule are passed through. A rule that an earlier rule fully covers is rejected.
+                    description: Cache rules by path.
                     type: array
                     minItems: 1
                     maxItems: 32
@@ -2052,7 +1878,7 @@ spec:
                       - ttlSeconds
                       properties:
                         match:
-                          description: "Path to match, without the query string. `*` matches any characters."
+                          description: Path to match, without the query string.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -2060,37 +1886,31 @@ spec:
                           - rule: "self.matches('^/[A-Za-z0-9/_.~*+@:,=-]*$')"
                             message: "`match` must begin with '/' and consist of letters, digits and /_.~+@:,=- ; '*' stands for any characters"
                         ttlSeconds:
-                          description: "How long an edge caches a response, in seconds, regardless of the origin's max-age. 0 disables caching and passes requests through unchanged, to exclude a path from a broader rule listed after it."
+                          description: "How long an edge caches a response, in seconds, regardless of the origin's max-age."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 31536000
                         clientTTLSeconds:
-                          description: "How long a client may cache a response without revalidating it, in seconds. A purge does not clear client caches. With 0, clients revalidate every time. Default: 0."
+                          description: "How long a client may cache a response without revalidating it, in seconds. Default: 0."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 31536000
                         negativeTTLSeconds:
-                          description: "How long an edge caches a 404 or 410 response, in seconds. 0 disables negative caching. Default: 10."
+                          description: "How long an edge caches a 404 or 410 response, in seconds. Default: 10."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 3600
                         cacheKey:
                           description: Parts of a request that form the cache key, in addition to host and path.
                           type: object
-                          minProperties: 0
                           properties:
                             headers:
-                              description: "Request headers in the cache key. With `Authorization` or `Cookie`, each user has separate cache entries."
+                              description: Request headers in the cache key.
                               type: array
-                              minItems: 0
                               maxItems: 8
                               x-kubernetes-list-type: set
                               items:
                                 type: string
-                                minLength: 0
                                 maxLength: 64
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[A-Za-z0-9-]+$')"
@@ -2098,12 +1918,10 @@ spec:
                             query:
                               description: "Query parameters in the cache key; the origin receives no others. Defaults to the whole query string."
                               type: array
-                              minItems: 0
                               maxItems: 16
                               x-kubernetes-list-type: set
                               items:
                                 type: string
-                                minLength: 0
                                 maxLength: 64
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[A-Za-z0-9_]+$')"
@@ -2111,21 +1929,19 @@ spec:
                     x-kubernetes-list-map-keys:
                     - match
                   staleIfErrorSeconds:
-                    description: "How long an expired response is served while no origin responds, in seconds. The `ServingStale` condition reports this."
+                    description: How long an expired response is served while no origin responds, in seconds.
                     type: integer
-                    format: int32
                     minimum: 0
                     maximum: 31536000
                     default: 86400
                   staleWhileRevalidateSeconds:
                     description: How long an expired response is served while a new one is fetched in the background, in seconds.
                     type: integer
-                    format: int32
                     minimum: 0
                     maximum: 86400
                     default: 60
                   origins:
-                    description: Origins, in the order in which edges try them. The next one is tried if an origin is unreachable, or returns 502, 503 or 504 for a request that is safe to repeat. Defaults to the web tier.
+                    description: Origins, in the order in which edges try them. Defaults to the web tier.
                     type: array
                     minItems: 1
                     maxItems: 4
@@ -2139,7 +1955,7 @@ spec:
                         message: "an origin must have a `host`; only `web`, the web tier itself, has neither `host` nor `port`"
                       properties:
                         name:
-                          description: "Name of the origin. `web` is the web tier."
+                          description: Name of the origin.
                           type: string
                           minLength: 1
                           maxLength: 32
@@ -2155,22 +1971,19 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
                             message: "`host` must be a host name or an IPv4 address, without scheme, port or path"
                         port:
-                          description: "Port of the origin. On port 443, edges use TLS and verify the certificate against `host`. Default: 443."
+                          description: "Port of the origin. Default: 443."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 65535
                     x-kubernetes-list-map-keys:
                     - name
                   purgeToken:
-                    description: "Changing this value purges the cache of every edge. A rollout of the web tier also purges it, once the last old pod is gone. `kubectl scalableapp purge` sets this field and waits for the purge."
+                    description: Changing this value purges the cache of every edge.
                     type: string
-                    minLength: 0
                     maxLength: 128
                   providers:
                     description: "Commercial CDNs for which `kubectl scalableapp export` generates configuration and weighted DNS records."
                     type: array
-                    minItems: 0
                     maxItems: 8
                     x-kubernetes-list-type: map
                     items:
@@ -2198,11 +2011,10 @@ spec:
                         weight:
                           description: "Share of the traffic, relative to the weights of the other providers. Default: 100."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 255
                         domain:
-                          description: Host name assigned by the provider. The DNS records point to it.
+                          description: Host name assigned by the provider.
                           type: string
                           minLength: 1
                           maxLength: 253
@@ -2215,7 +2027,7 @@ spec:
                     - rule: "size(self) == 0 || self.exists(provider, !has(provider.weight) || provider.weight > 0)"
                       message: "at least one of `providers` must have a `weight` above 0: otherwise none would receive traffic"
               geo:
-                description: "Role of this cluster among several that run the same application. Without `regions`, it is used only for exports, and the clusters do not communicate."
+                description: Role of this cluster among several that run the same application.
                 type: object
                 required:
                 - region
@@ -2228,14 +2040,14 @@ spec:
                   message: "a continent may only be in one of `regions`: remove it from the other"
                 properties:
                   role:
-                    description: "`Active` receives its share of the traffic. `Standby` receives none while an active cluster is serving."
+                    description: "`Active` receives its share of the traffic."
                     type: string
                     enum:
                     - Active
                     - Standby
                     default: Active
                   region:
-                    description: Region of this cluster. Must be unique among the clusters.
+                    description: Region of this cluster.
                     type: string
                     minLength: 1
                     maxLength: 63
@@ -2243,14 +2055,14 @@ spec:
                     - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                       message: "`region` must consist of lower-case letters, digits or '-', and begin and end with a letter or digit"
                   dns:
-                    description: "Export format of the cluster's DNS record. `DNSEndpoint` is the ExternalDNS resource."
+                    description: "Export format of the cluster's DNS record."
                     type: string
                     enum:
                     - None
                     - DNSEndpoint
                     default: DNSEndpoint
                   regions:
-                    description: "The regions that share the database. One writes, and the other follows it asynchronously. Adding this field replaces the database's members one at a time."
+                    description: The regions that share the database.
                     type: array
                     minItems: 1
                     maxItems: 2
@@ -2279,7 +2091,7 @@ spec:
                           - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$')"
                             message: "`database` must be a lower-case host name or an IPv4 address, and a port, such as db.east.example.com:5432"
                         web:
-                          description: URL to which the other region forwards requests. A host name must be fully qualified.
+                          description: URL to which the other region forwards requests.
                           type: string
                           minLength: 1
                           maxLength: 268
@@ -2289,7 +2101,6 @@ spec:
                         continents:
                           description: "Continents whose visitors `export dns` sends to this region."
                           type: array
-                          minItems: 0
                           maxItems: 7
                           x-kubernetes-list-type: set
                           items:
@@ -2321,28 +2132,24 @@ spec:
                         minLength: 1
                         maxLength: 63
                       term:
-                        description: "Raise it with every change of `region`. The higher term wins over an older manifest."
+                        description: "Raise it with every change of `region`."
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 1000000000
                         default: 1
                       forceTerm:
                         description: "If equal to `term`, `region` takes over without a handover, and lacks the writes that it has not received."
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 1000000000
                       discardTerm:
                         description: "If equal to `term`, a fenced region discards the rows that only it has, and follows again."
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 1000000000
                   service:
                     description: "How the database's write Service is exposed to the other region."
                     type: object
-                    minProperties: 0
                     x-kubernetes-validations:
                     - rule: "(self.type == 'LoadBalancer') == (has(self.sourceRanges) && size(self.sourceRanges) > 0)"
                       message: "`type: LoadBalancer` needs `sourceRanges`, and no other type may have them: the database must not be open to everyone"
@@ -2350,7 +2157,7 @@ spec:
                       message: "`nodePort` needs the `type` NodePort or LoadBalancer"
                     properties:
                       type:
-                        description: "Type of the Service. `ClusterIP` is for a network that connects the clusters."
+                        description: Type of the Service.
                         type: string
                         enum:
                         - ClusterIP
@@ -2360,23 +2167,18 @@ spec:
                       sourceRanges:
                         description: "CIDRs of the other region, which a `LoadBalancer` admits."
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: string
-                          minLength: 0
                           maxLength: 43
                       nodePort:
                         description: Port on the nodes. Defaults to a free one.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65535
                       annotations:
                         description: Annotations of the Service.
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -2396,21 +2198,19 @@ spec:
                             value:
                               description: Value of the annotation.
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                   forward:
-                    description: "Which requests a region that follows forwards to the primary region. `Writes` is all but GET and HEAD, and those with a Cookie or Authorization header."
+                    description: Which requests a region that follows forwards to the primary region.
                     type: string
                     enum:
                     - Writes
                     - All
                     default: Writes
               database:
-                description: "PostgreSQL with replication and automatic failover. The application's pods receive its address and credentials as DATABASE_URL and DATABASE_RO_URL, and under /bindings/database."
+                description: PostgreSQL with replication and automatic failover.
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "has(self.external) || has(oldSelf.external) || self.storage.sizeGiB >= oldSelf.storage.sizeGiB"
                   message: "in `storage`, `sizeGiB` may not become smaller: volumes only grow; set at least the size that it had"
@@ -2448,48 +2248,42 @@ spec:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "Container image with the binaries of PostgreSQL 14 or later. Another major version needs `upgradeTo`, and another operating system may need `collationChange`. Default: `postgres:17.11`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. Default: `postgres:17.11`."
                     type: string
                     minLength: 1
                     maxLength: 512
                   replicas:
-                    description: Number of standbys in addition to the primary. One takes over when the primary fails. With 0, the database is unavailable until its only pod is back.
+                    description: Number of standbys in addition to the primary.
                     type: integer
-                    format: int32
                     minimum: 0
                     maximum: 4
                     default: 2
                   storage:
                     description: The PVC of each member.
                     type: object
-                    minProperties: 0
                     x-kubernetes-validations:
                     - rule: "!has(self.maxSizeGiB) || self.maxSizeGiB >= self.sizeGiB"
                       message: "`maxSizeGiB` must be at least `sizeGiB`"
                     properties:
                       sizeGiB:
-                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                        description: Size of the PVC, in GiB.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65536
                         default: 10
                       storageClassName:
                         description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
-                        minLength: 0
                         maxLength: 253
                         default: ""
                       maxSizeGiB:
-                        description: Size up to which the PVCs grow automatically, in GiB. If unset, they do not.
+                        description: Size up to which the PVCs grow automatically, in GiB.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65536
                       growAtPercent:
                         description: "Usage of the primary's volume at which all PVCs grow, with `maxSizeGiB`."
                         type: integer
-                        format: int32
                         minimum: 50
                         maximum: 95
                         default: 85
@@ -2497,11 +2291,9 @@ spec:
                   resources:
                     description: "Resource requests and limits of each member, for all of its containers. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -2512,7 +2304,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -2522,16 +2313,15 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   durability:
-                    description: "When a commit is acknowledged. `Synchronous` waits until a standby has it. `PreferSynchronous` does so while a standby is available. `Asynchronous` waits only for the primary, whose crash can lose up to 1 MiB of WAL plus the last second of writes. Defaults to `Synchronous` with two or more standbys, and to `PreferSynchronous` with one, whose loss would otherwise block all writes."
+                    description: "When a commit is acknowledged. `Asynchronous` waits only for the primary, whose crash can lose up to 1 MiB of WAL plus the last second of writes. Defaults to `Synchronous` with two or more standbys, and to `PreferSynchronous` with one, whose loss would otherwise block all writes."
                     type: string
                     enum:
                     - Synchronous
                     - PreferSynchronous
                     - Asynchronous
                   parameters:
-                    description: PostgreSQL settings. Changing one that requires a restart restarts the members one at a time.
+                    description: PostgreSQL settings.
                     type: array
-                    minItems: 0
                     maxItems: 64
                     x-kubernetes-list-type: map
                     items:
@@ -2618,7 +2408,7 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   locale:
-                    description: "Locale for sorting and case conversion: one that the image has, such as `C` or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or later). Applies only when the database is created."
+                    description: "Locale for sorting and case conversion: one that the image has, such as `C` or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or later)."
                     type: string
                     minLength: 1
                     maxLength: 64
@@ -2627,7 +2417,7 @@ spec:
                     - rule: "self.matches('^[A-Za-z][-._@A-Za-z0-9]*$')"
                       message: "`locale` must be the name of a locale, such as en_US.utf8 or de-DE"
                   collationChange:
-                    description: "What a member does if its image sorts text differently from the one that built the indexes. `Refuse`: it does not start. `Reindex`: the new primary rebuilds them. A change replaces the members."
+                    description: What a member does if its image sorts text differently from the one that built the indexes.
                     type: string
                     enum:
                     - Refuse
@@ -2636,12 +2426,10 @@ spec:
                   serviceAccount:
                     description: Metadata of the ServiceAccounts of the members and the backup pods, for a cloud identity.
                     type: object
-                    minProperties: 0
                     properties:
                       annotations:
-                        description: "Annotations, such as `eks.amazonaws.com/role-arn`. A change replaces the pods one at a time."
+                        description: "Annotations, such as `eks.amazonaws.com/role-arn`."
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -2661,14 +2449,12 @@ spec:
                             value:
                               description: Value of the annotation.
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       labels:
                         description: "Labels. Same fields as `spec.web.overrides.labels`."
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -2686,24 +2472,19 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                   extensions:
-                    description: "Extensions to create in the application's database, including those that need a superuser or preloading. The image must have them. Removing one drops nothing."
+                    description: "Extensions to create in the application's database, including those that need a superuser or preloading."
                     type: array
-                    minItems: 0
                     maxItems: 32
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 63
                   databases:
-                    description: "Further databases, each owned by a role of the same name. The application's pods get DATABASE_<NAME>_URL. Removing one drops nothing."
+                    description: Further databases, each owned by a role of the same name.
                     type: array
-                    minItems: 0
                     maxItems: 16
                     x-kubernetes-list-type: map
                     items:
@@ -2726,25 +2507,20 @@ spec:
                         extensions:
                           description: Extensions to create in this database.
                           type: array
-                          minItems: 0
                           maxItems: 32
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 63
                         cluster:
-                          description: "Cluster of `sharding` that this database moves to. With this field, its URL leads through the pooler."
+                          description: "Cluster of `sharding` that this database moves to."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 15
                     x-kubernetes-list-map-keys:
                     - name
                   roles:
-                    description: "Further logins to the application's database. The application's pods get DATABASE_<NAME>_URL. Removing one neither drops nor locks it."
+                    description: "Further logins to the application's database."
                     type: array
-                    minItems: 0
                     maxItems: 16
                     x-kubernetes-list-type: map
                     items:
@@ -2771,26 +2547,24 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   tls:
-                    description: Adds the CA certificate to the binding, as /bindings/database/ca.crt. The database offers TLS even without this field.
+                    description: Adds the CA certificate to the binding, as /bindings/database/ca.crt.
                     type: object
-                    minProperties: 0
                     properties:
                       required:
                         description: Whether connections without TLS are refused.
                         type: boolean
                         default: false
                       secretName:
-                        description: "Secret with your own certificate in `tls.crt` and `tls.key`, and its CA in `ca.crt`. If unset, certificates are issued and renewed automatically."
+                        description: "Secret with your own certificate in `tls.crt` and `tls.key`, and its CA in `ca.crt`."
                         type: string
                         minLength: 1
                         maxLength: 253
                   pooler:
-                    description: PgBouncer in front of the database. DATABASE_URL and DATABASE_RO_URL lead through it. Migrations and DATABASE_DIRECT_URL connect directly.
+                    description: PgBouncer in front of the database.
                     type: object
-                    minProperties: 0
                     properties:
                       mode:
-                        description: "How long a client keeps a server connection. Only `Transaction` hides planned changes of the database from clients. `Session` supports session state, such as SET, LISTEN and advisory locks."
+                        description: How long a client keeps a server connection.
                         type: string
                         enum:
                         - Transaction
@@ -2799,32 +2573,27 @@ spec:
                       replicas:
                         description: Number of pooler pods.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 16
                         default: 2
                       maxClientConnections:
                         description: Maximum number of client connections to each pod.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 50000
                         default: 1000
                       poolSize:
                         description: Maximum number of connections from each pod to the primary, and the same number to the standbys.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 10000
                         default: 20
                       resources:
                         description: "Resource requests and limits of each pod. Same fields as `spec.web.initContainers.resources`."
                         type: object
-                        minProperties: 0
                         properties:
                           requests:
                             type: object
-                            minProperties: 0
                             maxProperties: 8
                             additionalProperties:
                               anyOf:
@@ -2835,7 +2604,6 @@ spec:
                               x-kubernetes-int-or-string: true
                           limits:
                             type: object
-                            minProperties: 0
                             maxProperties: 8
                             additionalProperties:
                               anyOf:
@@ -2845,13 +2613,11 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                       overrides:
-                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`. Same fields as `spec.web.overrides`."
+                        description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                         type: object
-                        minProperties: 0
                         properties:
                           labels:
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -2869,13 +2635,11 @@ spec:
                                     message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 63
                             x-kubernetes-list-map-keys:
                             - name
                           annotations:
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -2890,26 +2654,20 @@ spec:
                                   maxLength: 317
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 4096
                             x-kubernetes-list-map-keys:
                             - name
                           nodeSelector:
                             type: object
-                            minProperties: 0
                             maxProperties: 32
                             additionalProperties:
                               type: string
-                              minLength: 0
                               maxLength: 63
                           tolerations:
                             type: array
-                            minItems: 0
                             maxItems: 32
-                            x-kubernetes-list-type: atomic
                             items:
                               type: object
-                              minProperties: 0
                               x-kubernetes-validations:
                               - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                                 message: "a toleration without `key` must have `operator: Exists`"
@@ -2918,7 +2676,6 @@ spec:
                               properties:
                                 key:
                                   type: string
-                                  minLength: 0
                                   maxLength: 317
                                 operator:
                                   type: string
@@ -2927,7 +2684,6 @@ spec:
                                   - Exists
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 63
                                 effect:
                                   type: string
@@ -2937,16 +2693,13 @@ spec:
                                   - NoExecute
                                 tolerationSeconds:
                                   type: integer
-                                  format: int32
                                   minimum: 0
                                   maximum: 604800
                           serviceAccountName:
                             type: string
-                            minLength: 0
                             maxLength: 253
                           imagePullSecrets:
                             type: array
-                            minItems: 0
                             maxItems: 8
                             x-kubernetes-list-type: map
                             items:
@@ -2965,9 +2718,8 @@ spec:
                             pattern: "^(\\s*\\{|$)"
                             x-kubernetes-preserve-unknown-fields: true
                   backup:
-                    description: "Continuous WAL archiving and scheduled backups, for point-in-time recovery. They go to `s3`, `gcs` or `azure`; `{}` stores them on a PVC in the cluster."
+                    description: Continuous WAL archiving and scheduled backups, for point-in-time recovery.
                     type: object
-                    minProperties: 0
                     x-kubernetes-validations:
                     - rule: "!(has(self.s3) && has(self.gcs)) && !(has(self.azure) && (has(self.s3) || has(self.gcs)))"
                       message: "only one of `s3`, `gcs` and `azure` may be set: remove the others"
@@ -2975,7 +2727,7 @@ spec:
                       message: "a bucket needs `encryptionSecretName`: create a Secret with the key `passphrase`, and keep a copy outside the cluster, because no backup can be restored without it"
                     properties:
                       schedule:
-                        description: Cron expression for backups. One backup a week is full, and the others are incremental.
+                        description: Cron expression for backups.
                         type: string
                         minLength: 1
                         maxLength: 200
@@ -2984,19 +2736,18 @@ spec:
                         - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
                           message: "`schedule` must have five fields, for example `0 6 * * *`"
                       timeZone:
-                        description: "IANA time zone of both schedules, such as `Europe/Berlin`. If unset, usually UTC."
+                        description: "IANA time zone of both schedules, such as `Europe/Berlin`."
                         type: string
                         minLength: 1
                         maxLength: 64
                       retentionDays:
                         description: Number of days for which every moment can be restored.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 3650
                         default: 14
                       whenStalled:
-                        description: "What the primary does while it cannot archive. `KeepWAL` keeps all WAL, until its volume is full and it stops. `KeepServing` discards the waiting WAL before that, which leaves a gap until the next full backup."
+                        description: What the primary does while it cannot archive.
                         type: string
                         enum:
                         - KeepWAL
@@ -3009,7 +2760,7 @@ spec:
                         - bucket
                         properties:
                           endpoint:
-                            description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
+                            description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3036,7 +2787,7 @@ spec:
                             - rule: "self.matches('^[-_A-Za-z0-9]+$')"
                               message: "`region` must be the name of a region, such as eu-central-1"
                           secretName:
-                            description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                            description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3044,7 +2795,7 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                               message: "`secretName` must be the name of a Secret in this namespace"
                           path:
-                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            description: Folder in the bucket.
                             type: string
                             minLength: 1
                             maxLength: 256
@@ -3058,7 +2809,7 @@ spec:
                         - bucket
                         properties:
                           endpoint:
-                            description: URL of a private endpoint. If unset, the public one.
+                            description: URL of a private endpoint.
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3074,7 +2825,7 @@ spec:
                             - rule: "self.matches('^[-._a-z0-9]+$')"
                               message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
                           secretName:
-                            description: "Secret with a service account's key file in `key.json`. If unset, the pods use Workload Identity."
+                            description: "Secret with a service account's key file in `key.json`."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3082,7 +2833,7 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                               message: "`secretName` must be the name of a Secret in this namespace"
                           path:
-                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            description: Folder in the bucket.
                             type: string
                             minLength: 1
                             maxLength: 256
@@ -3130,7 +2881,7 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                               message: "`secretName` must be the name of a Secret in this namespace"
                           path:
-                            description: Folder in the bucket. The backups are below it in NAMESPACE/NAME/UID.
+                            description: Folder in the bucket.
                             type: string
                             minLength: 1
                             maxLength: 256
@@ -3138,7 +2889,7 @@ spec:
                             - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
                               message: "`path` must be folder names separated by '/', with no '/' at either end"
                       encryptionSecretName:
-                        description: "Secret with the passphrase that encrypts the backups, in the key `passphrase`. Required with a bucket. The passphrase cannot be changed."
+                        description: "Secret with the passphrase that encrypts the backups, in the key `passphrase`. The passphrase cannot be changed."
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -3148,12 +2899,10 @@ spec:
                       storage:
                         description: The PVC for the backups, if they have no bucket.
                         type: object
-                        minProperties: 0
                         properties:
                           sizeGiB:
-                            description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                            description: Size of the PVC, in GiB.
                             type: integer
-                            format: int32
                             minimum: 1
                             maximum: 65536
                             default: 20
@@ -3163,7 +2912,6 @@ spec:
                           storageClassName:
                             description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                             type: string
-                            minLength: 0
                             maxLength: 253
                             default: ""
                             x-kubernetes-validations:
@@ -3173,7 +2921,6 @@ spec:
                       rehearsal:
                         description: Periodic test that restores the newest backup and its WAL into a temporary pod and PVC, and runs a query.
                         type: object
-                        minProperties: 0
                         properties:
                           enabled:
                             description: Whether rehearsals run on the schedule.
@@ -3189,7 +2936,7 @@ spec:
                             - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
                               message: "`schedule` must have five fields, for example `0 6 * * *`"
                           query:
-                            description: "SQL that the application's user runs in the restored copy. An error, no row, NULL or false fails the rehearsal. The first value appears in the status."
+                            description: "SQL that the application's user runs in the restored copy."
                             type: string
                             minLength: 1
                             maxLength: 4096
@@ -3197,7 +2944,6 @@ spec:
                           timeoutSeconds:
                             description: Time after which a rehearsal is stopped and fails, in seconds.
                             type: integer
-                            format: int32
                             minimum: 1
                             maximum: 604800
                             default: 21600
@@ -3205,11 +2951,9 @@ spec:
                       resources:
                         description: "Resource requests and limits of the backup pod and of its Jobs. Same fields as `spec.web.initContainers.resources`."
                         type: object
-                        minProperties: 0
                         properties:
                           requests:
                             type: object
-                            minProperties: 0
                             maxProperties: 8
                             additionalProperties:
                               anyOf:
@@ -3220,7 +2964,6 @@ spec:
                               x-kubernetes-int-or-string: true
                           limits:
                             type: object
-                            minProperties: 0
                             maxProperties: 8
                             additionalProperties:
                               anyOf:
@@ -3230,13 +2973,11 @@ spec:
                               pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                               x-kubernetes-int-or-string: true
                       overrides:
-                        description: "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to those in `database.overrides`. Same fields as `spec.web.overrides`."
+                        description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                         type: object
-                        minProperties: 0
                         properties:
                           labels:
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -3254,13 +2995,11 @@ spec:
                                     message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 63
                             x-kubernetes-list-map-keys:
                             - name
                           annotations:
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -3275,26 +3014,20 @@ spec:
                                   maxLength: 317
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 4096
                             x-kubernetes-list-map-keys:
                             - name
                           nodeSelector:
                             type: object
-                            minProperties: 0
                             maxProperties: 32
                             additionalProperties:
                               type: string
-                              minLength: 0
                               maxLength: 63
                           tolerations:
                             type: array
-                            minItems: 0
                             maxItems: 32
-                            x-kubernetes-list-type: atomic
                             items:
                               type: object
-                              minProperties: 0
                               x-kubernetes-validations:
                               - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                                 message: "a toleration without `key` must have `operator: Exists`"
@@ -3303,7 +3036,6 @@ spec:
                               properties:
                                 key:
                                   type: string
-                                  minLength: 0
                                   maxLength: 317
                                 operator:
                                   type: string
@@ -3312,7 +3044,6 @@ spec:
                                   - Exists
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 63
                                 effect:
                                   type: string
@@ -3322,16 +3053,13 @@ spec:
                                   - NoExecute
                                 tolerationSeconds:
                                   type: integer
-                                  format: int32
                                   minimum: 0
                                   maximum: 604800
                           serviceAccountName:
                             type: string
-                            minLength: 0
                             maxLength: 253
                           imagePullSecrets:
                             type: array
-                            minItems: 0
                             maxItems: 8
                             x-kubernetes-list-type: map
                             items:
@@ -3350,7 +3078,7 @@ spec:
                             pattern: "^(\\s*\\{|$)"
                             x-kubernetes-preserve-unknown-fields: true
                   restore:
-                    description: Creates the database from a backup. Never overwrites existing data.
+                    description: Creates the database from a backup.
                     type: object
                     required:
                     - from
@@ -3358,7 +3086,6 @@ spec:
                       from:
                         description: Where the backups are.
                         type: object
-                        minProperties: 0
                         x-kubernetes-validations:
                         - rule: "[has(self.application), has(self.s3), has(self.gcs), has(self.azure)].exists_one(isSet, isSet)"
                           message: "`from` needs either `application` or `s3`, `gcs` or `azure`"
@@ -3381,7 +3108,7 @@ spec:
                             - path
                             properties:
                               endpoint:
-                                description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`. If unset, Amazon S3 in `region`."
+                                description: "URL of an S3-compatible store, such as `https://minio.storage.svc:9000`."
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -3406,7 +3133,7 @@ spec:
                                 - rule: "self.matches('^[-_A-Za-z0-9]+$')"
                                   message: "`region` must be the name of a region, such as eu-central-1"
                               secretName:
-                                description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA. If unset, the pods use the cloud identity of their ServiceAccount."
+                                description: "Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, and `ca.crt` if the store has a private CA."
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -3414,7 +3141,7 @@ spec:
                                 - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                                   message: "`secretName` must be the name of a Secret in this namespace"
                               path:
-                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                description: "Folder of the backups: `status.backup.path` of the source."
                                 type: string
                                 minLength: 1
                                 maxLength: 256
@@ -3429,7 +3156,7 @@ spec:
                             - path
                             properties:
                               endpoint:
-                                description: URL of a private endpoint. If unset, the public one.
+                                description: URL of a private endpoint.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -3445,7 +3172,7 @@ spec:
                                 - rule: "self.matches('^[-._a-z0-9]+$')"
                                   message: "`bucket` must be only the name of the bucket, in lower case and without s3:// or gs://"
                               secretName:
-                                description: "Secret with a service account's key file in `key.json`. If unset, the pods use Workload Identity."
+                                description: "Secret with a service account's key file in `key.json`."
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -3453,7 +3180,7 @@ spec:
                                 - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                                   message: "`secretName` must be the name of a Secret in this namespace"
                               path:
-                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                description: "Folder of the backups: `status.backup.path` of the source."
                                 type: string
                                 minLength: 1
                                 maxLength: 256
@@ -3502,7 +3229,7 @@ spec:
                                 - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                                   message: "`secretName` must be the name of a Secret in this namespace"
                               path:
-                                description: "Folder of the backups: `status.backup.path` of the source. Its last part, the UID, can be omitted if there is only one."
+                                description: "Folder of the backups: `status.backup.path` of the source."
                                 type: string
                                 minLength: 1
                                 maxLength: 256
@@ -3510,7 +3237,7 @@ spec:
                                 - rule: "self.matches('^[-_A-Za-z0-9][-._A-Za-z0-9]*(/[-_A-Za-z0-9][-._A-Za-z0-9]*)*$')"
                                   message: "`path` must be folder names separated by '/', with no '/' at either end"
                           encryptionSecretName:
-                            description: "Secret with the backups' passphrase in the key `passphrase`. Required with a bucket. With `application`, the files of `bucket` need it if the source has set its own."
+                            description: "Secret with the backups' passphrase in the key `passphrase`."
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -3518,7 +3245,7 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                               message: "`encryptionSecretName` must be the name of a Secret in this namespace"
                       targetTime:
-                        description: "Moment to restore, such as `2027-01-31T09:30:00Z`. If unset, the end of the WAL archive."
+                        description: "Moment to restore, such as `2027-01-31T09:30:00Z`."
                         type: string
                         minLength: 1
                         maxLength: 40
@@ -3526,7 +3253,7 @@ spec:
                         - rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
                           message: "`targetTime` must be a time with a zone, such as 2027-01-31T09:30:00Z"
                   import:
-                    description: "Copies a PostgreSQL that runs elsewhere by logical replication. The application uses that one until `kubectl scalableapp import cutover`."
+                    description: Copies a PostgreSQL that runs elsewhere by logical replication.
                     type: object
                     required:
                     - secretName
@@ -3540,7 +3267,7 @@ spec:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`secretName` must be the name of a Secret in this namespace"
                       replicationSecretName:
-                        description: "Secret with the `uri` of a login that owns the source database and its tables and may replicate. If unset, `secretName`."
+                        description: "Secret with the `uri` of a login that owns the source database and its tables and may replicate."
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -3550,17 +3277,16 @@ spec:
                   upgradeTo:
                     description: "Major version of `image`, as consent to a major upgrade, which stops the database for a while. Removing it afterwards deletes the previous version's data, which is the way back."
                     type: integer
-                    format: int32
                     minimum: 14
                     maximum: 99
                   external:
-                    description: "Binds a PostgreSQL that runs elsewhere, such as Amazon RDS or Cloud SQL. The operator runs no database pods, and the other fields of `database` do not apply."
+                    description: Binds a PostgreSQL that runs elsewhere, such as Amazon RDS or Cloud SQL.
                     type: object
                     required:
                     - secretName
                     properties:
                       secretName:
-                        description: "Secret whose key `uri` becomes DATABASE_URL. All its keys appear under /bindings/database."
+                        description: "Secret whose key `uri` becomes DATABASE_URL."
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -3568,7 +3294,7 @@ spec:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`secretName` must be the name of a Secret in this namespace"
                       readOnlySecretName:
-                        description: "Secret whose key `uri` becomes DATABASE_RO_URL. If unset, `secretName`."
+                        description: "Secret whose key `uri` becomes DATABASE_RO_URL."
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -3576,7 +3302,7 @@ spec:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`readOnlySecretName` must be the name of a Secret in this namespace"
                   sharding:
-                    description: "Spreads the data over several PostgreSQL clusters. The application connects to the database `shard_N` of a key, at DATABASE_SHARD_URL. Implies `pooler`."
+                    description: Spreads the data over several PostgreSQL clusters.
                     type: object
                     required:
                     - logicalShards
@@ -3595,33 +3321,29 @@ spec:
                       logicalShards:
                         description: "Number of shards, each a database. It limits `clusters`, and cannot be changed."
                         type: integer
-                        format: int32
                         minimum: 2
                         maximum: 256
                       clusters:
-                        description: "Number of clusters, including the one that has the database `app`. A change moves shards one at a time, while they serve."
+                        description: "Number of clusters, including the one that has the database `app`."
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 16
                         default: 1
                       replicas:
                         description: "Number of standbys in each further cluster. Defaults to `database.replicas`."
                         type: integer
-                        format: int32
                         minimum: 0
                         maximum: 4
                       strategy:
-                        description: "How shards are assigned to clusters. `ConsistentHashing` keeps the shares equal with the fewest moves. `Modulo` puts shard N on cluster N modulo `clusters`, so a change moves most shards."
+                        description: How shards are assigned to clusters.
                         type: string
                         enum:
                         - ConsistentHashing
                         - Modulo
                         default: ConsistentHashing
                       tables:
-                        description: "Tables whose rows `kubectl scalableapp shards split` moves from the database `app` to the shards. Other tables stay in `app`. Without this field, a database that has no tables yet gets empty shards at once."
+                        description: "Tables whose rows `kubectl scalableapp shards split` moves from the database `app` to the shards."
                         type: array
-                        minItems: 0
                         maxItems: 256
                         x-kubernetes-list-type: map
                         items:
@@ -3636,28 +3358,23 @@ spec:
                               minLength: 1
                               maxLength: 127
                             key:
-                              description: "Column that decides a row's shard. It must be NOT NULL, and of an integer type, text, varchar or uuid."
+                              description: "Column that decides a row's shard."
                               type: string
                               minLength: 1
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       copiedTables:
-                        description: Tables that the split copies whole to every shard, in addition to the migration tables of common frameworks. Later changes are not copied.
+                        description: Tables that the split copies whole to every shard, in addition to the migration tables of common frameworks.
                         type: array
-                        minItems: 0
                         maxItems: 64
-                        x-kubernetes-list-type: atomic
                         items:
                           type: string
-                          minLength: 0
                           maxLength: 127
                       placement:
                         description: "Shards that are on a given cluster, whatever `strategy` says."
                         type: array
-                        minItems: 0
                         maxItems: 64
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
                           required:
@@ -3667,30 +3384,26 @@ spec:
                             shard:
                               description: Number of the shard.
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 255
                             cluster:
-                              description: "Number of the cluster. Cluster 0 also has the database `app`."
+                              description: Number of the cluster.
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 15
                             dedicated:
                               description: "Whether the cluster has no other shard. Default: false."
                               type: boolean
                       paused:
-                        description: Whether moves are suspended. An unfinished copy is dropped, and starts again later.
+                        description: Whether moves are suspended.
                         type: boolean
                         default: false
                   overrides:
-                    description: "Additional settings for the members' pods. A change replaces the members one at a time. `serviceAccountName` cannot be set. Same fields as `spec.web.overrides`."
+                    description: "Additional settings for the members' pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -3708,13 +3421,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -3729,26 +3440,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -3757,7 +3462,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -3766,7 +3470,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -3776,16 +3479,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -3804,9 +3504,8 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               cache:
-                description: "Redis, for cached data and user sessions. The application's pods receive its address and credentials as CACHE_URL and SESSION_URL, and under /bindings/cache and /bindings/sessions."
+                description: Redis, for cached data and user sessions.
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "self.purpose != 'Session' || !has(self.evictionPolicy) || self.evictionPolicy == 'NoEviction'"
                   message: "`evictionPolicy` must be `NoEviction`, or be left out, with `purpose: Session`: any other policy logs users out when memory is short"
@@ -3823,7 +3522,7 @@ spec:
                     minLength: 1
                     maxLength: 512
                   purpose:
-                    description: Kind of data stored, which determines safe defaults for eviction and persistence. Sessions are stored on separate members.
+                    description: Kind of data stored, which determines safe defaults for eviction and persistence.
                     type: string
                     enum:
                     - Cache
@@ -3831,13 +3530,12 @@ spec:
                     - CacheAndSession
                     default: Cache
                   highlyAvailable:
-                    description: If true, runs three members with Sentinel, and a replica takes over when the primary fails. If false, runs a single member.
+                    description: If true, runs three members with Sentinel, and a replica takes over when the primary fails.
                     type: boolean
                     default: true
                   memoryMiB:
-                    description: Memory of each member, in MiB. Data may use 60% of it.
+                    description: Memory of each member, in MiB.
                     type: integer
-                    format: int32
                     minimum: 64
                     maximum: 262144
                     default: 256
@@ -3854,9 +3552,8 @@ spec:
                     - VolatileRandom
                     - VolatileTTL
                   ttlSeconds:
-                    description: "Time to live of cache entries, in seconds. Passed to the application as CACHE_TTL_SECONDS; Redis does not enforce it."
+                    description: Time to live of cache entries, in seconds.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 31536000
                     default: 300
@@ -3867,32 +3564,27 @@ spec:
                     - None
                     - AppendOnly
                   failoverAfterSeconds:
-                    description: "How long the primary may be unresponsive before Sentinel replaces it, in seconds. A script or command that runs longer causes a failover; a higher value makes the outage after a crash longer."
+                    description: How long the primary may be unresponsive before Sentinel replaces it, in seconds.
                     type: integer
-                    format: int32
                     minimum: 3
                     maximum: 60
                     default: 3
                   storage:
                     description: The PVC of each member of a persistent set.
                     type: object
-                    minProperties: 0
                     properties:
                       sizeGiB:
-                        description: "Size of the PVC, in GiB. Redis needs three times `memoryMiB`, so the PVC is never smaller than that. PVCs are expanded if the StorageClass allows it, and never shrink."
+                        description: Size of the PVC, in GiB.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65536
                       storageClassName:
                         description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed while the set exists."
                         type: string
-                        minLength: 0
                         maxLength: 253
                   parameters:
-                    description: "Redis settings. A change restarts the members one at a time. Memory, eviction, persistence and failover have their own fields; the operator manages replication, ports and credentials."
+                    description: Redis settings.
                     type: array
-                    minItems: 0
                     maxItems: 32
                     x-kubernetes-list-type: map
                     items:
@@ -3952,13 +3644,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                   overrides:
-                    description: "Additional settings for the Redis pods. Their containers are \"redis\", \"sentinel\" and \"proxy\". Same fields as `spec.web.overrides`."
+                    description: "Additional settings for the Redis pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -3976,13 +3666,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -3997,26 +3685,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -4025,7 +3707,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -4034,7 +3715,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -4044,16 +3724,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -4072,7 +3749,7 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               queue:
-                description: "RabbitMQ with replicated queues, each with a dead-letter queue. The application's pods receive its address and credentials as QUEUE_URL, and under /bindings/queue."
+                description: RabbitMQ with replicated queues, each with a dead-letter queue.
                 type: object
                 required:
                 - queues
@@ -4089,9 +3766,8 @@ spec:
                     minLength: 1
                     maxLength: 512
                   replicas:
-                    description: "Number of brokers. Three tolerate the loss of one; a single broker is a single point of failure."
+                    description: Number of brokers.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 3
                     default: 3
@@ -4103,12 +3779,10 @@ spec:
                   storage:
                     description: The PVC of each broker.
                     type: object
-                    minProperties: 0
                     properties:
                       sizeGiB:
-                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                        description: Size of the PVC, in GiB.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65536
                         default: 5
@@ -4118,7 +3792,6 @@ spec:
                       storageClassName:
                         description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
-                        minLength: 0
                         maxLength: 253
                         default: ""
                         x-kubernetes-validations:
@@ -4128,11 +3801,9 @@ spec:
                   resources:
                     description: "Resource requests and limits of each broker. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -4143,7 +3814,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -4153,7 +3823,7 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   queues:
-                    description: Queues to declare. Each message is stored on a majority of the brokers.
+                    description: Queues to declare.
                     type: array
                     minItems: 1
                     maxItems: 32
@@ -4164,7 +3834,7 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Name of the queue. Workers refer to it by this name.
+                          description: Name of the queue.
                           type: string
                           minLength: 1
                           maxLength: 40
@@ -4182,21 +3852,18 @@ spec:
                           - rule: "!self.startsWith('amq.') && !self.startsWith('.') && !self.endsWith('.dead')"
                             message: "`brokerName` must not begin with `.` or `amq.`, or end in `.dead`: such names are reserved"
                         deliveryLimit:
-                          description: "Number of times a message is redelivered after `basic.reject` or a lost connection before it is dead-lettered. RabbitMQ 4.3 does not count `basic.nack`. Default: 20."
+                          description: "Number of times a message is redelivered after `basic.reject` or a lost connection before it is dead-lettered. Default: 20."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 1000
                         messageTTLSeconds:
-                          description: "How long a message may wait before it is dead-lettered, in seconds. 0 means no limit. Default: 0."
+                          description: "How long a message may wait before it is dead-lettered, in seconds. Default: 0."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 31536000
                         maxLength:
-                          description: "Maximum number of waiting messages. Further publishes are rejected. Default: 100000."
+                          description: "Maximum number of waiting messages. Default: 100000."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 100000000
                     x-kubernetes-list-map-keys:
@@ -4205,9 +3872,8 @@ spec:
                     - rule: "self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))"
                       message: "two of `queues` have the same name in RabbitMQ: change one `brokerName`"
                   parameters:
-                    description: Settings for rabbitmq.conf. A change restarts the brokers one at a time.
+                    description: Settings for rabbitmq.conf.
                     type: array
-                    minItems: 0
                     maxItems: 16
                     x-kubernetes-list-type: map
                     items:
@@ -4252,11 +3918,9 @@ spec:
                   overrides:
                     description: "Labels, annotations, placement, pull secrets and a patch for the brokers' pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -4274,13 +3938,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -4295,26 +3957,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -4323,7 +3979,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -4332,7 +3987,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -4342,16 +3996,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -4370,15 +4021,14 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               bucket:
-                description: "An S3 bucket for the application's files. Unless it is `external`, the operator runs it in one pod on a PVC."
+                description: "An S3 bucket for the application's files."
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "!has(self.external) || !(has(self.resources) || has(self.overrides))"
                   message: "an `external` bucket has no pod: remove `resources` and `overrides`"
                 properties:
                   external:
-                    description: "Binds an existing bucket instead. `path` and `storage` then have no effect."
+                    description: Binds an existing bucket instead.
                     type: object
                     required:
                     - secretName
@@ -4392,7 +4042,7 @@ spec:
                         - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
                           message: "`secretName` must be the name of a Secret in this namespace"
                   path:
-                    description: "Path under which the load balancer serves the bucket. Without the `/`, it is the bucket's name. Changing it keeps the files."
+                    description: Path under which the load balancer serves the bucket.
                     type: string
                     minLength: 1
                     maxLength: 64
@@ -4403,12 +4053,10 @@ spec:
                   storage:
                     description: The PVC with the files.
                     type: object
-                    minProperties: 0
                     properties:
                       sizeGiB:
-                        description: Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, but never decreased.
+                        description: Size of the PVC, in GiB.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 65536
                         default: 10
@@ -4418,7 +4066,6 @@ spec:
                       storageClassName:
                         description: "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be changed."
                         type: string
-                        minLength: 0
                         maxLength: 253
                         default: ""
                         x-kubernetes-validations:
@@ -4428,11 +4075,9 @@ spec:
                   resources:
                     description: "Resources of the bucket's pod. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -4443,7 +4088,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -4455,11 +4099,9 @@ spec:
                   overrides:
                     description: "Further settings of the bucket's pod. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -4477,13 +4119,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -4498,26 +4138,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -4526,7 +4160,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -4535,7 +4168,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -4545,16 +4177,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -4573,9 +4202,8 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               workers:
-                description: Long-running processes that serve no requests. Each runs as a fixed number of pods or as a singleton, or scales with the backlog of a queue or of Redis lists.
+                description: Long-running processes that serve no requests.
                 type: array
-                minItems: 0
                 maxItems: 16
                 x-kubernetes-list-type: map
                 items:
@@ -4611,32 +4239,24 @@ spec:
                     image:
                       description: "Container image. Defaults to the web tier's image."
                       type: string
-                      minLength: 0
                       maxLength: 512
                     command:
                       description: "Overrides the image's entrypoint."
                       type: array
-                      minItems: 0
                       maxItems: 64
-                      x-kubernetes-list-type: atomic
                       items:
                         type: string
-                        minLength: 0
                         maxLength: 4096
                     args:
                       description: "Arguments to `command`, or to the image's entrypoint."
                       type: array
-                      minItems: 0
                       maxItems: 64
-                      x-kubernetes-list-type: atomic
                       items:
                         type: string
-                        minLength: 0
                         maxLength: 4096
                     env:
                       description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                       type: array
-                      minItems: 0
                       maxItems: 128
                       x-kubernetes-list-type: map
                       items:
@@ -4656,11 +4276,9 @@ spec:
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
                             type: string
-                            minLength: 0
                             maxLength: 32768
                           valueFrom:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                               message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -4720,14 +4338,11 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     envFrom:
-                      description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
+                      description: "Secrets and ConfigMaps whose keys become environment variables. Same fields as `spec.envFrom`."
                       type: array
-                      minItems: 0
                       maxItems: 16
-                      x-kubernetes-list-type: atomic
                       items:
                         type: object
-                        minProperties: 0
                         x-kubernetes-validations:
                         - rule: "has(self.secretRef) != has(self.configMapRef)"
                           message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -4752,12 +4367,10 @@ spec:
                                 maxLength: 253
                           prefix:
                             type: string
-                            minLength: 0
                             maxLength: 64
                     volumes:
                       description: "Volumes of the pods, each with its source and its mount path in the application's container. Same fields as `spec.web.volumes`."
                       type: array
-                      minItems: 0
                       maxItems: 32
                       x-kubernetes-list-type: map
                       items:
@@ -4784,7 +4397,6 @@ spec:
                               message: "`mountPath` must begin with '/' and may not have a ':'"
                           subPath:
                             type: string
-                            minLength: 0
                             maxLength: 1024
                           readOnly:
                             type: boolean
@@ -4817,7 +4429,6 @@ spec:
                                 maxLength: 253
                           emptyDir:
                             type: object
-                            minProperties: 0
                             properties:
                               medium:
                                 type: string
@@ -4833,9 +4444,8 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                     initContainers:
-                      description: "Containers that run to completion, in order, before the application starts in each pod. Use `migration` for a task that must run once for all pods."
+                      description: Containers that run to completion, in order, before the application starts in each pod.
                       type: array
-                      minItems: 0
                       maxItems: 4
                       x-kubernetes-list-type: map
                       items:
@@ -4852,34 +4462,27 @@ spec:
                             - rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') && !(self in ['web', 'worker', 'task'])"
                               message: "`name` of a container must consist of lower-case letters, digits or '-', and may not be `web`, `worker` or `task`: those are the application itself"
                           image:
-                            description: "Container image. If unset, the container uses the application's image, environment and volumes."
+                            description: Container image.
                             type: string
                             minLength: 1
                             maxLength: 512
                           command:
                             description: "Overrides the image's entrypoint."
                             type: array
-                            minItems: 0
                             maxItems: 64
-                            x-kubernetes-list-type: atomic
                             items:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                           args:
                             description: "Arguments to `command`, or to the image's entrypoint."
                             type: array
-                            minItems: 0
                             maxItems: 64
-                            x-kubernetes-list-type: atomic
                             items:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                           env:
                             description: "Environment variables, as literal values or references to a pod field or to a Secret or ConfigMap in the same namespace. Same fields as `spec.env`."
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -4899,11 +4502,9 @@ spec:
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 32768
                                 valueFrom:
                                   type: object
-                                  minProperties: 0
                                   x-kubernetes-validations:
                                   - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                                     message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -4963,14 +4564,11 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                           envFrom:
-                            description: "Secrets and ConfigMaps whose keys become environment variables. A variable of the same name in `env` takes precedence. Same fields as `spec.envFrom`."
+                            description: "Secrets and ConfigMaps whose keys become environment variables. Same fields as `spec.envFrom`."
                             type: array
-                            minItems: 0
                             maxItems: 16
-                            x-kubernetes-list-type: atomic
                             items:
                               type: object
-                              minProperties: 0
                               x-kubernetes-validations:
                               - rule: "has(self.secretRef) != has(self.configMapRef)"
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -4995,12 +4593,10 @@ spec:
                                       maxLength: 253
                                 prefix:
                                   type: string
-                                  minLength: 0
                                   maxLength: 64
                           volumeMounts:
                             description: "Entries of `volumes` to mount in the container. Same fields as `spec.web.initContainers.volumeMounts`."
                             type: array
-                            minItems: 0
                             maxItems: 16
                             x-kubernetes-list-type: map
                             items:
@@ -5022,7 +4618,6 @@ spec:
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
                                   type: string
-                                  minLength: 0
                                   maxLength: 1024
                                 readOnly:
                                   type: boolean
@@ -5031,11 +4626,9 @@ spec:
                           resources:
                             description: "Resource requests and limits of the container. Same fields as `spec.web.initContainers.resources`."
                             type: object
-                            minProperties: 0
                             properties:
                               requests:
                                 type: object
-                                minProperties: 0
                                 maxProperties: 8
                                 additionalProperties:
                                   anyOf:
@@ -5046,7 +4639,6 @@ spec:
                                   x-kubernetes-int-or-string: true
                               limits:
                                 type: object
-                                minProperties: 0
                                 maxProperties: 8
                                 additionalProperties:
                                   anyOf:
@@ -5058,15 +4650,13 @@ spec:
                           runAsUser:
                             description: User ID of the container, for an image that would otherwise run as root.
                             type: integer
-                            format: int32
                             minimum: 1
                             maximum: 2147483647
                       x-kubernetes-list-map-keys:
                       - name
                     sidecars:
-                      description: "Containers that run alongside the application. They start before it and before `initContainers`, and stop after it. Same fields as `spec.workers.initContainers`."
+                      description: "Containers that run alongside the application. Same fields as `spec.workers.initContainers`."
                       type: array
-                      minItems: 0
                       maxItems: 4
                       x-kubernetes-list-type: map
                       items:
@@ -5087,25 +4677,18 @@ spec:
                             maxLength: 512
                           command:
                             type: array
-                            minItems: 0
                             maxItems: 64
-                            x-kubernetes-list-type: atomic
                             items:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                           args:
                             type: array
-                            minItems: 0
                             maxItems: 64
-                            x-kubernetes-list-type: atomic
                             items:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                           env:
                             type: array
-                            minItems: 0
                             maxItems: 32
                             x-kubernetes-list-type: map
                             items:
@@ -5125,11 +4708,9 @@ spec:
                                     message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                                 value:
                                   type: string
-                                  minLength: 0
                                   maxLength: 32768
                                 valueFrom:
                                   type: object
-                                  minProperties: 0
                                   x-kubernetes-validations:
                                   - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                                     message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -5190,12 +4771,9 @@ spec:
                             - name
                           envFrom:
                             type: array
-                            minItems: 0
                             maxItems: 16
-                            x-kubernetes-list-type: atomic
                             items:
                               type: object
-                              minProperties: 0
                               x-kubernetes-validations:
                               - rule: "has(self.secretRef) != has(self.configMapRef)"
                                 message: "an item of `envFrom` must have exactly one of `secretRef` and `configMapRef`"
@@ -5220,11 +4798,9 @@ spec:
                                       maxLength: 253
                                 prefix:
                                   type: string
-                                  minLength: 0
                                   maxLength: 64
                           volumeMounts:
                             type: array
-                            minItems: 0
                             maxItems: 16
                             x-kubernetes-list-type: map
                             items:
@@ -5246,7 +4822,6 @@ spec:
                                     message: "`mountPath` must begin with '/' and may not have a ':'"
                                 subPath:
                                   type: string
-                                  minLength: 0
                                   maxLength: 1024
                                 readOnly:
                                   type: boolean
@@ -5254,11 +4829,9 @@ spec:
                             - mountPath
                           resources:
                             type: object
-                            minProperties: 0
                             properties:
                               requests:
                                 type: object
-                                minProperties: 0
                                 maxProperties: 8
                                 additionalProperties:
                                   anyOf:
@@ -5269,7 +4842,6 @@ spec:
                                   x-kubernetes-int-or-string: true
                               limits:
                                 type: object
-                                minProperties: 0
                                 maxProperties: 8
                                 additionalProperties:
                                   anyOf:
@@ -5280,13 +4852,12 @@ spec:
                                   x-kubernetes-int-or-string: true
                           runAsUser:
                             type: integer
-                            format: int32
                             minimum: 1
                             maximum: 2147483647
                       x-kubernetes-list-map-keys:
                       - name
                     queue:
-                      description: "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that takes its jobs from Redis or the database."
+                      description: "Queue that the worker consumes, one of `queue.queues`."
                       type: string
                       minLength: 1
                       maxLength: 40
@@ -5300,23 +4871,18 @@ spec:
                         message: "`lists` must name at least one Redis list"
                       properties:
                         lists:
-                          description: "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` and `bull:mail:active`. They are read from database 0 of the session store, or of the cache if there is no session store."
+                          description: "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` and `bull:mail:active`."
                           type: array
-                          minItems: 0
                           maxItems: 32
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 256
                     resources:
                       description: "Resource requests and limits of each worker pod. Same fields as `spec.web.initContainers.resources`."
                       type: object
-                      minProperties: 0
                       properties:
                         requests:
                           type: object
-                          minProperties: 0
                           maxProperties: 8
                           additionalProperties:
                             anyOf:
@@ -5327,7 +4893,6 @@ spec:
                             x-kubernetes-int-or-string: true
                         limits:
                           type: object
-                          minProperties: 0
                           maxProperties: 8
                           additionalProperties:
                             anyOf:
@@ -5337,68 +4902,59 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                     maxProcessingSeconds:
-                      description: "Maximum time to process one message, in seconds. A terminating worker has this long to finish. Default: 60."
+                      description: "Maximum time to process one message, in seconds. Default: 60."
                       type: integer
-                      format: int32
                       minimum: 1
                       maximum: 86400
                     replicas:
                       description: "A fixed number of pods. Defaults to 1 for a worker without `queue`."
                       type: integer
-                      format: int32
                       minimum: 0
                       maximum: 1000
                     singleton:
-                      description: "Runs at most one pod at any time, for a scheduler such as Celery beat. The old pod ends before its replacement starts. Default: false."
+                      description: "Runs at most one pod at any time, for a scheduler such as Celery beat. Default: false."
                       type: boolean
                     scaling:
                       description: "Scales the worker by the backlog of its `queue` or its `redis.lists`."
                       type: object
-                      minProperties: 0
                       x-kubernetes-validations:
                       - rule: "(has(self.minReplicas) ? self.minReplicas : 0) <= (has(self.maxReplicas) ? self.maxReplicas : 10)"
                         message: "`minReplicas` must not be greater than `maxReplicas`: raise `maxReplicas` or lower `minReplicas`"
                       properties:
                         mode:
-                          description: "`Backlog` scales by the number of waiting and in-progress messages. `External` leaves the replica count to your own autoscaler, such as KEDA. Default: `Backlog`."
+                          description: "`Backlog` scales by the number of waiting and in-progress messages. Default: `Backlog`."
                           type: string
                           enum:
                           - Backlog
                           - External
                         minReplicas:
-                          description: "Minimum number of pods. With 0, the worker scales to zero while idle. Default: 0."
+                          description: "Minimum number of pods. Default: 0."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 1000
                         maxReplicas:
                           description: "Maximum number of pods. Default: 10."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 1000
                         messagesPerWorker:
                           description: "Number of messages that one worker processes per minute. Default: 50."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 1000000
                         drainTargetSeconds:
                           description: "Target time to clear the backlog, in seconds. Default: 60."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 86400
                         cooldownSeconds:
                           description: "How long fewer workers must be sufficient before a scale-down, in seconds. Default: 60."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 3600
                     health:
-                      description: "Health check of the worker. With `command` or `port`, a pod is ready while the check succeeds and is restarted after six consecutive failures."
+                      description: Health check of the worker.
                       type: object
-                      minProperties: 0
                       x-kubernetes-validations:
                       - rule: "!has(self.command) || size(self.command) == 0 || !has(self.port)"
                         message: "`command` may not be set together with `port`: remove one of them"
@@ -5406,19 +4962,15 @@ spec:
                         message: "`path` must begin with '/' and needs `port`"
                       properties:
                         command:
-                          description: "Command to run in the worker's container. Exit code 0 means healthy."
+                          description: "Command to run in the worker's container."
                           type: array
-                          minItems: 0
                           maxItems: 64
-                          x-kubernetes-list-type: atomic
                           items:
                             type: string
-                            minLength: 0
                             maxLength: 4096
                         port:
                           description: A port of the worker that must accept connections.
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 65535
                         path:
@@ -5429,35 +4981,29 @@ spec:
                         periodSeconds:
                           description: "Time between two checks, in seconds. Default: 10."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 3600
                         timeoutSeconds:
                           description: "How long one check may take, in seconds. Default: 10."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 3600
                         startupSeconds:
                           description: "How long a pod may take to pass its first check, in seconds. Default: 120."
                           type: integer
-                          format: int32
                           minimum: 1
                           maximum: 3600
                         minReadySeconds:
-                          description: "How long a pod of a new release must stay ready before it replaces an old one, in seconds. Also applies without a check. Default: 30."
+                          description: "How long a pod of a new release must stay ready before it replaces an old one, in seconds. Default: 30."
                           type: integer
-                          format: int32
                           minimum: 0
                           maximum: 3600
                     overrides:
-                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
+                      description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                       type: object
-                      minProperties: 0
                       properties:
                         labels:
                           type: array
-                          minItems: 0
                           maxItems: 32
                           x-kubernetes-list-type: map
                           items:
@@ -5475,13 +5021,11 @@ spec:
                                   message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 63
                           x-kubernetes-list-map-keys:
                           - name
                         annotations:
                           type: array
-                          minItems: 0
                           maxItems: 32
                           x-kubernetes-list-type: map
                           items:
@@ -5496,26 +5040,20 @@ spec:
                                 maxLength: 317
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 4096
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
                           type: object
-                          minProperties: 0
                           maxProperties: 32
                           additionalProperties:
                             type: string
-                            minLength: 0
                             maxLength: 63
                         tolerations:
                           type: array
-                          minItems: 0
                           maxItems: 32
-                          x-kubernetes-list-type: atomic
                           items:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                               message: "a toleration without `key` must have `operator: Exists`"
@@ -5524,7 +5062,6 @@ spec:
                             properties:
                               key:
                                 type: string
-                                minLength: 0
                                 maxLength: 317
                               operator:
                                 type: string
@@ -5533,7 +5070,6 @@ spec:
                                 - Exists
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 63
                               effect:
                                 type: string
@@ -5543,16 +5079,13 @@ spec:
                                 - NoExecute
                               tolerationSeconds:
                                 type: integer
-                                format: int32
                                 minimum: 0
                                 maximum: 604800
                         serviceAccountName:
                           type: string
-                          minLength: 0
                           maxLength: 253
                         imagePullSecrets:
                           type: array
-                          minItems: 0
                           maxItems: 8
                           x-kubernetes-list-type: map
                           items:
@@ -5573,7 +5106,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               migration:
-                description: "Task that runs once before the first pod of each release (a new `web.image` or command), such as a database schema migration. It uses the web tier's image, environment, volumes and bindings. Existing pods keep running until it completes. If it fails, the release stops."
+                description: "Task that runs once before the first pod of each release (a new `web.image` or command), such as a database schema migration."
                 type: object
                 required:
                 - command
@@ -5581,12 +5114,9 @@ spec:
                   command:
                     description: "Command and arguments to run in the application's image."
                     type: array
-                    minItems: 0
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 4096
                     x-kubernetes-validations:
                     - rule: "size(self) > 0"
@@ -5594,12 +5124,11 @@ spec:
                   timeoutSeconds:
                     description: Time after which the migration counts as failed, in seconds.
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 86400
                     default: 600
                   shards:
-                    description: "With `database.sharding`: `Each` runs the command for every shard and then for `app`, with that database as DATABASE_URL. `Once` runs it once, with DATABASE_SHARD_<N>_URL for every shard."
+                    description: "With `database.sharding`: `Each` runs the command for every shard and then for `app`, with that database as DATABASE_URL."
                     type: string
                     enum:
                     - Each
@@ -5608,24 +5137,21 @@ spec:
                   guard:
                     description: Ends a migration that blocks the application, and rolls back one that would break the statements of the running release.
                     type: object
-                    minProperties: 0
                     properties:
                       maxBlockSeconds:
                         description: How long the migration may make another session wait for a lock.
                         type: integer
-                        format: int32
                         minimum: 1
                         maximum: 3600
                         default: 2
                       accept:
-                        description: "An image whose migration is only reported and never stopped. It applies while it equals `web.image`."
+                        description: An image whose migration is only reported and never stopped.
                         type: string
                         minLength: 1
                         maxLength: 512
                   env:
                     description: "Environment variables in addition to `spec.env` and `web.env`. Same fields as `spec.env`."
                     type: array
-                    minItems: 0
                     maxItems: 128
                     x-kubernetes-list-type: map
                     items:
@@ -5645,11 +5171,9 @@ spec:
                             message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                         value:
                           type: string
-                          minLength: 0
                           maxLength: 32768
                         valueFrom:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                             message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -5711,11 +5235,9 @@ spec:
                   resources:
                     description: "Resource requests and limits of the pod. Defaults to `web.resources`. Same fields as `spec.web.initContainers.resources`."
                     type: object
-                    minProperties: 0
                     properties:
                       requests:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -5726,7 +5248,6 @@ spec:
                           x-kubernetes-int-or-string: true
                       limits:
                         type: object
-                        minProperties: 0
                         maxProperties: 8
                         additionalProperties:
                           anyOf:
@@ -5736,13 +5257,11 @@ spec:
                           pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                           x-kubernetes-int-or-string: true
                   overrides:
-                    description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
+                    description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                     type: object
-                    minProperties: 0
                     properties:
                       labels:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -5760,13 +5279,11 @@ spec:
                                 message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       annotations:
                         type: array
-                        minItems: 0
                         maxItems: 32
                         x-kubernetes-list-type: map
                         items:
@@ -5781,26 +5298,20 @@ spec:
                               maxLength: 317
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 4096
                         x-kubernetes-list-map-keys:
                         - name
                       nodeSelector:
                         type: object
-                        minProperties: 0
                         maxProperties: 32
                         additionalProperties:
                           type: string
-                          minLength: 0
                           maxLength: 63
                       tolerations:
                         type: array
-                        minItems: 0
                         maxItems: 32
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
-                          minProperties: 0
                           x-kubernetes-validations:
                           - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                             message: "a toleration without `key` must have `operator: Exists`"
@@ -5809,7 +5320,6 @@ spec:
                           properties:
                             key:
                               type: string
-                              minLength: 0
                               maxLength: 317
                             operator:
                               type: string
@@ -5818,7 +5328,6 @@ spec:
                               - Exists
                             value:
                               type: string
-                              minLength: 0
                               maxLength: 63
                             effect:
                               type: string
@@ -5828,16 +5337,13 @@ spec:
                               - NoExecute
                             tolerationSeconds:
                               type: integer
-                              format: int32
                               minimum: 0
                               maximum: 604800
                       serviceAccountName:
                         type: string
-                        minLength: 0
                         maxLength: 253
                       imagePullSecrets:
                         type: array
-                        minItems: 0
                         maxItems: 8
                         x-kubernetes-list-type: map
                         items:
@@ -5856,9 +5362,8 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               jobs:
-                description: "Scheduled jobs. They use the web tier's image, environment, volumes and bindings."
+                description: Scheduled jobs.
                 type: array
-                minItems: 0
                 maxItems: 16
                 x-kubernetes-list-type: map
                 items:
@@ -5885,39 +5390,33 @@ spec:
                       - rule: "self.matches('^(@[a-z]+|[^ @]+( +[^ ]+){4})$')"
                         message: "`schedule` must have five fields, for example `0 6 * * *`"
                     timeZone:
-                      description: "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC."
+                      description: "IANA time zone of the schedule, such as `Europe/Berlin`."
                       type: string
                       minLength: 1
                       maxLength: 64
                     command:
                       description: "Command and arguments to run in the application's image."
                       type: array
-                      minItems: 0
                       maxItems: 64
-                      x-kubernetes-list-type: atomic
                       items:
                         type: string
-                        minLength: 0
                         maxLength: 4096
                       x-kubernetes-validations:
                       - rule: "size(self) > 0"
                         message: "`command` must have at least the name of a program"
                     timeoutSeconds:
-                      description: "Time after which a run is stopped and counts as failed, in seconds. Includes retries and time spent waiting for a node. Default: 3600."
+                      description: "Time after which a run is stopped and counts as failed, in seconds. Default: 3600."
                       type: integer
-                      format: int32
                       minimum: 1
                       maximum: 604800
                     retries:
-                      description: "Number of times a failed run is retried. Use 0 for a job that must not run twice. Default: 1."
+                      description: "Number of times a failed run is retried. Default: 1."
                       type: integer
-                      format: int32
                       minimum: 0
                       maximum: 10
                     env:
                       description: "Environment variables in addition to `spec.env` and `web.env`. Same fields as `spec.env`."
                       type: array
-                      minItems: 0
                       maxItems: 128
                       x-kubernetes-list-type: map
                       items:
@@ -5937,11 +5436,9 @@ spec:
                               message: "`name` of an environment variable must consist of letters, digits, '_', '-' or '.', and may not begin with a digit"
                           value:
                             type: string
-                            minLength: 0
                             maxLength: 32768
                           valueFrom:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) + (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) == 1"
                               message: "`valueFrom` must have exactly one of `secretKeyRef`, `configMapKeyRef`, `fieldRef` and `resourceFieldRef`"
@@ -6003,11 +5500,9 @@ spec:
                     resources:
                       description: "Resource requests and limits of the pod. Defaults to `web.resources`. Same fields as `spec.web.initContainers.resources`."
                       type: object
-                      minProperties: 0
                       properties:
                         requests:
                           type: object
-                          minProperties: 0
                           maxProperties: 8
                           additionalProperties:
                             anyOf:
@@ -6018,7 +5513,6 @@ spec:
                             x-kubernetes-int-or-string: true
                         limits:
                           type: object
-                          minProperties: 0
                           maxProperties: 8
                           additionalProperties:
                             anyOf:
@@ -6028,13 +5522,11 @@ spec:
                             pattern: "^([0-9]+|[0-9]+\\.[0-9]+)([numkMGTPE]|[KMGTPE]i)?$"
                             x-kubernetes-int-or-string: true
                     overrides:
-                      description: "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and `imagePullSecrets` default to those in `web.overrides`. Same fields as `spec.web.overrides`."
+                      description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                       type: object
-                      minProperties: 0
                       properties:
                         labels:
                           type: array
-                          minItems: 0
                           maxItems: 32
                           x-kubernetes-list-type: map
                           items:
@@ -6052,13 +5544,11 @@ spec:
                                   message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 63
                           x-kubernetes-list-map-keys:
                           - name
                         annotations:
                           type: array
-                          minItems: 0
                           maxItems: 32
                           x-kubernetes-list-type: map
                           items:
@@ -6073,26 +5563,20 @@ spec:
                                 maxLength: 317
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 4096
                           x-kubernetes-list-map-keys:
                           - name
                         nodeSelector:
                           type: object
-                          minProperties: 0
                           maxProperties: 32
                           additionalProperties:
                             type: string
-                            minLength: 0
                             maxLength: 63
                         tolerations:
                           type: array
-                          minItems: 0
                           maxItems: 32
-                          x-kubernetes-list-type: atomic
                           items:
                             type: object
-                            minProperties: 0
                             x-kubernetes-validations:
                             - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
                               message: "a toleration without `key` must have `operator: Exists`"
@@ -6101,7 +5585,6 @@ spec:
                             properties:
                               key:
                                 type: string
-                                minLength: 0
                                 maxLength: 317
                               operator:
                                 type: string
@@ -6110,7 +5593,6 @@ spec:
                                 - Exists
                               value:
                                 type: string
-                                minLength: 0
                                 maxLength: 63
                               effect:
                                 type: string
@@ -6120,16 +5602,13 @@ spec:
                                 - NoExecute
                               tolerationSeconds:
                                 type: integer
-                                format: int32
                                 minimum: 0
                                 maximum: 604800
                         serviceAccountName:
                           type: string
-                          minLength: 0
                           maxLength: 253
                         imagePullSecrets:
                           type: array
-                          minItems: 0
                           maxItems: 8
                           x-kubernetes-list-type: map
                           items:
@@ -6152,10 +5631,9 @@ spec:
               maintenance:
                 description: Takes the application offline for a change that cannot be made online.
                 type: object
-                minProperties: 0
                 properties:
                   enabled:
-                    description: Visitors get status 503 from the load balancer, which is added if there is none. Workers and jobs stop after their current work. Migrations still run.
+                    description: Visitors get status 503 from the load balancer, which is added if there is none.
                     type: boolean
                     default: false
                   page:
@@ -6169,27 +5647,24 @@ spec:
                   retryAfterSeconds:
                     description: "Value of the `Retry-After` header."
                     type: integer
-                    format: int32
                     minimum: 1
                     maximum: 86400
                     default: 300
               monitoring:
                 description: Optional metrics and logs.
                 type: object
-                minProperties: 0
                 properties:
                   exporters:
-                    description: Adds a Prometheus exporter on port 9187 to each pod of the database, the pooler and the cache. A change restarts those pods, one at a time.
+                    description: Adds a Prometheus exporter on port 9187 to each pod of the database, the pooler and the cache.
                     type: boolean
                     default: false
                   requestLogs:
-                    description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it. A change rolls out their pods."
+                    description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it."
                     type: boolean
                     default: false
               copy:
-                description: "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it. Until its data is loaded and masked, it has only its servers."
+                description: "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it."
                 type: object
-                minProperties: 0
                 x-kubernetes-validations:
                 - rule: "!has(self.expiresAt) || (has(oldSelf.expiresAt) && self.expiresAt == oldSelf.expiresAt)"
                   message: "`expiresAt` can be set only when the resource is created: leave it as it is, or remove it"
@@ -6197,7 +5672,7 @@ spec:
                   message: "`mask` may not be removed, and `streamed` may not change: delete the copy and make a new one"
                 properties:
                   expiresAt:
-                    description: "When the copy's pods and PVCs are removed, such as `2027-01-31T09:30:00Z`. The resource stays, with the condition `Expired`."
+                    description: "When the copy's pods and PVCs are removed, such as `2027-01-31T09:30:00Z`."
                     type: string
                     minLength: 1
                     maxLength: 20
@@ -6207,23 +5682,19 @@ spec:
                     - rule: "size(self) != 20 || timestamp(self) > timestamp('1999-01-01T00:00:00Z')"
                       message: "`expiresAt` must be a date that exists"
                   mask:
-                    description: "Command that changes the copied data, in the application's image. It must succeed before the migration or any other pod gets the data."
+                    description: "Command that changes the copied data, in the application's image."
                     type: array
-                    minItems: 0
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
-                      minLength: 0
                       maxLength: 4096
                   streamed:
                     description: "If true, the copy waits for `kubectl scalableapp copy --load`."
                     type: boolean
                     default: false
               imagePullSecrets:
-                description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes. A change replaces the pods."
+                description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes."
                 type: array
-                minItems: 0
                 maxItems: 8
                 x-kubernetes-list-type: map
                 items:
@@ -6245,12 +5716,10 @@ spec:
               observedGeneration: -1
             properties:
               observedGeneration:
-                description: "Generation of the spec that this status is based on; -1 before the first status is written."
                 type: integer
                 format: int64
                 minimum: -1
               conditions:
-                description: "`Ready`: the application matches its spec. `Reconciling`: it is progressing towards its spec. `Stalled`: it needs intervention. `Paused`: the operator only observes. `WebReady`: the web tier serves with the requested capacity. `ZonesSatisfied`: every listed zone has its share of pods (`ZoneLost`: other zones have temporarily taken over a share). `LoadBalancerReady`: HAProxy serves in front of the web tier. `PoolerReady`, `BackupReady`, `ArchiveHealthy`, `RehearsalPassed`: the pooler and the backups of the database work. `ShardsReady`: every shard accepts writes. `ShardsPlaced`: no shard has to move. `ShardsReplicated`, `ShardsBackedUp`: the standbys and the backups of the further clusters work. `CircuitOpen`: a circuit breaker responds instead of the web tier (Unknown: the operator cannot poll the load balancers). `Exposed`: the external entry point exists and has an address. `PartiallyEnforced`: that entry point cannot enforce a setting in the spec. `CDNReady`: the edges serve in front of all other tiers, all on the current epoch. `ServingStale`: an edge serves expired responses because no origin responds. `DatabaseReady`: the primary accepts writes, with the standby that `durability` requires. `ReplicationHealthy`: every standby is streaming with little lag. `QueueReady`: a majority of the brokers accepts and delivers messages, and every queue exists. `WorkersReady`: the minimum number of workers is ready, and those added for a backlog are able to start. `AutoscalingActive`: the autoscaler has CPU metrics. `CacheReady`: every Redis set accepts writes. `Migrated`: the migration of this release has completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in force. `RestartPending`: servers still have the pod template of an earlier operator version. `BucketReady`: the bucket serves. `CopyReady`: a copy has its data, masked if it has a mask. `Expired`: a copy has expired. `ScalingHeld`: requests pile up, but more web pods would not help."
                 type: array
                 maxItems: 48
                 x-kubernetes-list-type: map
@@ -6266,76 +5735,59 @@ spec:
                   - message
                   properties:
                     type:
-                      description: Type of the condition.
                       type: string
                       maxLength: 316
                     status:
-                      description: Status of the condition.
                       type: string
                       enum:
                       - "True"
                       - "False"
                       - Unknown
                     observedGeneration:
-                      description: Generation of the spec that the condition is based on.
                       type: integer
                       format: int64
                       minimum: 0
                     lastTransitionTime:
-                      description: "When `status` last changed."
                       type: string
                       format: date-time
                     reason:
-                      description: Machine-readable reason, in one word.
                       type: string
                       minLength: 1
                       maxLength: 1024
                       pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
                     message:
-                      description: Human-readable explanation.
                       type: string
                       maxLength: 32768
               stage:
-                description: "Highest growth stage that the spec describes. In order: `SingleServer`, `DatabaseApart`, `LoadBalancer`, `ReplicatedDatabase`, `Cache`, `CDN`, `StatelessWeb`, `MultiZone`, `Queue`, `Sharded`."
                 type: string
                 maxLength: 64
               rootCause:
-                description: "Why `Ready` is False. Absent while it is True."
                 type: object
                 properties:
                   tier:
-                    description: The affected tier.
                     type: string
                     maxLength: 63
                   reason:
-                    description: Reason, in one word.
                     type: string
                     maxLength: 1024
                   pod:
-                    description: One affected pod.
                     type: string
                     maxLength: 253
                   container:
-                    description: Its container, if it has several.
                     type: string
                     maxLength: 63
                   node:
-                    description: The affected node.
                     type: string
                     maxLength: 253
                   message:
-                    description: The cause in words.
                     type: string
                     maxLength: 32768
                   fix:
-                    description: Suggested fix.
                     type: string
                     maxLength: 1024
               causes:
-                description: "The known cause of each tier whose condition is False. Same fields as `status.rootCause`."
                 type: array
                 maxItems: 32
-                x-kubernetes-list-type: atomic
                 items:
                   description: "A tier's cause."
                   required:
@@ -6364,29 +5816,23 @@ spec:
                       type: string
                       maxLength: 1024
               warnings:
-                description: "What works, but is unsafe or not in force. None of it affects `Ready`."
                 type: array
                 maxItems: 32
-                x-kubernetes-list-type: atomic
                 items:
                   type: object
                   required:
                   - reason
                   properties:
                     tier:
-                      description: The tier that it concerns.
                       type: string
                       maxLength: 63
                     reason:
-                      description: Machine-readable reason, in one word.
                       type: string
                       maxLength: 63
                     message:
-                      description: The problem and its remedy.
                       type: string
                       maxLength: 1024
               endpoints:
-                description: Addresses at which the application is reachable.
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -6399,125 +5845,97 @@ spec:
                   - address
                   properties:
                     name:
-                      description: Name of the endpoint.
                       type: string
                       maxLength: 63
                     address:
-                      description: "URL of the endpoint. `web` is for clients inside the cluster, `public` for those outside."
                       type: string
                       maxLength: 512
               web:
-                description: The web tier.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   selector:
-                    description: "Label selector of the pods, for autoscalers and `kubectl get pods -l`."
                     type: string
                     maxLength: 1024
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   image:
-                    description: The last image that was rolled out completely.
                     type: string
                     maxLength: 512
                   previousImage:
-                    description: The one before it.
                     type: string
                     maxLength: 512
                   targetImage:
-                    description: The image that is being rolled out.
                     type: string
                     maxLength: 512
                   scaling:
-                    description: "What raises the autoscaler's minimum, with `targetConcurrentRequests` or `schedules`."
                     type: object
                     properties:
                       requestMinReplicas:
-                        description: Pods for the requests in flight.
                         type: integer
                         format: int32
                         minimum: 0
                       scheduleMinReplicas:
-                        description: Pods of the highest schedule that is active.
                         type: integer
                         format: int32
                         minimum: 0
                       raisedAt:
-                        description: "When `requestMinReplicas` last rose."
                         type: string
                         format: date-time
                       raisedFrom:
-                        description: "Until 15 s after `raisedAt`, it rises to at most twice this."
                         type: integer
                         format: int32
                         minimum: 0
                       held:
-                        description: "Why `requestMinReplicas` does not rise although requests pile up."
                         type: object
                         properties:
                           tier:
-                            description: The tier that is the cause.
                             type: string
                             maxLength: 32
                           reason:
-                            description: "The reason of `ScalingHeld`."
                             type: string
                             maxLength: 64
                           message:
-                            description: Its message.
                             type: string
                             maxLength: 512
                           clearedAt:
-                            description: When the cause ended. The hold ends 15 s later.
                             type: string
                             format: date-time
                   releases:
-                    description: The last releases, oldest first.
                     type: array
                     maxItems: 10
-                    x-kubernetes-list-type: atomic
                     items:
                       type: object
                       required:
                       - number
                       properties:
                         number:
-                          description: "For `release rollback --to`."
                           type: integer
                           format: int64
                           minimum: 0
                         image:
-                          description: "Its `web.image`."
                           type: string
                           maxLength: 512
                         changes:
-                          description: Names of the settings that it changed.
                           type: array
                           maxItems: 16
-                          x-kubernetes-list-type: atomic
                           items:
                             description: A setting.
                             type: string
                             maxLength: 512
                         returnsTo:
-                          description: An earlier release with the same settings.
                           type: integer
                           format: int64
                           minimum: 0
                         migration:
-                          description: State of its migration.
                           type: string
                           enum:
                           - Pending
@@ -6525,7 +5943,6 @@ spec:
                           - Completed
                           - BreaksPrevious
                         outcome:
-                          description: What became of it.
                           type: string
                           enum:
                           - Migrating
@@ -6536,15 +5953,12 @@ spec:
                           - RolledBack
                           - Superseded
                         startedAt:
-                          description: When the operator saw it.
                           type: string
                           format: date-time
                         finishedAt:
-                          description: When it was rolled out or replaced.
                           type: string
                           format: date-time
                   zones:
-                    description: "Web pods by zone, if `zones` is set."
                     type: array
                     maxItems: 32
                     x-kubernetes-list-type: map
@@ -6556,271 +5970,211 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Name of the zone.
                           type: string
                           maxLength: 63
                         weight:
-                          description: "Weight of the zone; 0 while it is drained."
                           type: integer
                           format: int32
                           minimum: 0
                         replicas:
-                          description: Current number of pods.
                           type: integer
                           format: int32
                           minimum: 0
                         ready:
-                          description: Number of ready pods.
                           type: integer
                           format: int32
                           minimum: 0
                   zoneSummary:
-                    description: Zones that have their share of pods, out of those that should, for display.
                     type: string
                     maxLength: 32
               loadBalancer:
-                description: The HAProxy pods.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   entry:
-                    description: Tier that the public Service routes to.
                     type: string
                     enum:
                     - Web
                     - LoadBalancer
                   errors:
-                    description: Present while 5 % or more of the responses have a 5xx status.
                     type: object
                     properties:
                       percent:
-                        description: Their share in the last 10 to 20 seconds.
                         type: integer
                         format: int64
                         minimum: 0
                       since:
-                        description: When they began.
                         type: string
                         format: date-time
                       seenAt:
-                        description: When the share was measured.
                         type: string
                         format: date-time
               maintenance:
-                description: "Present while `maintenance.enabled` is set."
                 type: object
                 properties:
                   inForce:
-                    description: Visitors get the page, and workers and jobs have stopped.
                     type: boolean
               exposure:
-                description: The external entry point.
                 type: object
                 properties:
                   type:
-                    description: Type of the entry point.
                     type: string
                     enum:
                     - LoadBalancer
                     - Ingress
                     - Gateway
                   address:
-                    description: "Address assigned by the platform. DNS records for `host` must point to it."
                     type: string
                     maxLength: 253
               cdn:
-                description: The nginx pods at the edge.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   epoch:
-                    description: "Current cache epoch. Edges serve only responses of this epoch, so a new one (after a rollout of the web tier or a change of `purgeToken`) invalidates the cache."
                     type: string
                     maxLength: 64
                   edgesOnEpoch:
-                    description: Edges that report this epoch, out of all edges, for display.
                     type: string
                     maxLength: 32
                   entry:
-                    description: Whether the public Service routes to the edges or bypasses them.
                     type: string
                     enum:
                     - Edge
                     - Past
               database:
-                description: The PostgreSQL pods.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of pods, including the primary.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   primary:
-                    description: "The pod that accepts writes; absent while there is none."
                     type: string
                     maxLength: 253
                   primaryZone:
-                    description: Zone of the primary, if pods have a zone label.
                     type: string
                     maxLength: 63
                   synchronousStandby:
-                    description: The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.
                     type: string
                     maxLength: 253
                   timeline:
-                    description: PostgreSQL timeline, which increases by one with each change of primary.
                     type: integer
                     format: int64
                     minimum: 0
                   lagMiB:
-                    description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."
                     type: integer
                     format: int64
                     minimum: 0
                   tls:
-                    description: Whether the primary offers TLS, and whether it refuses connections without it.
                     type: string
                     enum:
                     - "Off"
                     - Optional
                     - Required
                   secrets:
-                    description: "The Secrets with the logins of `databases` and `roles`."
                     type: array
                     maxItems: 32
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
                       maxLength: 253
                   restored:
-                    description: The restore that created this database.
                     type: object
                     properties:
                       backup:
-                        description: The backup that it started from.
                         type: string
                         maxLength: 64
                       targetTime:
-                        description: "The moment that was asked for; absent for the end of the archive."
                         type: string
                         maxLength: 64
                       lastTransactionAt:
-                        description: Commit time of the last replayed transaction, if there was one.
                         type: string
                         maxLength: 64
                       finishedAt:
-                        description: When the restore finished.
                         type: string
                         maxLength: 64
                       seconds:
-                        description: Duration of the restore.
                         type: integer
                         format: int64
                         minimum: 0
                   import:
-                    description: "The progress of `database.import`."
                     type: object
                     properties:
                       step:
-                        description: "`Checking`, `Copying`, `Following`, `CuttingOver`, and then `Done` or `Cancelled`."
                         type: string
                         maxLength: 64
                       tables:
-                        description: Number of tables to copy.
                         type: integer
                         format: int64
                         minimum: 0
                       copiedTables:
-                        description: Number of tables that are copied and follow the source.
                         type: integer
                         format: int64
                         minimum: 0
                       lagMiB:
-                        description: WAL of the source that is not applied yet, rounded down to a power of two.
                         type: integer
                         format: int64
                         minimum: 0
                       copies:
-                        description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."
                         type: integer
                         format: int64
                         minimum: 0
                       slot:
-                        description: The replication slot and the publication on the source, while they may exist.
                         type: string
                         maxLength: 64
                       request:
-                        description: The last cutover or cancellation that was answered.
                         type: string
                         maxLength: 64
                   majorVersion:
-                    description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."
                     type: integer
                     format: int64
                     minimum: 0
                   keptMajorVersion:
-                    description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."
                     type: integer
                     format: int64
                     minimum: 0
                   failedUpgrade:
-                    description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
                     type: object
                     properties:
                       to:
-                        description: "Its `upgradeTo`."
                         type: integer
                         format: int64
                         minimum: 0
                       image:
-                        description: "Its `image`."
                         type: string
                         maxLength: 512
                       message:
-                        description: Why it failed.
                         type: string
                         maxLength: 1024
                   members:
-                    description: Members known to Patroni.
                     type: array
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       description: One member.
                       type: object
@@ -6828,11 +6182,9 @@ spec:
                       - name
                       properties:
                         name:
-                          description: "Name of the member's pod."
                           type: string
                           maxLength: 253
                         role:
-                          description: Role of the member.
                           type: string
                           enum:
                           - Primary
@@ -6840,221 +6192,169 @@ spec:
                           - Standby
                           - StandbyLeader
                         state:
-                          description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby."
                           type: string
                           maxLength: 64
                         zone:
-                          description: Zone of the member, if pods have a zone label.
                           type: string
                           maxLength: 63
                         bundleVersion:
-                          description: Version of the image scalableapp-patroni that it runs. Absent before 0.3.
                           type: string
                           maxLength: 64
                         login:
-                          description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted."
                           type: string
                           maxLength: 64
                         timeline:
-                          description: PostgreSQL timeline of the member.
                           type: integer
                           format: int64
                           minimum: 0
                         lagMiB:
-                          description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."
                           type: integer
                           format: int64
                           minimum: 0
                         divergedWal:
-                          description: WAL that this member wrote as a primary and that its successor never received. It was saved before the member was rewound.
                           type: object
                           properties:
                             path:
-                              description: "The directory on the member's volume with the latest such WAL."
                               type: string
                               maxLength: 253
                             bytes:
-                              description: Size of the WAL past the fork.
                               type: integer
                               format: int64
                               minimum: 0
                             keptBytes:
-                              description: Size of the saved part.
                               type: integer
                               format: int64
                               minimum: 0
                             commits:
-                              description: "Commit records in the saved part; absent if the image has no pg_waldump."
                               type: integer
                               format: int64
                               minimum: 0
               externalDatabase:
-                description: "The database of `database.external`."
                 type: object
                 properties:
                   secretName:
-                    description: "The Secret that the application's pods are bound to."
                     type: string
                     maxLength: 253
               pooler:
-                description: The PgBouncer pods.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
                   bound:
-                    description: Whether new pods of the application connect through the pooler.
                     type: boolean
               backup:
-                description: The backups of the database.
                 type: object
                 properties:
                   files:
-                    description: "The copies of the files of the application's own bucket."
                     type: object
                     properties:
                       running:
-                        description: True while the files are being copied.
                         type: boolean
                       count:
-                        description: Number of copies of the present volume.
                         type: integer
                         format: int64
                         minimum: 0
                       earliest:
-                        description: When the oldest of them began.
                         type: string
                         maxLength: 64
                       earlierUntil:
-                        description: When the last copy of an earlier volume began. Such copies do not expire.
                         type: string
                         maxLength: 64
                       missedSince:
-                        description: The first scheduled run that has not led to a copy yet.
                         type: string
                         maxLength: 64
                       last:
-                        description: The newest copy.
                         type: object
                         properties:
                           name:
-                            description: Its snapshot in restic.
                             type: string
                             maxLength: 64
                           startedAt:
-                            description: When it began.
                             type: string
                             maxLength: 64
                           finishedAt:
-                            description: When it ended.
                             type: string
                             maxLength: 64
                           files:
-                            description: Number of files.
                             type: integer
                             format: int64
                             minimum: 0
                           bytes:
-                            description: Size of the files.
                             type: integer
                             format: int64
                             minimum: 0
                           storedBytes:
-                            description: Size that it added to the repository.
                             type: integer
                             format: int64
                             minimum: 0
                   location:
-                    description: The bucket and folder, or the PVC.
                     type: string
                     maxLength: 512
                   path:
-                    description: "The folder in the bucket, for the `path` of `restore.from`."
                     type: string
                     maxLength: 512
                   credentials:
-                    description: "What the pods log in to the bucket with: `AccessKey`, `WebIdentity`, `PodIdentity`, `NodeRole`, `KeyFile`, `WorkloadIdentity`, `AccountKey` or `SAS`."
                     type: object
                     properties:
                       backupPod:
-                        description: For backups.
                         type: string
                         maxLength: 64
                       primary:
-                        description: For the WAL archive.
                         type: string
                         maxLength: 64
                   pod:
-                    description: The pod that takes the backups.
                     type: string
                     maxLength: 253
                   running:
-                    description: True while a backup is being taken.
                     type: boolean
                   count:
-                    description: Number of backups that can be restored.
                     type: integer
                     format: int64
                     minimum: 0
                   earliest:
-                    description: Earliest moment that can be restored.
                     type: string
                     maxLength: 64
                   latest:
-                    description: Latest moment that can be restored, updated every five minutes.
                     type: string
                     maxLength: 64
                   missedSince:
-                    description: The first scheduled run that has not led to a backup yet.
                     type: string
                     maxLength: 64
                   last:
-                    description: The newest backup.
                     type: object
                     properties:
                       name:
-                        description: Its label in pgBackRest.
                         type: string
                         maxLength: 64
                       type:
-                        description: "`Full` or `Incremental`."
                         type: string
                         maxLength: 64
                       startedAt:
-                        description: When it began.
                         type: string
                         maxLength: 64
                       finishedAt:
-                        description: When it ended.
                         type: string
                         maxLength: 64
                       databaseBytes:
-                        description: Size of the database.
                         type: integer
                         format: int64
                         minimum: 0
                       storedBytes:
-                        description: Size that it added to the repository.
                         type: integer
                         format: int64
                         minimum: 0
                   gaps:
-                    description: The latest ranges of time that cannot be restored, because WAL is missing.
                     type: array
                     maxItems: 8
-                    x-kubernetes-list-type: atomic
                     items:
                       description: One gap.
                       type: object
@@ -7062,22 +6362,17 @@ spec:
                       - from
                       properties:
                         from:
-                          description: Last moment before it that can be restored.
                           type: string
                           maxLength: 64
                         to:
-                          description: "First moment after it; absent until a new backup exists."
                           type: string
                           maxLength: 64
                         missing:
-                          description: The first missing WAL file.
                           type: string
                           maxLength: 64
                   databases:
-                    description: The databases that the repository has backups of, oldest first, if there are several.
                     type: array
                     maxItems: 8
-                    x-kubernetes-list-type: atomic
                     items:
                       description: One database. A major upgrade also begins a new one.
                       type: object
@@ -7085,96 +6380,72 @@ spec:
                       - number
                       properties:
                         number:
-                          description: Its number in the repository.
                           type: integer
                           format: int64
                           minimum: 0
                         majorVersion:
-                          description: Its version of PostgreSQL.
                           type: integer
                           format: int64
                           minimum: 0
                         earliest:
-                          description: Its first moment that can be restored.
                           type: string
                           maxLength: 64
                         latest:
-                          description: Its last moment that can be restored.
                           type: string
                           maxLength: 64
                         replaced:
-                          description: True if an unrelated database took its place. Its backups do not expire.
                           type: boolean
                   rehearsal:
-                    description: The last restore rehearsal.
                     type: object
                     properties:
                       job:
-                        description: Name of its Job.
                         type: string
                         maxLength: 63
                       passed:
-                        description: Whether the restore and the query succeeded.
                         type: boolean
                       message:
-                        description: "The query's first value, or why the rehearsal failed."
                         type: string
                         maxLength: 512
                       backup:
-                        description: The backup that was restored.
                         type: string
                         maxLength: 64
                       finishedAt:
-                        description: When it ended.
                         type: string
                         maxLength: 64
                       seconds:
-                        description: Duration of the restore and the query.
                         type: integer
                         format: int64
                         minimum: 0
               sharding:
-                description: The shards and their clusters.
                 type: object
                 properties:
                   summary:
-                    description: Shards and clusters, for display.
                     type: string
                     maxLength: 32
                   named:
-                    description: True once the poolers have had the name of every shard.
                     type: boolean
                   bound:
-                    description: Whether new pods of the application get DATABASE_SHARD_URL.
                     type: boolean
                   holdsData:
-                    description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed."
                     type: boolean
                   migrationWaits:
-                    description: "True while the release's migration waits for the split to end."
                     type: boolean
                   typeChanges:
-                    description: Moves that changed the OIDs of types, after which web pods and workers are rolled.
                     type: object
                     properties:
                       count:
-                        description: Rises with each such move.
                         type: integer
                         format: int64
                         minimum: 0
                       lastSeenAt:
-                        description: When it last rose.
                         type: string
                         maxLength: 64
                   heldFor:
-                    description: The migration during which no shard moves.
                     type: string
                     maxLength: 63
                   shards:
-                    description: The shards by number, and then the databases that can move.
                     type: array
                     maxItems: 320
-                    x-kubernetes-list-type: atomic
                     items:
                       description: One shard or database.
                       type: object
@@ -7182,82 +6453,64 @@ spec:
                       - name
                       properties:
                         name:
-                          description: Its name at the pooler.
                           type: string
                           maxLength: 63
                         cluster:
-                          description: "The cluster that has it; absent if none does."
                           type: integer
                           format: int32
                           minimum: 0
                         inApp:
-                          description: "True while its name leads to the database `app`."
                           type: boolean
                         target:
-                          description: The cluster that it has to move to.
                           type: integer
                           format: int32
                           minimum: 0
                         moves:
-                          description: How often the shard has changed its cluster.
                           type: integer
                           format: int64
                           minimum: 0
                         sizeMiB:
-                          description: "Its size, within 5 percent. Before the split, an equal share of `tables`."
                           type: integer
                           format: int64
                           minimum: 0
                         transactionsPerSecond:
-                          description: On the primary, over 15 seconds and within 25 percent.
                           type: integer
                           format: int64
                           minimum: 0
                   move:
-                    description: The move in progress.
                     type: object
                     properties:
                       name:
-                        description: The shard or database.
                         type: string
                         maxLength: 63
                       to:
-                        description: Its new cluster.
                         type: integer
                         format: int32
                         minimum: 0
                       step:
-                        description: "`Preparing`, `Copying`, `CatchingUp` or `Comparing`."
                         type: string
                         maxLength: 63
                   lastMove:
-                    description: The last move that finished.
                     type: object
                     properties:
                       name:
-                        description: The shard or database.
                         type: string
                         maxLength: 63
                       to:
-                        description: Its new cluster.
                         type: integer
                         format: int32
                         minimum: 0
                       seconds:
-                        description: Duration of the move.
                         type: integer
                         format: int64
                         minimum: 0
                       pauseMilliseconds:
-                        description: How long its clients waited.
                         type: integer
                         format: int64
                         minimum: 0
                   keptCopies:
-                    description: "Old copies that stay until `kubectl scalableapp shards discard`."
                     type: array
                     maxItems: 8
-                    x-kubernetes-list-type: atomic
                     items:
                       description: One copy.
                       type: object
@@ -7265,23 +6518,18 @@ spec:
                       - name
                       properties:
                         name:
-                          description: The shard or database.
                           type: string
                           maxLength: 63
                         cluster:
-                          description: The cluster that has the copy.
                           type: integer
                           format: int32
                           minimum: 0
                         why:
-                          description: Why it was not dropped.
                           type: string
                           maxLength: 512
                   clusters:
-                    description: The clusters that run.
                     type: array
                     maxItems: 16
-                    x-kubernetes-list-type: atomic
                     items:
                       description: "One cluster. For cluster 0, see `status.database` and `status.backup`."
                       type: object
@@ -7289,22 +6537,17 @@ spec:
                       - number
                       properties:
                         number:
-                          description: Its number.
                           type: integer
                           format: int32
                           minimum: 0
                         name:
-                          description: Name of its StatefulSet.
                           type: string
                           maxLength: 63
                         ready:
-                          description: Whether it has all its members, and can take shards.
                           type: boolean
                         empty:
-                          description: "True if it is beyond `sharding.clusters` and has no data, so that it is removed."
                           type: boolean
                         database:
-                          description: "The PostgreSQL pods. Same fields as `status.database`."
                           type: object
                           properties:
                             replicas:
@@ -7344,7 +6587,6 @@ spec:
                             secrets:
                               type: array
                               maxItems: 32
-                              x-kubernetes-list-type: atomic
                               items:
                                 type: string
                                 maxLength: 253
@@ -7419,7 +6661,6 @@ spec:
                             members:
                               type: array
                               maxItems: 64
-                              x-kubernetes-list-type: atomic
                               items:
                                 description: One member.
                                 type: object
@@ -7475,7 +6716,6 @@ spec:
                                         format: int64
                                         minimum: 0
                         backup:
-                          description: "The backups of the database. Same fields as `status.backup`."
                           type: object
                           properties:
                             files:
@@ -7579,7 +6819,6 @@ spec:
                             gaps:
                               type: array
                               maxItems: 8
-                              x-kubernetes-list-type: atomic
                               items:
                                 description: One gap.
                                 type: object
@@ -7598,7 +6837,6 @@ spec:
                             databases:
                               type: array
                               maxItems: 8
-                              x-kubernetes-list-type: atomic
                               items:
                                 description: One database. A major upgrade also begins a new one.
                                 type: object
@@ -7643,100 +6881,77 @@ spec:
                                   format: int64
                                   minimum: 0
               cache:
-                description: The cache members, including those for sessions.
                 type: object
                 properties:
                   members:
-                    description: Desired number of members.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of members that have the data.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired members, for display.
                     type: string
                     maxLength: 32
                   primary:
-                    description: The pod that accepts writes. With both a cache and sessions, one pod for each.
                     type: string
                     maxLength: 256
               queue:
-                description: The RabbitMQ brokers.
                 type: object
                 properties:
                   replicas:
-                    description: Current number of brokers.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready brokers.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired brokers, for display.
                     type: string
                     maxLength: 32
                   primary:
-                    description: "The broker that leads the first of `queues`; absent while none does."
                     type: string
                     maxLength: 253
               geo:
-                description: "This region's part in `geo.regions`, as its database reports it."
                 type: object
                 properties:
                   state:
-                    description: "`Primary`, `Following`, `HandingOver`, `Fenced` or `CannotFollow`."
                     type: string
                     maxLength: 64
                   primary:
-                    description: The primary region in force, which may be newer than that of the spec.
                     type: string
                     maxLength: 63
                   term:
-                    description: The term in force.
                     type: integer
                     format: int64
                     minimum: 0
                   forcedTerm:
-                    description: The last term that began without a handover.
                     type: integer
                     format: int64
                     minimum: 0
                   writable:
-                    description: Whether this region takes writes, and so runs migrations, workers, jobs and backups.
                     type: boolean
                   peerWrites:
-                    description: Whether the other region answers, and takes writes.
                     type: boolean
                   behindBytes:
-                    description: "WAL that the standby region lacked when both last answered. 0 while it catches up every 20 s; a power of two while it changes."
                     type: integer
                     format: int64
                     minimum: 0
                   lastCaughtUp:
-                    description: When the standby region last had every write. Absent while it is in sync.
                     type: string
                     maxLength: 64
                   drainingSince:
-                    description: When jobs were stopped for a handover.
                     type: string
                     maxLength: 64
                   migrated:
-                    description: "The spec's migration, once this region's database has its result."
                     type: string
                     maxLength: 63
                   peerPurge:
-                    description: "Digest of the other region's `cdn.purgeToken`."
                     type: string
                     maxLength: 64
               sets:
-                description: The replicated sets of the database, the cache and the queue.
                 type: array
                 maxItems: 128
                 x-kubernetes-list-type: map
@@ -7748,37 +6963,29 @@ spec:
                   - name
                   properties:
                     name:
-                      description: Name of the StatefulSet. Its pods are NAME-0, NAME-1 and so on.
                       type: string
                       maxLength: 63
                     tier:
-                      description: "`database`, `sharding`, `cache` or `queue`."
                       type: string
                       maxLength: 63
                     id:
-                      description: "Name of the set within its tier: `main`, `s1` and so on, `cache` or `sessions`."
                       type: string
                       maxLength: 63
                     size:
-                      description: Desired number of members.
                       type: integer
                       format: int32
                       minimum: 0
                     ready:
-                      description: Number of ready members.
                       type: integer
                       format: int32
                       minimum: 0
                     primary:
-                      description: "The pod that accepts writes; absent while none does."
                       type: string
                       maxLength: 253
                     binding:
-                      description: "The Secret with the application's address and login."
                       type: string
                       maxLength: 253
               operations:
-                description: The running or the last multi-step operation of each replicated set.
                 type: array
                 maxItems: 128
                 x-kubernetes-list-type: map
@@ -7790,360 +6997,294 @@ spec:
                   - set
                   properties:
                     set:
-                      description: "Name of the set in `sets`; `NAME/move` and the like for work that its pods carry out."
                       type: string
                       maxLength: 63
                     kind:
-                      description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`, `Migration`."
                       type: string
                       maxLength: 63
                     step:
-                      description: "Current step. The last one is `Succeeded` or `Failed`."
                       type: string
                       maxLength: 63
                     message:
-                      description: What the step waits for, or the result.
                       type: string
                       maxLength: 1024
                     startedAt:
-                      description: When the operation began.
                       type: string
                       format: date-time
                     deadline:
-                      description: When the operation fails if it has not ended.
                       type: string
                       format: date-time
                     parameters:
-                      description: "Inputs of the operation. A switchover and an upgrade have `from` and `to`."
                       type: object
                       maxProperties: 16
                       additionalProperties:
                         type: string
                         maxLength: 512
               workers:
-                description: The pods of all workers.
                 type: object
                 properties:
                   unattended:
-                    description: Workers that run while messages wait in their queue without a consumer.
                     type: array
                     maxItems: 64
-                    x-kubernetes-list-type: atomic
                     items:
                       type: object
                       required:
                       - name
                       properties:
                         name:
-                          description: The worker.
                           type: string
                           maxLength: 63
                         since:
-                          description: When that was first seen.
                           type: string
                           maxLength: 64
                         messages:
-                          description: The backlog at that time.
                           type: integer
                           format: int64
                           minimum: 0
                   replicas:
-                    description: Current number of pods.
                     type: integer
                     format: int32
                     minimum: 0
                   ready:
-                    description: Number of ready pods.
                     type: integer
                     format: int32
                     minimum: 0
                   summary:
-                    description: Ready and desired pods, for display.
                     type: string
                     maxLength: 32
               migration:
-                description: The migration of the desired release.
                 type: object
                 properties:
                   job:
-                    description: "Name of the migration's Job, whose log has the output."
                     type: string
                     maxLength: 63
                   shards:
-                    description: Shards that are migrated, out of all, until the migration is done.
                     type: string
                     maxLength: 32
                   retries:
-                    description: Number of retries because a server was unavailable.
                     type: integer
                     format: int32
                     minimum: 0
                   lastLogLines:
-                    description: Last log lines of the most recent failed run, with credentials masked.
                     type: array
                     maxItems: 20
-                    x-kubernetes-list-type: atomic
                     items:
                       type: string
                       maxLength: 300
                   guard:
-                    description: "What `migration.guard` checked and found."
                     type: object
                     properties:
                       job:
-                        description: The migration that it is about.
                         type: string
                         maxLength: 63
                       run:
-                        description: Identifies the latest attempt.
                         type: string
                         maxLength: 63
                       step:
-                        description: "`Arming`, `Waiting`, `Running`, `Disarming` or `Done`."
                         type: string
                         maxLength: 63
                       since:
-                        description: When the step began.
                         type: string
                         format: date-time
                       statements:
-                        description: Statements of the running release that were seen.
                         type: integer
                         format: int64
                         minimum: 0
                       unchecked:
-                        description: Those of them that could not be checked.
                         type: integer
                         format: int64
                         minimum: 0
                       periodSeconds:
-                        description: The period in which they were seen.
                         type: integer
                         format: int64
                         minimum: 0
                       unenforced:
-                        description: What was not guarded, and why.
                         type: string
                         maxLength: 512
                       breaksPrevious:
-                        description: "`accept` let a change through that breaks the previous release."
                         type: boolean
                       findings:
-                        description: "Why the migration was stopped, or would have been without `accept`."
                         type: array
                         maxItems: 8
-                        x-kubernetes-list-type: atomic
                         items:
                           type: object
                           required:
                           - reason
                           properties:
                             run:
-                              description: The attempt.
                               type: string
                               maxLength: 63
                             database:
-                              description: Its database.
                               type: string
                               maxLength: 63
                             reason:
-                              description: Its kind.
                               type: string
                               maxLength: 63
                             message:
-                              description: What happened.
                               type: string
                               maxLength: 300
                             accepted:
-                              description: It was only reported.
                               type: boolean
               canary:
-                description: "The test of the desired release (`web.canary`)."
                 type: object
                 properties:
                   step:
-                    description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`."
                     type: string
                     maxLength: 63
                   release:
-                    description: Digest of its image, command, arguments and environment.
                     type: string
                     maxLength: 63
                   image:
-                    description: Its image.
                     type: string
                     maxLength: 512
                   reason:
-                    description: Reason of the decision, in one word.
                     type: string
                     maxLength: 63
                   message:
-                    description: The decision in words.
                     type: string
                     maxLength: 1024
                   since:
-                    description: When the step began.
                     type: string
                     format: date-time
                   replicas:
-                    description: Desired canary pods.
                     type: integer
                     format: int32
                     minimum: 0
                   interruptions:
-                    description: How often they all became unready.
                     type: integer
                     format: int32
                     minimum: 0
                   percent:
-                    description: Share of visitors in the test.
                     type: integer
                     format: int32
                     minimum: 0
                   startedAt:
-                    description: When the test began.
                     type: string
                     format: date-time
                   endsAt:
-                    description: When it ends.
                     type: string
                     format: date-time
                   shareUntil:
-                    description: When the share expires unless the operator renews it.
                     type: string
                     format: date-time
+                  redrawnAt:
+                    type: string
+                    format: date-time
+                  unansweredSince:
+                    type: string
+                    format: date-time
+                  doubt:
+                    type: string
+                    maxLength: 63
                   new:
-                    description: Visitors of the new release.
                     type: object
                     properties:
                       visitors:
-                        description: Number of visitors.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: Those with an error.
                         type: integer
                         format: int64
                         minimum: 0
                       slow:
-                        description: Those with a slow response.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      rejected:
                         type: integer
                         format: int64
                         minimum: 0
                   old:
-                    description: Visitors of the old release.
                     type: object
                     properties:
                       visitors:
-                        description: Number of visitors.
                         type: integer
                         format: int64
                         minimum: 0
                       failed:
-                        description: Those with an error.
                         type: integer
                         format: int64
                         minimum: 0
                       slow:
-                        description: Those with a slow response.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      rejected:
                         type: integer
                         format: int64
                         minimum: 0
                   stableRelease:
-                    description: The last release that was rolled out completely.
                     type: string
                     maxLength: 63
                   previousRelease:
-                    description: The one before it.
                     type: string
                     maxLength: 63
               bucket:
-                description: The bucket for uploads.
                 type: object
                 properties:
                   summary:
-                    description: "Ready and desired pods, or `external`."
                     type: string
                     maxLength: 64
                   secretName:
-                    description: "Secret with the application's binding."
                     type: string
                     maxLength: 253
                   url:
-                    description: Value of BUCKET_URL.
                     type: string
                     maxLength: 400
                   usedPercent:
-                    description: Used share of the volume, rounded down to a multiple of 5.
                     type: integer
                     format: int64
                     minimum: 0
                   restored:
-                    description: "What `database.restore` brought back. Without `copy`, the source had no copy of files."
                     type: object
                     properties:
                       copy:
-                        description: "The copy's snapshot in restic."
                         type: string
                         maxLength: 64
                       takenAt:
-                        description: When that copy began.
                         type: string
                         maxLength: 64
                       gapSeconds:
-                        description: "From `targetTime` to `takenAt`; negative if the copy is older."
                         type: integer
                         format: int64
                         minimum: -9007199254740991
                       files:
-                        description: Number of files in the copy.
                         type: integer
                         format: int64
                         minimum: 0
               copy:
-                description: Present in a copy of another application.
                 type: object
                 properties:
                   step:
-                    description: How far the copy is.
                     type: string
                     maxLength: 63
                   masked:
-                    description: "Whether `copy.mask` has succeeded on its data."
                     type: boolean
                   job:
-                    description: "The Job that runs `copy.mask`."
                     type: string
                     maxLength: 63
                   expiresAt:
-                    description: When its pods and PVCs are removed.
                     type: string
                     format: date-time
               jobs:
-                description: The scheduled jobs.
                 type: object
                 properties:
                   scheduled:
-                    description: Number of scheduled jobs.
                     type: integer
                     format: int32
                     minimum: 0
                   failing:
-                    description: Number of jobs whose last run failed or cannot start.
                     type: integer
                     format: int32
                     minimum: 0
                   finishing:
-                    description: Number of jobs that were removed from the spec and are still finishing a run.
                     type: integer
                     format: int32
                     minimum: 0
               singlePointsOfFailure:
-                description: Components whose failure alone takes the application down.
                 type: array
                 maxItems: 16
-                x-kubernetes-list-type: atomic
                 items:
                   type: object
                   required:
@@ -8152,37 +7293,29 @@ spec:
                   - why
                   properties:
                     tier:
-                      description: Tier of the component.
                       type: string
                       maxLength: 63
                     what:
-                      description: The component that can fail.
                       type: string
                       maxLength: 256
                     why:
-                      description: Why there is no failover, and how to add it.
                       type: string
                       maxLength: 512
               effective:
-                description: Resolved values of defaults that depend on other fields.
                 type: object
                 properties:
                   web:
-                    description: Resolved defaults of the web tier.
                     type: object
                     properties:
                       replicas:
-                        description: "Number of pods, if neither `replicas` nor `autoscaling` is set."
                         type: integer
                         format: int32
                         minimum: 0
                       minReplicas:
-                        description: "Minimum number of pods, if zones, requests or a schedule raise `autoscaling.minReplicas`."
                         type: integer
                         format: int32
                         minimum: 0
                       minReplicasFrom:
-                        description: "Which minimum counts, with `targetConcurrentRequests` or `schedules`."
                         type: string
                         enum:
                         - Spec
@@ -8190,26 +7323,21 @@ spec:
                         - Requests
                         - Schedule
                       cpuRequest:
-                        description: CPU request that autoscaling measures against, if none is set.
                         type: string
                         maxLength: 32
                   database:
-                    description: Resolved defaults of the database.
                     type: object
                     properties:
                       durability:
-                        description: "Durability mode, if `durability` is not set."
                         type: string
                         enum:
                         - Synchronous
                         - PreferSynchronous
                         - Asynchronous
                   exposure:
-                    description: Resolved defaults of the external entry point.
                     type: object
                     properties:
                       gatewayClassName:
-                        description: "The GatewayClass in use: the one configured for the operator, or the only one in the cluster."
                         type: string
                         maxLength: 253
           apiVersion:

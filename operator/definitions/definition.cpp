@@ -1,7 +1,5 @@
 #include "definitions/definition.h"
 
-#include <map>
-
 namespace definitions {
 namespace {
 
@@ -33,41 +31,6 @@ void sayDefaults(Json& schema, bool unsaid) {
     }
 }
 
-// The fields of an object or of a list's items; null for any other type.
-Json* fieldsOf(Json& schema) {
-    Json& object = schema.contains("items") ? schema["items"] : schema;
-    return object.contains("properties") ? &object["properties"] : nullptr;
-}
-
-void dropDescriptions(Json& fields) {
-    for (auto& field : fields) {
-        field.erase("description");
-        if (Json* inner = fieldsOf(field)) {
-            dropDescriptions(*inner);
-        }
-    }
-}
-
-// `firstPaths` is keyed by the fields as JSON text.
-void referToFirstUse(Json& fields, const std::string& prefix,
-                     std::map<std::string, std::string>& firstPaths) {
-    constexpr size_t kShortestWorthAReference = 400;
-    for (auto& [name, field] : fields.items()) {
-        Json* inner = fieldsOf(field);
-        if (inner == nullptr) {
-            continue;
-        }
-        const auto [first, isNew] = firstPaths.emplace(base::dumpJson(*inner), prefix + name);
-        if (isNew || first->first.size() < kShortestWorthAReference) {
-            referToFirstUse(*inner, prefix + name + ".", firstPaths);
-            continue;
-        }
-        dropDescriptions(*inner);
-        field["description"] =
-            base::textAt(field, "/description") + " Same fields as `" + first->second + "`.";
-    }
-}
-
 }  // namespace
 
 Json definitionOf(Json part, const Json& described) {
@@ -77,14 +40,6 @@ Json definitionOf(Json part, const Json& described) {
         version["schema"]["openAPIV3Schema"].merge_patch(schema);
     }
     return part;
-}
-
-Json withoutRepeatedDescriptions(Json definition) {
-    for (auto& version : definition["spec"]["versions"]) {
-        std::map<std::string, std::string> firstPaths;
-        referToFirstUse(version["schema"]["openAPIV3Schema"]["properties"], "", firstPaths);
-    }
-    return definition;
 }
 
 }  // namespace definitions

@@ -13,8 +13,4 @@ namespace definitions {
 // `part`: the whole definition with an empty `spec` among the properties.
 base::Json definitionOf(base::Json part, const base::Json& described);
 
-// Describes the fields of a structure that repeats, such as `overrides`, only at its first use and
-// refers to that from the others. `kubectl apply` stores a CRD in an annotation of at most 256 KiB.
-base::Json withoutRepeatedDescriptions(base::Json definition);
-
 }  // namespace definitions

@@ -5,71 +5,35 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <sstream>
 
-#include "api/chaos.h"
-#include "api/chaos_schedule.h"
-#include "api/fields.h"
-#include "api/scalable_app.h"
 #include "cli/common/yaml.h"
-#include "definitions/definition.h"
+#include "definitions/kinds.h"
 #include "definitions/page.h"
 
 namespace {
 
 namespace fs = std::filesystem;
 
-struct Kind {
-    const char* name;
-    const char* file;
-    base::Json (*describe)(api::Problem&);
-    bool nearSizeLimit = false;
-};
-
-constexpr Kind kKinds[] = {
-    {"ScalableApp", "scalableapps.yaml", api::describeScalableApp, true},
-    {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment},
-    {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
-    {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}};
-
 constexpr const char* kStatusSchema = "/spec/versions/0/schema/openAPIV3Schema/properties/status";
-
-std::string contentOf(const fs::path& path) {
-    std::ostringstream text;
-    text << std::ifstream(path).rdbuf();
-    return text.str();
-}
 
 // What the tree should have, by path.
 base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::path& tree) {
     std::vector<std::pair<fs::path, std::string>> out;
     std::vector<std::pair<std::string, base::Json>> schemas;
     std::vector<std::pair<std::string, base::Json>> statuses;
-    api::Problem problem;
-    const std::string common = contentOf(tree / "operator/definitions/common.yaml");
-    for (const auto& kind : kKinds) {
-        fs::path part = fs::path("operator/definitions") / kind.file;
-        auto documents = cli::parseYaml(common + contentOf(tree / part));
-        if (!documents || documents->size() != 1) {
-            return base::fail(part.string() + ": " +
-                              (documents ? "must hold one document" : documents.error().message));
-        }
-        auto& definition = documents->front().value;
-        definition.erase("common");
-        if (const auto* status = base::at(definition, kStatusSchema)) {
+    const auto kinds = definitions::loadKinds(tree);
+    if (!kinds) {
+        return base::fail(kinds.error().message);
+    }
+    for (const auto& kind : *kinds) {
+        if (const auto* status = base::at(kind.full, kStatusSchema)) {
             statuses.emplace_back(kind.name, *status);
         }
-        schemas.emplace_back(kind.name, kind.describe(problem));
-        auto crd = definitions::definitionOf(definition, schemas.back().second);
-        if (kind.nearSizeLimit) {
-            crd = definitions::withoutRepeatedDescriptions(std::move(crd));
-        }
+        schemas.emplace_back(kind.name, kind.described);
         out.emplace_back(fs::path("crds") / kind.file,
-                         "# Made from operator/api and " + part.string() +
-                             ": cmake --build build/dev --target definitions\n" + cli::toYaml(crd));
-    }
-    if (problem.found()) {
-        return base::fail(problem.text());
+                         "# Made from operator/api and operator/definitions/" + kind.file +
+                             ": cmake --build build/dev --target definitions\n" +
+                             cli::toYaml(kind.shipped));
     }
     schemas.pop_back();  // nobody writes a ChaosRun
     out.emplace_back("docs/fields.md", definitions::pageOf(schemas));
@@ -95,7 +59,7 @@ int main(int argc, char** argv) {
     bool good = true;
     for (const auto& [path, text] : *files) {
         fs::path file = fs::path(tree) / path;
-        if (contentOf(file) == text) {
+        if (definitions::contentOf(file) == text) {
             continue;
         }
         if (check) {

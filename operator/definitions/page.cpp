@@ -88,7 +88,7 @@ class Page {
     std::string text =
         "<!-- Made from operator/api: cmake --build build/dev --target definitions -->\n"
         "# Fields\n"
-        "Every field that a manifest may have. `kubectl explain` describes them too; for a "
+        "Every field that a manifest may have. `kubectl explain` has shorter descriptions; for a "
         "structure that repeats, such as `overrides`, it refers to the first use.\n";
 
     void kind(const std::string& name, const Json& schema) {

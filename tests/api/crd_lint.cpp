@@ -11,7 +11,8 @@ namespace {
 
 using base::Json;
 
-constexpr size_t kMaxBytes = 240'000;
+// The API server allows 262,144 bytes for all annotations. The rest is for those of other tools.
+constexpr size_t kMaxBytes = 255'000;
 
 struct Exception {
     const char* rule;
@@ -123,9 +124,6 @@ class Linter {
 
     void schema(const Json& field, const std::string& path, bool inStatus) {
         std::string type = field.value("type", "");
-        if (field.value("description", "").find(" Same fields as `") != std::string::npos) {
-            referring_.push_back(path);
-        }
         if (field.value("nullable", false)) {
             add(path, "may not be nullable");
         }
@@ -156,14 +154,6 @@ class Linter {
     }
 
   private:
-    std::vector<std::string> referring_;
-
-    bool isDescribedElsewhere(const std::string& path) const {
-        return std::ranges::any_of(referring_, [&](const std::string& outer) {
-            return path.starts_with(outer + ".") || path.starts_with(outer + "[].");
-        });
-    }
-
     void unlessExcepted(const std::string& path, const char* rule) {
         for (const auto& exception : kExceptions) {
             if (exception.rule == rule && covers(exception.field, kind_ + " " + path)) {
@@ -305,7 +295,7 @@ class Linter {
         }
         for (const auto& [name, child] : field.at("properties").items()) {
             std::string at = path + "." + name;
-            if (child.value("description", "").size() < 5 && !isDescribedElsewhere(at)) {
+            if (child.value("description", "").size() < 5) {
                 add(at, "needs a description");
             }
             if (!isCamelCase(name)) {
@@ -368,7 +358,7 @@ void columns(const Json& version, Linter& linter) {
 std::vector<std::string> lintCrd(const Json& crd, size_t bytes) {
     Linter linter(base::textAt(crd, "/spec/names/kind"));
     if (bytes >= kMaxBytes) {
-        linter.add("file", "must be smaller than 240 kB: kubectl apply keeps it in an annotation");
+        linter.add("file", "must be smaller than 255 kB: kubectl apply keeps it in an annotation");
     }
     for (const auto& version : base::arrayAt(crd, "/spec/versions")) {
         if (base::at(version, "/subresources/status") == nullptr) {

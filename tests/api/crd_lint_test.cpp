@@ -7,8 +7,10 @@
 #include <filesystem>
 #include <functional>
 
+#include "api/project_kinds.h"
 #include "base/json.h"
 #include "cli/common/yaml.h"
+#include "definitions/slim.h"
 #include "support/files.h"
 
 namespace {
@@ -26,14 +28,11 @@ Json crdIn(const fs::path& path) {
 }
 
 TEST(CrdLint, OurDefinitionsPass) {
-    int seen = 0;
-    for (const auto& entry : fs::directory_iterator(CRDS)) {
-        // kubectl's annotation holds it as compact JSON.
-        auto crd = crdIn(entry.path());
-        EXPECT_THAT(lint::lintCrd(crd, crd.dump().size()), IsEmpty()) << entry.path();
-        ++seen;
+    ASSERT_EQ(test::projectKinds().size(), 4U);
+    for (const auto& kind : test::projectKinds()) {
+        EXPECT_THAT(lint::lintCrd(kind.full, definitions::appliedSizeOf(kind.shipped)), IsEmpty())
+            << kind.name;
     }
-    EXPECT_EQ(seen, 4);
 }
 
 TEST(Definition, ARepeatedStructureRefersToItsFirstUse) {
@@ -71,7 +70,7 @@ struct Defect {
 class Planted : public testing::TestWithParam<Defect> {};
 
 TEST_P(Planted, IsFound) {
-    Json crd = crdIn(fs::path(CRDS) / "scalableapps.yaml");
+    Json crd = test::projectKinds().front().full;
     Json& version = crd["spec"]["versions"][0];
     Json& web = version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["web"]
                        ["properties"];
@@ -217,8 +216,8 @@ INSTANTIATE_TEST_SUITE_P(
     });
 
 TEST(CrdLint, TooLargeAFileIsFound) {
-    auto crd = crdIn(fs::path(CRDS) / "scalableapps.yaml");
-    EXPECT_THAT(lint::lintCrd(crd, 240'000), Contains(HasSubstr("240 kB")));
+    EXPECT_THAT(lint::lintCrd(test::projectKinds().front().full, 255'000),
+                Contains(HasSubstr("255 kB")));
 }
 
 }  // namespace
