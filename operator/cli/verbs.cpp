@@ -1,6 +1,7 @@
 #include "cli/verbs.h"
 
 #include <CLI/CLI.hpp>
+#include <initializer_list>
 #include <iostream>
 #include <memory>
 #include <string>
@@ -67,38 +68,39 @@ void declareVersion(CLI::App& app, CommandLine& line) {
     });
 }
 
+using VerbDeclaration = void (*)(CLI::App&, CommandLine&);
+
+// --help lists the verbs of these declarations under `heading`.
+void declareUnderHeading(CLI::App& app, CommandLine& line, const std::string& heading,
+                         std::initializer_list<VerbDeclaration> declarations) {
+    const size_t earlier = app.get_subcommands({}).size();
+    for (const auto declaration : declarations) {
+        declaration(app, line);
+    }
+    const auto verbs = app.get_subcommands({});
+    for (size_t i = earlier; i < verbs.size(); ++i) {
+        verbs[i]->group(heading);
+    }
+}
+
 }  // namespace
 
 // In the order in which --help lists them.
 void declareVerbs(CLI::App& app, CommandLine& line) {
-    declareStatus(app, line);
-    declareOpen(app, line);
-    declareAdvise(app, line);
-    declareTree(app, line);
-    declarePlan(app, line);
-    declareAdopt(app, line);
-    declarePause(app, line);
-    declareReleases(app, line);
-    declareZone(app, line);
-    declarePurge(app, line);
-    declareSwitchover(app, line);
-    declareRun(app, line);
-    declareLogs(app, line);
-    declareClients(app, line);
-    declareForward(app, line);
-    declareQueue(app, line);
-    declareBackup(app, line);
-    declareShards(app, line);
-    declareRotate(app, line);
-    regions::declareRegionVerbs(app, line);
-    declareRestore(app, line);
-    declareCopy(app, line);
-    declareImport(app, line);
-    declareExport(app, line);
-    declareCheck(app, line);
-    declareChaos(app, line);
-    declareCompletion(app, line);
-    declareVersion(app, line);
+    declareUnderHeading(app, line, "Getting started", {declareCheck, declareAdopt, declarePlan});
+    declareUnderHeading(app, line, "Inspecting and troubleshooting",
+                        {declareStatus, declareOpen, declareAdvise, declareTree, declareLogs});
+    declareUnderHeading(app, line, "Releases and maintenance",
+                        {declareReleases, declarePause, declareRotate, declareCopy});
+    declareUnderHeading(app, line, "Running commands and connecting",
+                        {declareRun, declareClients, declareForward});
+    declareUnderHeading(app, line, "Databases and queues",
+                        {declareBackup, declareRestore, declareSwitchover, declareShards,
+                         declareImport, declareQueue});
+    declareUnderHeading(app, line, "Traffic, zones and regions",
+                        {declareZone, regions::declareRegionVerbs, declarePurge, declareExport});
+    declareUnderHeading(app, line, "Resilience testing", {declareChaos});
+    declareUnderHeading(app, line, "Other commands", {declareCompletion, declareVersion});
 }
 
 }  // namespace cli

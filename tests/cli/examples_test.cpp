@@ -46,6 +46,25 @@ TEST(Examples, NoCommandIsWithout) {
     }
 }
 
+TEST(Help, EveryVerbIsListedUnderATask) {
+    Program program;
+    const auto help = program.app.help();
+    for (const auto* verb : program.app.get_subcommands({})) {
+        EXPECT_NE(verb->get_group(), program.app.get_group()) << verb->get_name();
+        const size_t heading = help.find("\n" + verb->get_group() + ":\n");
+        ASSERT_NE(heading, std::string::npos) << verb->get_name();
+        EXPECT_THAT(help.substr(heading, help.find("\n\n", heading) - heading),
+                    HasSubstr("\n  " + verb->get_name()));
+    }
+    EXPECT_EQ(program.app.get_subcommand("rollback")->get_group(), "Releases and maintenance");
+}
+
+TEST(Help, NestedVerbsDoNotInheritTheTask) {
+    Program program;
+    EXPECT_EQ(program.app.get_subcommand("zone")->get_subcommand("drain")->get_group(),
+              program.app.get_group());
+}
+
 TEST(Examples, ACommandShowsItsOwn) {
     Program program;
     const auto footer = program.app.get_subcommand("zone")->get_footer();
