@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <map>
 
+#include "base/line_ends.h"
 #include "base/text.h"
 #include "kube/encoding.h"
 #include "kube/kubeconfig_entry.h"
@@ -54,7 +55,7 @@ base::Status merge(const std::string& yaml, const std::string& source, const std
                    Kubeconfig& config) {
     YAML::Node root;
     try {
-        root = YAML::Load(yaml);
+        root = YAML::Load(base::withoutBareCarriageReturns(yaml));
         // An empty file says nothing, as no file does.
         if (!root.IsMap() && !root.IsNull()) {
             return base::fail(

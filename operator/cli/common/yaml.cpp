@@ -10,6 +10,8 @@
 #include <optional>
 #include <string_view>
 
+#include "base/line_ends.h"
+
 namespace cli {
 namespace {
 
@@ -433,7 +435,8 @@ int YamlDocument::lineOf(std::string path) const {
     }
 }
 
-base::Result<std::vector<YamlDocument>> parseYaml(const std::string& text) {
+base::Result<std::vector<YamlDocument>> parseYaml(const std::string& written) {
+    const std::string text = base::withoutBareCarriageReturns(written);
     size_t foreign = notUtf8(text);
     if (foreign != std::string::npos) {
         auto line = std::count(text.begin(), text.begin() + static_cast<ptrdiff_t>(foreign), '\n');

@@ -31,7 +31,7 @@ struct YamlDocument {
 };
 
 // Empty documents are left out. Error: "line 3: ...", of text that is not UTF-8 (or UTF-16) too.
-base::Result<std::vector<YamlDocument>> parseYaml(const std::string& text);
+base::Result<std::vector<YamlDocument>> parseYaml(const std::string& written);
 
 // Block style, two spaces; ends with a line break. Reads back as the same value.
 std::string toYaml(const base::Json& value);
