@@ -196,11 +196,13 @@ TEST_P(CanaryInHaproxy, ProbesAreNoVisitorsAnd4xxCountsOnce) {
 }
 
 TEST_P(CanaryInHaproxy, CacheableResponsesOfNeitherReleaseSetTheCookie) {
-    const support::HttpStub pod([](const auto& request, auto& reply) {
+    const auto serve = [](const auto& request, auto& reply) {
         reply.send(200, "", {{"Cache-Control", request.header("x-wanted")}});
-    });
-    const Balancer balancer(withCanary(), {}, {pod.port()});
-    balancer.tell("canary 127.0.0.1 " + std::to_string(pod.port()) + " " +
+    };
+    const support::HttpStub oldPod(serve);
+    const support::HttpStub newPod(serve);
+    const Balancer balancer(withCanary(), {}, {oldPod.port()});
+    balancer.tell("canary 127.0.0.1 " + std::to_string(newPod.port()) + " " +
                   std::to_string(std::time(nullptr)) + "\n");
     ASSERT_TRUE(soon([&] { return reportOf(balancer).servers == 1; }));
     for (const int percent : {0, 100}) {
