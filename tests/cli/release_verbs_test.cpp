@@ -117,6 +117,8 @@ TEST_F(ReleaseVerbs, AnEditSaysWhatTheDeployingToolNeeds) {
     EXPECT_THAT(noteOf(pause, "helm-controller", "Update"), HasSubstr("suspend helmrelease"));
     EXPECT_THAT(noteOf(pause, "argocd-controller", "Update"), HasSubstr("Argo CD"));
     EXPECT_THAT(noteOf(pause, "kubectl-client-side-apply", "Update"), IsEmpty());
+    edited["spec"]["workers"][0]["name"] = "old";
+    EXPECT_THAT(noteOf(pause, "helm", "Apply"), HasSubstr("can outlast a deployment"));
     edited = shop_;
     EXPECT_THAT(noteOf(pause, "helm", "Apply"), IsEmpty()) << "nothing has changed";
 }

@@ -87,6 +87,13 @@ std::vector<std::string> notesForDeployers(const Json& managedFields, const Json
             out.push_back(std::move(note));
         }
     }
+    // Server-side apply removes only the list items that the tool itself has written.
+    if (!out.empty() && (fields.find("`workers`") != std::string::npos ||
+                         fields.find("`jobs`") != std::string::npos)) {
+        out.emplace_back(
+            "A worker or job that this change adds can outlast a deployment whose manifest lacks "
+            "it. Remove it with `kubectl edit` then.");
+    }
     return out;
 }
 
