@@ -140,6 +140,14 @@ TEST_P(HeldRelease, DoesNotSuspendADroppedJobThatIsRunning) {
     EXPECT_EQ(plan_test::object(plan::planApp(next_, seen_), "CronJob")["spec"]["suspend"], true);
 }
 
+TEST_P(HeldRelease, BalancersKeepTheServingHealthPath) {
+    hold("{}", "{}");
+    next_.web.health.path = "/new";
+    EXPECT_EQ(plan::servingHealthCheck(next_, seen_).path, "/healthz");
+    endHold();
+    EXPECT_EQ(plan::servingHealthCheck(next_, seen_).path, "/new");
+}
+
 TEST_P(HeldRelease, ANewZoneGetsTheServingImage) {
     hold("{}", R"({"zones":[{"name":"a"}]})");
     std::string image;

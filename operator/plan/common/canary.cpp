@@ -98,7 +98,7 @@ bool canaryTakesVisitors(const api::ScalableApp& app) {
 
 HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed) {
     auto out = healthCheckOf(app);
-    if (out.path.empty() || !heldByCanary(app, observed)) {
+    if (out.path.empty() || mayReplacePods(app, observed) || liveWebDeployments(observed).empty()) {
         return out;
     }
     const auto* probe = base::at(*liveWebDeployments(observed).front(),
