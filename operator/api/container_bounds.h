@@ -18,6 +18,6 @@ struct ContainerBounds {
 };
 
 void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds);
-void readEnv(Fields& from, std::vector<EnvVar>& out, size_t most);
+void readBoundedEnv(Fields& from, std::vector<EnvVar>& out, size_t most);
 
 }  // namespace api

@@ -22,7 +22,7 @@ void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
               "and volumes.");
     item.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
     item.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
-    readEnv(item, out.env, bounds.variables);
+    readBoundedEnv(item, out.env, bounds.variables);
     readEnvFrom(item, out.envFrom);
     readVolumeMounts(item, out.volumeMounts);
     readResources(item, out.resources, "Resource requests and limits of the container.");

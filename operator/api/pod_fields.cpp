@@ -165,10 +165,10 @@ void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::str
 }  // namespace
 
 void readEnv(Fields& from, std::vector<EnvVar>& out) {
-    readEnv(from, out, ContainerBounds().variables);
+    readBoundedEnv(from, out, ContainerBounds().variables);
 }
 
-void readEnv(Fields& from, std::vector<EnvVar>& out, size_t most) {
+void readBoundedEnv(Fields& from, std::vector<EnvVar>& out, size_t most) {
     readVariables(from, out, most,
                   "Environment variables, as literal values or references to a pod field or to a "
                   "Secret or ConfigMap in the same namespace.");

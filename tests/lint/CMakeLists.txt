@@ -40,6 +40,13 @@ add_test(NAME lint.unbatched WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
 set_tests_properties(lint.tidy-new lint.analyzer lint.unbatched PROPERTIES
                      LABELS lint SKIP_RETURN_CODE 77 TIMEOUT 14400 COST 40 PROCESSORS 2 RESOURCE_LOCK unbatched)
 
+if(SCALABLEAPP_BATCHES)
+  add_test(NAME lint.batches WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
+           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/batches.py ${PROJECT_SOURCE_DIR} operator chaos examples)
+  add_test(NAME lint.planted.batches COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/planted batches.py)
+  set_tests_properties(lint.batches lint.planted.batches PROPERTIES LABELS "unit;lint" TIMEOUT 120)
+endif()
+
 # The test runner can fail.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)
 set_tests_properties(lint.planted.run PROPERTIES LABELS "unit;lint" TIMEOUT 120)

@@ -17,7 +17,7 @@ namespace {
 
 using base::Json;
 
-std::string textAt(const Json& object, const char* pointer) {
+std::string lineAt(const Json& object, const char* pointer) {
     return base::oneLine(base::textAt(object, pointer));
 }
 
@@ -108,7 +108,7 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
 }
 
 std::string finishedText(const Json& backup) {
-    return textAt(backup, "/type") + " backup " + textAt(backup, "/name") +
+    return lineAt(backup, "/type") + " backup " + lineAt(backup, "/name") +
            " finished: " + sizeAt(backup, "/storedBytes") + " stored for a database of " +
            sizeAt(backup, "/databaseBytes") + "\n";
 }
@@ -124,7 +124,7 @@ std::string numberAt(const Json& object, const char* pointer) {
 }
 
 std::string copiedText(const Json& copy) {
-    return "Copy " + textAt(copy, "/name") +
+    return "Copy " + lineAt(copy, "/name") +
            " of the files finished: " + sizeAt(copy, "/storedBytes") + " stored for " +
            numberAt(copy, "/files") + " files of " + sizeAt(copy, "/bytes") + "\n";
 }
@@ -135,7 +135,7 @@ std::string discardedCopiesText(const Json& answer) {
 }
 
 std::string rangeOf(const Json& range) {
-    return "any moment from " + textAt(range, "/earliest") + " to " + textAt(range, "/latest");
+    return "any moment from " + lineAt(range, "/earliest") + " to " + lineAt(range, "/latest");
 }
 
 // No moment between two databases can be restored.
@@ -161,29 +161,29 @@ std::string backupListText(const Json& list) {
         {"BACKUP", "TYPE", "FINISHED", "DATABASE", "STORED", "OF-DATABASE", "POSTGRESQL"}};
     for (const auto& backup : base::arrayAt(list, "/backups")) {
         rows.push_back(
-            {textAt(backup, "/name"),
-             textAt(backup, "/type") + (backup.contains("restoresUntil") ? "" : " (lacks WAL)"),
-             textAt(backup, "/finishedAt"), sizeAt(backup, "/databaseBytes"),
+            {lineAt(backup, "/name"),
+             lineAt(backup, "/type") + (backup.contains("restoresUntil") ? "" : " (lacks WAL)"),
+             lineAt(backup, "/finishedAt"), sizeAt(backup, "/databaseBytes"),
              sizeAt(backup, "/storedBytes"), numberAt(backup, "/database"),
              numberAt(backup, "/majorVersion")});
     }
-    std::string out = "Location: " + textAt(list, "/location") + "\n" + rangesText(list);
+    std::string out = "Location: " + lineAt(list, "/location") + "\n" + rangesText(list);
     for (const auto& gap : base::arrayAt(list, "/gaps")) {
-        out += "  except after " + textAt(gap, "/from") +
-               (gap.contains("to") ? " and before " + textAt(gap, "/to") : "") +
-               ": the archive lacks " + textAt(gap, "/missing") + "\n";
+        out += "  except after " + lineAt(gap, "/from") +
+               (gap.contains("to") ? " and before " + lineAt(gap, "/to") : "") +
+               ": the archive lacks " + lineAt(gap, "/missing") + "\n";
     }
     return rows.size() > 1 ? out + "\n" + alignedTable(rows) : out;
 }
 
 std::string fileListText(const Json& list) {
     if (list.contains("error")) {
-        return "\nThe copies of the files cannot be listed: " + textAt(list, "/error") + "\n";
+        return "\nThe copies of the files cannot be listed: " + lineAt(list, "/error") + "\n";
     }
     std::vector<std::vector<std::string>> rows{
         {"COPY-OF-FILES", "STARTED", "FILES", "SIZE", "STORED", "OF-VOLUME"}};
     for (const auto& copy : base::arrayAt(list, "/copies")) {
-        rows.push_back({textAt(copy, "/name"), textAt(copy, "/startedAt"), numberAt(copy, "/files"),
+        rows.push_back({lineAt(copy, "/name"), lineAt(copy, "/startedAt"), numberAt(copy, "/files"),
                         sizeAt(copy, "/bytes"), sizeAt(copy, "/storedBytes"),
                         copy.contains("earlier") ? "earlier" : "current"});
     }

@@ -43,7 +43,7 @@ PodRequest request(const CacheSet& set, const Json& pod, const char* subject,
 
 // During a rollout, a pod may have less memory than the spec asks for.
 int64_t memoryMiBOf(const CacheSet& set, const Json& pod) {
-    const auto text = variableOf(pod, "MEMORY_MIB").value_or("");
+    const auto text = podVariable(pod, "MEMORY_MIB").value_or("");
     int64_t out = set.memoryMiB;
     std::from_chars(text.data(), text.data() + text.size(), out);
     return out;

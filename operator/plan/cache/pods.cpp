@@ -271,11 +271,11 @@ Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
 
 bool specChangedSince(const Json& running, const Json& wanted) {
     auto changed = [&](const char* name) {
-        return variableOf(running, name).value_or("") != variableOf(wanted, name).value_or("");
+        return podVariable(running, name).value_or("") != podVariable(wanted, name).value_or("");
     };
     return std::ranges::any_of(std::array{"MEMBERS", "MEMORY_MIB", "EVICTION", "PARAMETERS"},
                                changed) ||
-           variableOf(wanted, "FAILOVER_SECONDS") !=
+           podVariable(wanted, "FAILOVER_SECONDS") !=
                std::to_string(api::Cache().failoverAfterSeconds);
 }
 

@@ -23,7 +23,7 @@ std::string pollId(const std::string& pod) {
 // As its pods were told.
 std::vector<std::string> membersIn(const Json& statefulSet) {
     const auto* pod = base::at(statefulSet, "/spec/template");
-    std::istringstream words(pod == nullptr ? "" : variableOf(*pod, "MEMBERS").value_or(""));
+    std::istringstream words(pod == nullptr ? "" : podVariable(*pod, "MEMBERS").value_or(""));
     return {std::istream_iterator<std::string>(words), {}};
 }
 
@@ -109,7 +109,7 @@ std::vector<const Json*> podsOf(const CacheSet& set, const Observed& observed) {
     return observeSet(memberSetOf(set), observed).pods;
 }
 
-std::optional<std::string> variableOf(const Json& pod, const std::string& name) {
+std::optional<std::string> podVariable(const Json& pod, const std::string& name) {
     for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
         for (const auto& variable : base::arrayAt(container, "/env")) {
             if (base::textAt(container, "/name") == "redis" &&
@@ -122,7 +122,7 @@ std::optional<std::string> variableOf(const Json& pod, const std::string& name) 
 }
 
 bool isOfFirstRelease(const Json& pod) {
-    return variableOf(pod, "MEMORY_MIB") && !variableOf(pod, "FAILOVER_SECONDS");
+    return podVariable(pod, "MEMORY_MIB") && !podVariable(pod, "FAILOVER_SECONDS");
 }
 
 Login operatorLogin(const CacheSet& set, const Observed& observed) {
@@ -131,7 +131,7 @@ Login operatorLogin(const CacheSet& set, const Observed& observed) {
 }
 
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed) {
-    auto separate = [](const Json* pod) { return variableOf(*pod, "ADMIN_PASSWORD").has_value(); };
+    auto separate = [](const Json* pod) { return podVariable(*pod, "ADMIN_PASSWORD").has_value(); };
     if (const auto* there = statefulSetOf(set, observed)) {
         const auto* pod = base::at(*there, "/spec/template");
         return pod != nullptr && separate(pod);

@@ -73,7 +73,7 @@ std::vector<const base::Json*> childrenOf(const CacheSet& set, const Observed& o
 std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& observed);
 
 // A variable of the Redis container of a pod or a pod template. Empty if it comes from a Secret.
-std::optional<std::string> variableOf(const base::Json& pod, const std::string& name);
+std::optional<std::string> podVariable(const base::Json& pod, const std::string& name);
 
 // Whether a pod or a pod template has the scripts of the first release.
 bool isOfFirstRelease(const base::Json& pod);

@@ -30,7 +30,7 @@ struct ZoneSeen {
     bool whole() const { return upToDate && available >= group.least; }
 };
 
-const Json* conditionOf(const Json& object, const char* type) {
+const Json* conditionNamed(const Json& object, const char* type) {
     for (const auto& condition : base::arrayAt(object, "/status/conditions")) {
         if (textAt(condition, "/type") == type) {
             return &condition;
@@ -59,7 +59,7 @@ ZoneSeen seenOf(const WebGroup& group, const std::vector<const Json*>& children)
 
 // It had its pods, or its time to get them is over.
 bool hadItsTime(const Json& deployment) {
-    const auto* progressing = conditionOf(deployment, "Progressing");
+    const auto* progressing = conditionNamed(deployment, "Progressing");
     auto reason = progressing == nullptr ? "" : textAt(*progressing, "/reason");
     return reason == "NewReplicaSetAvailable" || reason == "ProgressDeadlineExceeded";
 }
@@ -72,7 +72,7 @@ std::optional<base::WallTime> goneSince(const ZoneSeen& zone,
     }
     std::optional<base::WallTime> out;
     auto consider = [&](const Json& object, const char* type) {
-        const auto* condition = conditionOf(object, type);
+        const auto* condition = conditionNamed(object, type);
         base::WallTime time;
         if (condition != nullptr && textAt(*condition, "/status") != "True" &&
             base::parseTime(textAt(*condition, "/lastTransitionTime"), time)) {

@@ -33,7 +33,7 @@ bool isOfImport(const Operation& operation) {
     return operation.kind == kCutover || operation.kind == kCancelImport;
 }
 
-std::string requestOn(const SetView& view) {
+std::string cutoverRequestOn(const SetView& view) {
     return view.statefulSet == nullptr
                ? ""
                : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestWord);
@@ -140,7 +140,7 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
         }
         return advance(recorded, resume(db, *recorded, tagOf(cluster)), now);
     }
-    const auto request = requestOn(view);
+    const auto request = cutoverRequestOn(view);
     const auto kind = request.substr(0, request.find(' '));
     if (!db.spec.import || db.app.management == api::Management::Observe ||
         (kind != kCutover && kind != kCancelImport) ||
@@ -165,7 +165,7 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
 }
 
 void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out) {
-    const auto request = requestOn(view);
+    const auto request = cutoverRequestOn(view);
     if (request.empty()) {
         return;
     }

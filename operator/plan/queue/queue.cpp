@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/common/merge.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
@@ -59,11 +60,6 @@ std::optional<Cause> problem(const ScalableApp& app, const Observed& observed) {
     return upgradeProblem(app, observed);
 }
 
-template <class Item>
-void append(std::vector<Item>& to, const std::vector<Item>& more) {
-    to.insert(to.end(), more.begin(), more.end());
-}
-
 TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     addBrokerSecrets(app, observed, out);
@@ -94,14 +90,14 @@ TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
     out.objects.push_back(brokersOf(app, set, view, std::move(pod).value()));
     out.replaced = stuckBrokers(view, observed);
     growVolumes(set, view, observed, out);
-    append(out.patches, relaxSpread(observed));
+    append(relaxSpread(observed), out.patches);
     keepOneCluster(app, observed, out);
-    append(out.annotations, versionAnnotations(observed));
+    append(versionAnnotations(observed), out.annotations);
     out.commands = topology.settings;
     if (std::ssize(readyBrokers(observed)) == app.queue->replicas) {
-        append(out.commands, topology.queues);
-        append(out.commands, topology.copies);
-        append(out.commands, featureFlagCommands(observed));
+        append(topology.queues, out.commands);
+        append(topology.copies, out.commands);
+        append(featureFlagCommands(observed), out.commands);
     }
     return out;
 }
@@ -109,9 +105,9 @@ TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
     constexpr std::chrono::seconds kBacklogEvery{10};  // workers that scale by it poll more often
     auto out = topologyPolls(app, observed);
-    append(out, alarmPolls(app, observed));
-    append(out, versionPolls(app, observed));
-    append(out, backlogPolls(observed, kBacklogEvery, backlogDigest(app)));
+    append(alarmPolls(app, observed), out);
+    append(versionPolls(app, observed), out);
+    append(backlogPolls(observed, kBacklogEvery, backlogDigest(app)), out);
     return out;
 }
 
