@@ -158,6 +158,7 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "PrimaryRegionChanged",
                              "CanaryStarted",
                              "CanarySkipped",
+                             "CanarySuspended",
                              "Passed",
                              "ReleasePromoted",
                              "HighErrorRate",
