@@ -56,7 +56,7 @@ base::Result<std::string> stepIn(const Target& target, const FollowedSecret& sec
 
 std::string whyNot(const Target& target, const FollowedSecret& secret, const Json& pod) {
     const auto& app = target.app;
-    if (secret.tier == plan::kCacheTier && !plan::variableOf(pod, "ADMIN_PASSWORD")) {
+    if (secret.tier == plan::kCacheTier && !plan::podVariable(pod, "ADMIN_PASSWORD")) {
         return nameOf(pod) +
                " belongs to a cache of the first release, whose members share the application's "
                "password: rotate the others with --tier, or remove `cache` and add it again";
