@@ -11,10 +11,10 @@ beginInBackground() {
     backgroundStages[$1]=$backgroundPid
 }
 
-# nice only orders the processes of one cgroup or session, and the cluster has its own, so it would lose half of the CPU.
+# makeIdleCgroup NAME: nice only orders the processes of one cgroup or session, and the cluster has its own, so it would lose half of the CPU.
 makeIdleCgroup() {
-    local folder=/sys/fs/cgroup/cpu/scalableapp-idle file=cpu.shares weight=2
-    [ ! -e /sys/fs/cgroup/cgroup.controllers ] || folder=/sys/fs/cgroup/scalableapp-idle file=cpu.weight weight=1
+    local folder=/sys/fs/cgroup/cpu/$1 file=cpu.shares weight=2
+    [ ! -e /sys/fs/cgroup/cgroup.controllers ] || folder=/sys/fs/cgroup/$1 file=cpu.weight weight=1
     [ -e "${folder%/*}/cgroup.procs" ] && mkdir -p "$folder" 2>/dev/null || return
     idleCgroup=$folder
     [ -e "$folder/$file" ] && echo $weight >"$folder/$file"
@@ -26,7 +26,7 @@ whenIdle() {
 
 # Without the cgroup, clang-tidy runs after the e2e tests.
 beginLintBesideE2e() {
-    [ -z "$kubeconfig" ] && lintIsOnlyTidy && wants lint && matches lint && makeIdleCgroup || return 0
+    [ -z "$kubeconfig" ] && lintIsOnlyTidy && wants lint && matches lint && makeIdleCgroup scalableapp-idle || return 0
     beginInBackground lint 1 whenIdle
 }
 
