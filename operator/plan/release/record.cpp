@@ -122,7 +122,7 @@ std::string countsText(const CanaryRecord& record) {
                " got a 4xx response";
     }
     if (record.redrawnAt != base::WallTime()) {
-        out += "; visitors were assigned anew, and count each time";
+        out += "; visitors were assigned again, and count each time";
     }
     return out;
 }
