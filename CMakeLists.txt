@@ -50,6 +50,13 @@ else()
   set(SCALABLEAPP_BATCHES OFF)
 endif()
 
+# Unoptimised objects have many sections, which gold links in half the time.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=gold SCALABLEAPP_HAS_GOLD)
+if(SCALABLEAPP_HAS_GOLD AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
+  add_link_options($<$<CONFIG:Debug>:-fuse-ld=gold>)
+endif()
+
 # Code is resident memory, and -O3 makes more of it than -O2.
 string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 
