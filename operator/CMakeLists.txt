@@ -68,6 +68,10 @@ sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConf
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
                 "/(advice|chaos|load|page|status)/" "/(database|pods|queue|regions|release|servers)/")
 sa_embed(cli)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  # It warns of any function that takes a temporary, such as a JSON pointer, and returns a reference.
+  target_compile_options(sa_cli PRIVATE -Wno-error=dangling-reference)
+endif()
 
 foreach(binary scalableapp-operator kubectl-scalableapp)
   if(binary STREQUAL "scalableapp-operator")

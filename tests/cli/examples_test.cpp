@@ -29,6 +29,24 @@ void expectExamples(const CLI::App& verb, const std::string& name) {
     }
 }
 
+void expectDistinctPositionals(CLI::App& command) {
+    for (const auto* option : command.get_options()) {
+        if (!option->nonpositional()) {
+            EXPECT_EQ(command.get_option_no_throw("--" + option->get_name()), nullptr)
+                << command.get_name() << " " << option->get_name();
+        }
+    }
+    for (auto* each : command.get_subcommands([](CLI::App*) { return true; })) {
+        expectDistinctPositionals(*each);
+    }
+}
+
+// With Debian 13's CLI11, one such pair ends the plugin at its start.
+TEST(Arguments, NoPositionalHasTheNameOfAnOption) {
+    Program program;
+    expectDistinctPositionals(program.app);
+}
+
 TEST(Examples, EachIsTakenAsItStands) {
     for (const auto& example : cli::examples()) {
         Program program;

@@ -90,7 +90,8 @@ void declareRestore(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RestoreFlags>(
         app, line, "restore", "the manifest of a new application with the data of a backup",
         restoreCommand);
-    addName(*command, flags->name);
+    // Newer versions of CLI11 refuse a positional argument `name` beside the option --name.
+    command->add_option("source", flags->name, "the ScalableApp")->required()->type_name("NAME");
     command->add_option("--time", flags->time, "the moment to restore; default: the latest")
         ->type_name("RFC3339");
     command->add_option("--name", flags->newName, "of the new ScalableApp; default: NAME-restored")
