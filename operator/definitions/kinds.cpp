@@ -1,5 +1,6 @@
 #include "definitions/kinds.h"
 
+#include <array>
 #include <fstream>
 #include <sstream>
 
@@ -21,11 +22,11 @@ struct KindSource {
     bool nearSizeLimit = false;
 };
 
-constexpr KindSource kKindSources[] = {
-    {"ScalableApp", "scalableapps.yaml", api::describeScalableApp, true},
-    {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment},
-    {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
-    {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}};
+constexpr auto kKindSources = std::to_array<KindSource>(
+    {{"ScalableApp", "scalableapps.yaml", api::describeScalableApp, true},
+     {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment},
+     {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
+     {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}});
 
 }  // namespace
 

@@ -180,7 +180,8 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
             out.changes.push_back(name + ": " + textAt(now, "/" + name, "web.image") + " -> " +
                                   textAt(then, "/" + name, "web.image"));
         } else if (now.contains(name + ".name") || after.contains(name + ".name")) {
-            out.changes.push_back(name + (now.contains(name + ".name") ? ": removed" : ": added"));
+            const bool removed = now.contains(name + ".name");
+            out.changes.push_back(name + (removed ? ": removed" : ": added"));
         } else {
             out.changes.push_back(
                 name == "migration.command" && !after.contains(name) ? "migration: removed" : name);

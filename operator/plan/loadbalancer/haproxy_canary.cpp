@@ -48,8 +48,9 @@ std::string canaryCountRules(const char* phase, const std::string& scope, const 
     std::string out;
     for (const std::string side : kCanarySides) {
         const auto counter = canaryCounter(scope, side, count);
-        out += std::string("    ") + phase + " set-var(" + counter + ") var(" + counter + ")," +
-               change + " if " + condition + (side == "new" ? " new\n" : " !new\n");
+        out.append("    ").append(phase).append(" set-var(").append(counter).append(") var(");
+        out.append(counter).append("),").append(change).append(" if ").append(condition);
+        out += side == "new" ? " new\n" : " !new\n";
     }
     return out;
 }
