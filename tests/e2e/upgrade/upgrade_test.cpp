@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <set>
+#include <sstream>
 
 #include "e2e/servers/writer.h"
 
@@ -54,7 +55,6 @@ class EarlierRelease : public DatabaseTest {
         auto values = helm({"-n", kSystemNamespace, "get", "values", "scalableapp", "-o", "yaml"});
         ASSERT_TRUE(values.ok()) << values.err;
         std::ofstream(values_) << values.out;
-        ASSERT_TRUE(loadOldest("redis"));
     }
     void TearDown() override {
         if (releaseInstalled_) {
@@ -64,11 +64,14 @@ class EarlierRelease : public DatabaseTest {
         ClusterTest::TearDown();
     }
 
-    void installRelease() {
+    void installRelease(const std::string& moreValues = "") {
         auto built = run({E2E_BUILD_RELEASE, commit_}, "", 1500s);
         ASSERT_TRUE(built.ok()) << built.err;
         const std::string folder = built.out.substr(0, built.out.find('\n'));
-        for (const char* archive : {"/operator.tar", "/patroni.tar"}) {
+        for (const char* archive : {"/operator.tar", "/patroni.tar", "/bucket.tar"}) {
+            if (!std::filesystem::exists(folder + archive)) {
+                continue;
+            }
             auto loaded = power({"load-image", folder + archive}, 180s);
             ASSERT_TRUE(loaded.ok()) << loaded.err;
         }
@@ -77,7 +80,7 @@ class EarlierRelease : public DatabaseTest {
             helm({"-n", kSystemNamespace, "upgrade", "scalableapp",
                   folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
                   "image.tag=" + commit_ + ",database.patroniImage=scalableapp-patroni:" + commit_,
-                  "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
+                  "--set", "chaos.enabled=false,resources.limits.cpu=null" + moreValues, "--wait"});
         ASSERT_TRUE(installed.ok()) << installed.err;
     }
 
@@ -171,6 +174,7 @@ class FirstRelease : public EarlierRelease {
 };
 
 TEST_F(FirstRelease, IsUpgradedWithoutARestartAndItsDataSurvivesOne) {
+    ASSERT_TRUE(loadOldest("redis"));
     ASSERT_NO_FATAL_FAILURE(installRelease());
     apply(
         appYaml("shop", "replicas: 1") +
@@ -306,6 +310,104 @@ TEST_F(SecondRelease, ItsShardsPoolerAndBackupsWorkAfterAnUpgrade) {
                status.find("public.settings") != std::string::npos;
     })) << plugin({"status", "shop"}).out;
 
+    ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
+    EXPECT_TRUE(eventually(180s, "the release's backup is restored",
+                           [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
+}
+
+class ThirdRelease : public EarlierRelease {
+  protected:
+    ThirdRelease() : EarlierRelease("e03de7d") {}
+
+    // The checkout's installation has the same, and a changed default would restart the servers.
+    static std::string defaultImageValues() {
+        std::istringstream lines(power({"images"}).out);
+        std::string out;
+        for (std::string server, image; lines >> server >> image;) {
+            out += ",defaultImages." + server + "=" + image;
+        }
+        return out;
+    }
+
+    // The worker belongs to the release, and is the test's client of the bucket.
+    static std::string withVersion(const std::string& version) {
+        return appYaml("shop",
+                       "replicas: 1, drainSeconds: 1, canary: {seconds: 30, promotion: Manual}") +
+               "  env: [{name: APP_VERSION, value: " + version + "}]" + R"(
+  runAsUser: 1000
+  database: {replicas: 0, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
+  bucket: {storage: {sizeGiB: 1}}
+  migration: {command: [/usr/bin/shop, --help]}
+  workers:
+    - {name: client, image: "base:1", health: {minReadySeconds: 0},
+       command: [sh, -c, 'trap exit TERM; while sleep 1; do :; done']}
+)";
+    }
+
+    std::string inWorker(const std::string& script) const {
+        const auto pod = base::textAt(readyPods("shop", "workers").at(0), "/metadata/name");
+        const auto done = kubectl({"exec", pod, "--", "bash", "-ec", script});
+        EXPECT_TRUE(done.ok()) << done.err;
+        return done.out;
+    }
+
+    std::string requestFile(const std::string& options = "") const {
+        return inWorker(R"(curl -fsS --aws-sigv4 "aws:amz:$BUCKET_REGION:s3" )"
+                        R"(-u "$BUCKET_ACCESS_KEY_ID:$BUCKET_SECRET_ACCESS_KEY" )"
+                        R"(-H "x-amz-content-sha256: UNSIGNED-PAYLOAD" )"
+                        R"("$BUCKET_ENDPOINT/$BUCKET_NAME/kept.txt" )" +
+                        options);
+    }
+
+    std::string canaryStep() const { return field("scalableapp", "shop", "/status/canary/step"); }
+
+    testing::AssertionResult canaryReaches(const std::string& step) const {
+        return eventually(180s, "the step " + step, [&] { return canaryStep() == step; })
+               << field("scalableapp", "shop", "/status/canary");
+    }
+};
+
+TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
+    ASSERT_NO_FATAL_FAILURE(installRelease(defaultImageValues()));
+    apply(withVersion("serving"));
+    ASSERT_TRUE(becomesReady("shop", 300s));
+    requestFile("-X PUT -H 'Content-Type: text/plain' --data-binary uploaded");
+    ask(primary(), "create table kept as select generate_series(1, 1000) n");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+    apply(withVersion("withdrawn"));
+    ASSERT_TRUE(canaryReaches("Testing"));
+    ASSERT_TRUE(plugin({"release", "abort", "shop"}).ok());
+    ASSERT_TRUE(canaryReaches("Withdrawn"));
+    ASSERT_TRUE(eventually(60s, "the canary's pod is gone",
+                           [&] { return list("pods", "scalableapp.dev/tier=canary").empty(); }));
+    const auto* longRunning = "scalableapp.dev/app=shop,!job-name";
+    const auto pods = podsOf(longRunning);
+    const auto migrations = podsOf("scalableapp.dev/tier=migration");
+
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+    ASSERT_TRUE(eventually(120s, "the new operator reports the pending restarts",
+                           [&] { return conditionIs("shop", "RestartPending", "True"); }));
+    EXPECT_TRUE(throughout(15s, "every pod stays", [&] { return podsOf(longRunning) == pods; }));
+    EXPECT_EQ(podsOf(longRunning), pods);
+    EXPECT_EQ(canaryStep(), "Withdrawn");
+    EXPECT_EQ(requestFile(), "uploaded");
+
+    ASSERT_TRUE(kubectl({"delete", "deployment", "shop-web"}).ok());
+    ASSERT_TRUE(eventually(60s, "the Deployment is recreated",
+                           [&] { return exists("deployment", "shop-web"); }));
+    EXPECT_THAT(field("deployment", "shop-web", "/spec/template"), HasSubstr("\"serving\""));
+
+    const auto back = plugin({"release", "rollback", "shop"});
+    ASSERT_TRUE(back.ok()) << back.err;
+    ASSERT_TRUE(isSeen());
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    EXPECT_EQ(inWorker("echo $APP_VERSION"), "serving\n");
+    EXPECT_EQ(podsOf("scalableapp.dev/tier=migration"), migrations);
+
+    ASSERT_NO_FATAL_FAILURE(restart("bucket"));
+    ASSERT_NO_FATAL_FAILURE(restart("database"));
+    EXPECT_EQ(requestFile(), "uploaded");
+    EXPECT_EQ(ask(primary(), "select count(*), sum(n) from kept"), "1000|500500\n");
     ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
     EXPECT_TRUE(eventually(180s, "the release's backup is restored",
                            [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
