@@ -318,6 +318,7 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFiel
     if (problem.found()) {
         return base::fail(problem.text());
     }
+    out.rawSpec = std::make_shared<const base::Json>(object.at("spec"));
     out.conditions = parseConditions(base::arrayAt(object, "/status/conditions"));
     if (const auto* status = base::at(object, "/status")) {
         out.remember(*status);

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -124,6 +125,28 @@ struct ScalableApp {
         return loadBalancer.algorithm.has_value() || resilience.any() || web.canary.has_value() ||
                maintenance.enabled || scalesByRequests();
     }
+
+    // The spec that the fields above were parsed from. Null: they were not parsed.
+    std::shared_ptr<const base::Json> rawSpec;
+
+    // Set by plan::Releases while a migration or a canary holds the spec's release. The pointers are
+    // valid for that plan.
+    struct Hold {
+        const ScalableApp* serving = nullptr;
+        const ScalableApp* candidate = nullptr;
+        const ScalableApp* bound = nullptr;
+        bool unrecorded = false;   // pods exist, but their settings are unknown
+        bool staysAtZero = false;  // no web pod may start before the migration has ended
+    };
+    Hold hold;
+
+    // The application with the programs that serve, and with those of the spec.
+    const ScalableApp& serving() const { return hold.serving != nullptr ? *hold.serving : *this; }
+    const ScalableApp& candidate() const {
+        return hold.candidate != nullptr ? *hold.candidate : *this;
+    }
+    // The application with only the data tiers that its programs are bound to.
+    const ScalableApp& bound() const { return hold.bound != nullptr ? *hold.bound : *this; }
 
     // As it was last written: transition times continue from here.
     Conditions conditions;
