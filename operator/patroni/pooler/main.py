@@ -1,16 +1,14 @@
 """python3 -m pooler.main SETTINGS: the program of a pooler pod. It runs PgBouncer and keeps its logins and certificate current."""
 import logging
-import os
 import resource
 import signal
-import subprocess
 import sys
 import threading
 import time
 
 from .. import certificates, contract, http_api, logins, paths, waits
 from ..shards import number_of
-from . import failover, freshness, holds, moves, pause, peers, pgbouncer, routes
+from . import failover, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, supervisor
 
 REFRESH_EVERY_SECONDS = 3
 
@@ -37,7 +35,7 @@ class Configuration:
 
 
 def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
-    """A pod is ready once a query has passed through it. It stays ready in a failover, when a refused connection helps nobody."""
+    """A pod is not ready before a query has passed through it."""
     host = "127.0.0.1" if paths.LISTEN == "0.0.0.0" else paths.LISTEN
 
     def serves() -> bool:
@@ -51,6 +49,19 @@ def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
     ready.set()
 
 
+def keep_current(configuration: Configuration, own: certificates.Certificates) -> None:
+    while True:
+        time.sleep(REFRESH_EVERY_SECONDS)
+        try:
+            binding = logins.read(pgbouncer.MOUNT)
+            configuration.apply(has_new_certificate=own.refresh(time.time()))
+            logins.report_applied(binding)
+        except (OSError, ValueError) as error:
+            logging.error("keeping the previous configuration: %s", error)
+        except Exception:
+            logging.exception("cannot refresh the configuration")
+
+
 def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     settings = contract.load(contract.PoolerSettings, sys.argv[1])
@@ -60,35 +71,35 @@ def main() -> None:
     # Container runtimes set a soft limit of 1,024 open files, and each client needs one.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
-    process = subprocess.Popen([os.path.join(paths.BIN, "pgbouncer"), pgbouncer.CONFIGURATION])
-    # On SIGINT PgBouncer lets open transactions finish, and starts no new ones.
-    signal.signal(signal.SIGTERM, lambda *_: process.send_signal(signal.SIGINT))
-    ready, configuration, held = threading.Event(), Configuration(settings), holds.Holds()
+    process = supervisor.Supervisor()
+    signal.signal(signal.SIGTERM, lambda *_: process.stop())
+    configuration, held = Configuration(settings), holds.Holds()
+    state, clients = health.Health(settings.write_host, process), sessions.Sessions()
+
+    def on_peers(found: list[str]) -> None:
+        state.peers = found
+        configuration.apply(others=found)
+
     shards = routes.Routes(settings, configuration.apply)
     pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held)
     threading.Thread(target=shards.follow, daemon=True).start()
     threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
     if settings.peers_host:
-        threading.Thread(target=peers.follow, args=(settings.peers_host, lambda found: configuration.apply(others=found)),
-                         daemon=True).start()
-    threading.Thread(target=await_first_login, args=(ready, shards), daemon=True).start()
-    http_api.serve({"GET /ready": lambda _: (200 if ready.is_set() else 503, {}),
+        threading.Thread(target=peers.follow, args=(settings.peers_host, on_peers), daemon=True).start()
+    if settings.mode == "Transaction":
+        threading.Thread(target=clients.follow, daemon=True).start()
+    threading.Thread(target=await_first_login, args=(state.has_served, shards), daemon=True).start()
+    threading.Thread(target=state.follow, daemon=True).start()
+    threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()
+    http_api.serve({"GET /ready": lambda _: (200 if state.is_ready() else 503, {}),
+                    "GET /serves": lambda _: (200 if state.serves() else 503, {}),
+                    "GET /findings": lambda _: (200, {**state.findings(), **clients.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
                     "POST /pause": pauses.begin, "POST /resume": pauses.end,
                     "POST /routes": moving.refresh, "POST /moves/pause": moving.pause, "POST /moves/resume": moving.resume})
-    while True:
-        try:
-            sys.exit(process.wait(REFRESH_EVERY_SECONDS))
-        except subprocess.TimeoutExpired:
-            pass
-        try:
-            binding = logins.read(pgbouncer.MOUNT)
-            configuration.apply(has_new_certificate=own.refresh(time.time()))
-            logins.report_applied(binding)
-        except (OSError, ValueError) as error:
-            logging.error("keeping the previous configuration: %s", error)
+    sys.exit(process.run())
 
 
 if __name__ == "__main__":

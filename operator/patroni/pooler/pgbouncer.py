@@ -11,7 +11,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import extensions
 
-from .. import certificates, contract, logins, paths, shards
+from .. import certificates, contract, logins, paths, resolver, shards
 from . import peers
 
 PORT = 5432
@@ -122,8 +122,9 @@ def finishes(connection: Any, deadline: float) -> bool:
 @contextlib.contextmanager
 def started(query: str, seconds: float, **address: Any) -> Iterator[Any]:
     """Yields the cursor once the query is sent. libpq's own timeout is two seconds at least, and does not cover the query."""
-    with contextlib.closing(psycopg2.connect(async_=True, port=PORT, **address)) as connection:
-        if not finishes(connection, time.monotonic() + seconds):
+    deadline = time.monotonic() + seconds
+    with contextlib.closing(psycopg2.connect(async_=True, port=PORT, **resolver.resolved(address, seconds))) as connection:
+        if not finishes(connection, deadline):
             raise TimeoutError
         cursor = connection.cursor()
         cursor.execute(query)

@@ -11,7 +11,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract
+from .. import contract, resolver
 from ..shards import number_of, records
 from ..shards.records import Record
 from . import pgbouncer
@@ -45,8 +45,8 @@ class Reader:
             deadline = time.monotonic() + READ_SECONDS
             with contextlib.suppress(psycopg2.Error, TimeoutError):
                 if self._connection is None:
-                    self._connection = psycopg2.connect(async_=True, host=self._host, application_name="scalableapp-pooler",
-                                                        **{**pgbouncer.server_login(), "dbname": "postgres"})
+                    login = resolver.resolved({**pgbouncer.server_login(), "host": self._host, "dbname": "postgres"}, READ_SECONDS)
+                    self._connection = psycopg2.connect(async_=True, application_name="scalableapp-pooler", **login)
                     if not pgbouncer.finishes(self._connection, deadline):
                         raise TimeoutError
                 routing, rows = self._row(records.READ, deadline) if self._row(records.EXISTS, deadline)[0] else ({}, [])

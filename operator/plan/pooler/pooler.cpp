@@ -12,6 +12,7 @@
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
+#include "plan/pooler/findings.h"
 #include "plan/pooler/pods.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/stateful_set.h"
@@ -136,6 +137,7 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
                                         "moves; `replicas` of 2 or more removes it"}};
     out.endpoints = {{kPoolerTier, "postgresql://" + hostOf(app, poolerName(app)) + ":" +
                                        std::to_string(kPostgresPort) + "/app"}};
+    addPoolerFindings(app, observed, out);
     return out;
 }
 
@@ -200,6 +202,7 @@ Tier poolerTier() {
             .lingering = poolerLingering,
             .hop = poolerHop,
             .probePort = "admin",
+            .polls = poolerPolls,
             .remedies = {
                 {"PoolTooLarge", "lower `database.pooler.poolSize`, or raise `max_connections`"}}};
 }

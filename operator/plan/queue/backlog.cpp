@@ -25,7 +25,7 @@ constexpr const char* kClientPath =
 constexpr size_t kMostBacklogBytes = size_t{2} << 20;
 
 std::string backlogPollOf(const Json& broker) {
-    return "queue/backlog/" + textAt(broker, "/metadata/name");
+    return std::string(kBacklogPoll) + "/" + textAt(broker, "/metadata/name");
 }
 
 // In the line `rabbitmq_detailed_queue_messages{vhost="/",queue="orders"} 12`; the order of the

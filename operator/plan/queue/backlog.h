@@ -22,6 +22,7 @@ namespace plan {
 
 inline constexpr const char* kQueueTier = "queue";
 inline constexpr int64_t kBrokerMetricsPort = 15692;
+inline constexpr const char* kBacklogPoll = "queue/backlog";
 inline constexpr const char* kBacklogPath =
     "/metrics/detailed?vhost=%2F&family=queue_coarse_metrics&family=queue_consumer_count";
 inline constexpr int64_t kBrokerManagementPort = 15672;

@@ -8,6 +8,7 @@
 #include "plan/queue/queue.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/topology.h"
+#include "plan/silent_pods.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -142,6 +143,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
         out.requeueAfter =
             kBrokerTurn;  // the broker that is polled now may answer only with errors
     }
+    warnOfSilentPods(readyBrokers(observed), kBacklogPoll, observed, out);
     return out;
 }
 

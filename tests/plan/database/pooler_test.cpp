@@ -62,6 +62,29 @@ TEST(Pooler, PoolsThatTheDatabaseCannotServeAreRefused) {
             .refusals.empty());
 }
 
+TEST(Pooler, TheStatusHasWhatItsPodsFind) {
+    const auto shop = app(R"({"replicas": 0, "pooler": {}})");
+    auto seen = running(shop, {{"leader"}});
+    seen.children.push_back(*base::parseJson(R"({"kind": "Pod",
+        "metadata": {"name": "shop-pooler-a", "labels": {"scalableapp.dev/tier": "pooler"}},
+        "status": {"phase": "Running", "podIP": "10.0.1.1"}})"));
+    const auto polls = plan::pollsOf(shop, seen);
+    const auto poll = std::ranges::find(polls, std::string("/findings"), &plan::PodRequest::path);
+    ASSERT_NE(poll, polls.end());
+    const auto warningsAfter = [&](const char* body, int status = 200) {
+        seen.answers[poll->id] = {status, body};
+        return base::dumpJson(base::arrayAt(plan::planApp(shop, seen).status, "/warnings"));
+    };
+    using testing::HasSubstr;
+    EXPECT_THAT(warningsAfter("{}", 404), testing::Not(HasSubstr("Poole"))) << "an older bundle";
+    EXPECT_THAT(warningsAfter(R"({"hung": false})"), testing::Not(HasSubstr("Poole")));
+    EXPECT_THAT(warningsAfter(R"({"hung": true})"), HasSubstr("hangs in shop-pooler-a"));
+    EXPECT_THAT(warningsAfter(R"({"replaced": true})"), HasSubstr("hung in shop-pooler-a"));
+    EXPECT_THAT(warningsAfter(R"({"cutOff": true})"), HasSubstr("shop-pooler-a cannot reach"));
+    EXPECT_THAT(warningsAfter(R"({"advisoryLocks": true})"), HasSubstr("mode: Session"));
+    EXPECT_THAT(warningsAfter(R"({"listen": true})"), HasSubstr("used LISTEN"));
+}
+
 TEST(Pooler, ANewBundleDoesNotRestartIt) {
     const auto shop = app(R"({"replicas": 0, "pooler": {}})");
     auto seen = running(shop, {{"leader"}});

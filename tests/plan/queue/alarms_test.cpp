@@ -48,6 +48,21 @@ TEST(BrokerAlarms, ArePolledEveryFewSecondsWhateverTheTime) {
     }
 }
 
+TEST(BrokerAlarms, AReadyBrokerThatStaysSilentIsNamed) {
+    const auto app = queued();
+    auto seen = seenWith(app, 3);
+    declared(seen, app);
+    const auto warnings = [&] {
+        return base::dumpJson(base::arrayAt(plan::planApp(app, seen).status, "/warnings"));
+    };
+    seen.silentSince["queue/backlog/shop-rabbitmq-1"] = seen.now;
+    seen.now += 5s;
+    EXPECT_THAT(warnings(), testing::Not(HasSubstr("PodNotAnswering")));
+    EXPECT_LE(plan::planApp(app, seen).requeueAfter.value_or(1h), 11s);
+    seen.now += 10s;
+    EXPECT_THAT(warnings(), HasSubstr("the pod shop-rabbitmq-1 is ready, but does not answer"));
+}
+
 TEST(BrokerAlarms, DoNotHoldBackTheMigrationOfARelease) {
     auto app = queued("{}", R"({"migration":{"command":["migrate"]}})");
     auto migrates = [&](const plan::Observed& seen) {

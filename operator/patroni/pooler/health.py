@@ -1,0 +1,63 @@
+"""The readiness of a pooler pod. A pod that cannot serve leaves the Service only while another pod can: when all are affected, as in
+a failover, a refused connection helps nobody."""
+import contextlib
+import socket
+import threading
+import time
+
+from .. import http_api, resolver
+from . import pgbouncer
+from .supervisor import Supervisor
+
+ROUND_SECONDS = 2
+# After a failover, the write Service changes on some nodes earlier than on others.
+ROUNDS_UNTIL_CUT_OFF = 3
+
+
+def accepts_connections(host: str) -> bool:
+    """Does not log in, so neither full connection slots nor a busy server change the result."""
+    for address in resolver.addresses(host, ROUND_SECONDS):
+        with contextlib.suppress(OSError), socket.create_connection((address, pgbouncer.PORT), ROUND_SECONDS):
+            return True
+    return False
+
+
+def peer_serves(address: str) -> bool:
+    try:
+        http_api.call(address, "/serves", timeout=ROUND_SECONDS)
+    except OSError:
+        return False
+    return True
+
+
+class Health:
+    """The endpoints only read what `follow` has found, so they never wait."""
+
+    def __init__(self, write_host: str, supervisor: Supervisor) -> None:
+        self._write_host, self._supervisor = write_host, supervisor
+        self.has_served = threading.Event()
+        self.peers: list[str] = []
+        self._reaches_primary = True
+        self._rounds_behind_a_peer = 0
+
+    def serves(self) -> bool:
+        return self.has_served.is_set() and self._reaches_primary and not self._supervisor.is_hung()
+
+    def _is_cut_off(self) -> bool:
+        return not self._reaches_primary and self._rounds_behind_a_peer >= ROUNDS_UNTIL_CUT_OFF
+
+    def is_ready(self) -> bool:
+        hangs_alone = self._supervisor.is_hung() and self._rounds_behind_a_peer > 0
+        return self.has_served.is_set() and not hangs_alone and not self._is_cut_off()
+
+    def findings(self) -> dict[str, bool]:
+        return {"hung": self._supervisor.is_hung(), "replaced": self._supervisor.was_replaced_lately(), "cutOff": self._is_cut_off()}
+
+    def follow(self) -> None:
+        self.has_served.wait()
+        while True:
+            next_round = time.monotonic() + ROUND_SECONDS
+            self._reaches_primary = accepts_connections(self._write_host)
+            is_behind = not self.serves() and any(map(peer_serves, self.peers))
+            self._rounds_behind_a_peer = self._rounds_behind_a_peer + 1 if is_behind else 0
+            time.sleep(max(next_round - time.monotonic(), 0))

@@ -1,0 +1,72 @@
+"""Runs PgBouncer, and replaces a process that hangs. That is quicker than a liveness probe, and has no back-off."""
+import logging
+import os
+import signal
+import subprocess
+import time
+
+from .. import paths
+from . import pgbouncer
+
+# Checks are counted instead of seconds, so that a pause of the whole pod is not held against PgBouncer.
+CHECK_SECONDS = 1
+CHECKS_UNTIL_HUNG, CHECKS_UNTIL_KILLED = 3, 7
+REPORT_SECONDS = 600
+
+logger = logging.getLogger("pooler")
+
+
+def context_switches(pid: int) -> str | None:
+    """None while the process runs or waits for a CPU. An idle PgBouncer wakes up three times a second."""
+    try:
+        with open(f"/proc/{pid}/status", encoding="utf-8") as file:
+            lines = file.readlines()
+    except OSError:
+        return None
+    return None if any(line.startswith("State:\tR") for line in lines) else "".join(line for line in lines if "ctxt_switches" in line)
+
+
+class Supervisor:
+    def __init__(self) -> None:
+        self._process = self._start()
+        self._killed: subprocess.Popen[bytes] | None = None
+        self._is_stopping = False
+        self._failed_checks = 0
+        self._report_until = 0.0
+
+    @staticmethod
+    def _start() -> "subprocess.Popen[bytes]":
+        return subprocess.Popen([os.path.join(paths.BIN, "pgbouncer"), pgbouncer.CONFIGURATION])
+
+    def is_hung(self) -> bool:
+        return self._failed_checks >= CHECKS_UNTIL_HUNG
+
+    def was_replaced_lately(self) -> bool:
+        return time.monotonic() < self._report_until
+
+    def stop(self) -> None:
+        """On SIGINT PgBouncer lets open transactions finish, and starts no new ones."""
+        self._is_stopping = True
+        self._process.send_signal(signal.SIGINT)
+
+    def _check(self, switches_before: str | None) -> None:
+        deadline = time.monotonic() + CHECK_SECONDS
+        # Only a suspect is asked. A PgBouncer that is short of CPU may not answer in time, but it does run.
+        answers = self._failed_checks > 0 and pgbouncer.admin("SHOW VERSION", CHECK_SECONDS)
+        time.sleep(max(deadline - time.monotonic(), 0))
+        has_run = switches_before is None or context_switches(self._process.pid) != switches_before
+        self._failed_checks = 0 if answers or has_run else self._failed_checks + 1
+
+    def run(self) -> int:
+        """Returns the exit code of a PgBouncer that ends by itself or was asked to."""
+        while True:
+            if (code := self._process.poll()) is not None:
+                if self._is_stopping or self._killed is not self._process:
+                    return code
+                self._process = self._start()
+                self._report_until, self._failed_checks = time.monotonic() + REPORT_SECONDS, 0
+            self._check(context_switches(self._process.pid))
+            if self._failed_checks == CHECKS_UNTIL_KILLED:
+                logger.error("PgBouncer has neither run nor answered for %d s: replacing it", CHECKS_UNTIL_KILLED * CHECK_SECONDS)
+                self._killed = self._process
+                self._process.kill()

@@ -1,0 +1,89 @@
+#include "plan/pooler/findings.h"
+
+#include <string>
+
+#include "plan/common/children.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
+#include "plan/pooler/binding.h"
+#include "plan/silent_pods.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kPoolerFindingsPoll = "pooler/findings";
+
+// Separated by commas.
+std::string poolersReporting(const char* finding, const Observed& observed) {
+    std::string out;
+    for (const auto& [pod, answer] : answersTo(observed, kPoolerFindingsPoll)) {
+        const auto body = base::parseJson(answer->body);
+        if (body && base::boolAt(*body, finding) == true) {
+            out += (out.empty() ? "" : ", ") + pod;
+        }
+    }
+    return out;
+}
+
+void addPoolerFaults(const Observed& observed, std::vector<Warning>& out) {
+    if (const auto pods = poolersReporting("/hung", observed); !pods.empty()) {
+        out.push_back({.reason = "PoolerHung",
+                       .message = "PgBouncer hangs in " + pods +
+                                  " and is being replaced: delete the pod if this lasts"});
+    }
+    if (const auto pods = poolersReporting("/replaced", observed); !pods.empty()) {
+        out.push_back({.reason = "PoolerHung",
+                       .message = "PgBouncer hung in " + pods +
+                                  " and was replaced in the last ten minutes, which closed its "
+                                  "connections: check the pod's log and node if this recurs"});
+    }
+    if (const auto pods = poolersReporting("/cutOff", observed); !pods.empty()) {
+        out.push_back({.reason = "PoolerCutOff",
+                       .message = pods +
+                                  " cannot reach the primary, although another pooler pod can: "
+                                  "check the network of its node, or delete the pod"});
+    }
+}
+
+void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
+                           std::vector<Warning>& out) {
+    // Shards need transaction pooling.
+    const bool sharded = app.database && app.database->sharding;
+    const auto cure = std::string(": give those clients DATABASE_DIRECT_URL") +
+                      (sharded ? "" : ", or set `database.pooler.mode: Session`");
+    if (!poolersReporting("/advisoryLocks", observed).empty()) {
+        out.push_back({.reason = "PooledSessionState",
+                       .message = "clients took session-level advisory locks through the pooler "
+                                  "in the last hour, where two clients can hold the same lock" +
+                                  cure});
+    }
+    if (!poolersReporting("/listen", observed).empty()) {
+        out.push_back({.reason = "PooledSessionState",
+                       .message = "clients used LISTEN through the pooler in the last hour, where "
+                                  "they miss notifications" +
+                                  cure});
+    }
+}
+
+}  // namespace
+
+std::vector<PodRequest> poolerPolls(const api::ScalableApp& /*app*/, const Observed& observed) {
+    auto pods = childrenOf(observed, kPoolerTier);
+    std::erase_if(pods, [](const base::Json* pod) {
+        return base::viewAt(*pod, "/status/phase") != "Running" ||
+               base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
+    });
+    return pollEach(
+        pods,
+        {.id = kPoolerFindingsPoll, .port = kPatroniPort, .path = "/findings", .reusable = true});
+}
+
+void addPoolerFindings(const api::ScalableApp& app, const Observed& observed, TierState& state) {
+    addPoolerFaults(observed, state.warnings);
+    addPooledSessionState(app, observed, state.warnings);
+    warnOfSilentPods(readyPodsOf(childrenOf(observed, kPoolerTier)), kPoolerFindingsPoll, observed,
+                     state);
+}
+
+}  // namespace plan

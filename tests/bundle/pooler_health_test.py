@@ -1,0 +1,150 @@
+"""Pooler pods that are alive and cannot serve, scenes that only look so, and clients that need a session."""
+import contextlib
+import ctypes
+import os
+import pathlib
+import socket
+import sys
+import time
+import unittest
+import urllib.error
+from collections.abc import Iterator
+
+from lab import HOSTS, eventually, get, sh
+from pooler_test import URL, TwoPoolers
+
+PODS = FIRST, SECOND = HOSTS["pooler"], HOSTS["pooler-2"]
+LONGER_THAN_ANY_VERDICT_SECONDS = 10
+PTRACE_ATTACH = 16
+
+
+def passes(pod: str, path: str = "/ready") -> bool:
+    try:
+        return bool(get(pod, path) == {})
+    except urllib.error.HTTPError as error:
+        error.close()
+        return False
+
+
+def findings(pod: str) -> set[str]:
+    return {name for name, found in get(pod, "/findings").items() if found}
+
+
+@contextlib.contextmanager
+def hanging(pid: int) -> Iterator[None]:
+    """A parent sees the end of a traced process only after the tracer has, so the hang lasts however slow the test is."""
+    assert ctypes.CDLL(None).ptrace(PTRACE_ATTACH, pid, None, None) == 0
+    os.waitpid(pid, 0)
+    yield
+    eventually("it is killed", lambda: os.waitpid(pid, os.WNOHANG)[0] == pid)
+
+
+class Poolers(TwoPoolers):
+    def pgbouncer(self, number: int) -> int:
+        return int(sh("pgrep", "-P", str(self.processes[number].pid), "-f", "pgbouncer.ini$"))
+
+    def works(self) -> bool:
+        return self.primary.run("psql", URL, "-Atc", "SELECT 1").stdout == "1\n"
+
+    def assert_no_alarm(self) -> None:
+        deadline = time.monotonic() + LONGER_THAN_ANY_VERDICT_SECONDS
+        while time.monotonic() < deadline:
+            self.assertEqual([(passes(pod), findings(pod)) for pod in PODS], [(True, set())] * 2)
+            time.sleep(0.3)
+
+
+class Hung(Poolers):
+    def test_it_turns_unready_and_is_replaced(self) -> None:
+        with hanging(self.pgbouncer(0)):
+            stopped = time.monotonic()
+            eventually("it is unready", lambda: not passes(FIRST) and findings(FIRST) == {"hung"})
+            unready = time.monotonic()
+        eventually("it is replaced", lambda: findings(FIRST) == {"replaced"} and passes(FIRST) and self.works())
+        print(f"SCENE hung: unready after {unready - stopped:.1f} s, serves after {time.monotonic() - stopped:.1f} s", file=sys.stderr)
+        self.assertEqual((passes(SECOND), findings(SECOND)), (True, set()))
+        self.processes[0].terminate()
+        self.assertEqual(self.processes[0].wait(60), 0)
+
+
+class SessionState(Poolers):
+    def test_locks_and_listen_are_found_only_where_they_break(self) -> None:
+        self.primary.session(f"host={self.primary.folder} user=app", "SELECT pg_advisory_lock(1); LISTEN direct;")
+        self.primary.session(URL, "BEGIN; SELECT pg_advisory_xact_lock(2);")
+
+        def seen_after(statement: str, pod: str) -> set[str]:
+            """Repeated, because the pooler replaces its server connections when it first sees them."""
+            self.assertEqual(self.primary.run("psql", URL, "-c", statement).returncode, 0)
+            return findings(pod)
+
+        self.assertEqual(eventually("LISTEN is found", lambda: seen_after("LISTEN jobs", FIRST)), {"listen"})
+        eventually("the lock is found", lambda: "advisoryLocks" in seen_after("SELECT pg_advisory_lock_shared(3)", FIRST))
+        eventually("also on another connection than the poll's", lambda: seen_after("SELECT pg_advisory_lock_shared(3)", SECOND)
+                   or self.primary.run("psql", URL.replace("@pooler", "@pooler-2"), "-c", "SELECT").returncode)
+        self.assertEqual(findings(SECOND), {"advisoryLocks"})
+
+
+class Peers(Poolers):
+    def test_a_pod_that_is_cut_off_leaves_until_all_are(self) -> None:
+        self.end(self.processes[0])
+        pod, group = self.poolers[0], 4242  # all pods connect from one address, so the firewall tells them apart by group
+        eventually("its port is free", lambda: self.primary.run("pg_isready", "-h", FIRST).returncode == 2)
+        self.start(self.python, "-I", "-m", "pooler.main", pod.path("settings.json"), **{**pod.options(), "group": group})
+        eventually("it is ready", lambda: passes(FIRST))
+        sh("nft", "-f", "-", input=f"""table ip node {{
+            chain out {{ type filter hook output priority 0; meta skgid {group} ip daddr {HOSTS["pg"]} tcp dport 5432 drop; }}
+        }}""")
+        self.addCleanup(sh, "nft", "flush", "ruleset")
+        cut = time.monotonic()
+        eventually("it leaves", lambda: not passes(FIRST) and findings(FIRST) == {"cutOff"})
+        print(f"SCENE cut off: unready after {time.monotonic() - cut:.1f} s", file=sys.stderr)
+        self.assertTrue(passes(SECOND))
+
+        self.primary.stop_postgres()  # as in a failover
+        eventually("it is back", lambda: not passes(SECOND, "/serves") and passes(FIRST))
+        self.assert_no_alarm()
+
+    def test_all_stay_while_all_hang(self) -> None:
+        with hanging(self.pgbouncer(0)), hanging(self.pgbouncer(1)):
+            eventually("both hang", lambda: all(findings(pod) == {"hung"} for pod in PODS))
+            time.sleep(LONGER_THAN_ANY_VERDICT_SECONDS)
+            self.assertTrue(all(map(passes, PODS)))
+        eventually("both are replaced", lambda: all(findings(pod) == {"replaced"} for pod in PODS))
+
+
+class FalseAlarms(Poolers):
+    def test_full_slots_and_a_pause(self) -> None:
+        for _ in range(5):
+            self.primary.session(URL, "BEGIN; SELECT 1;")
+        self.primary.sql("ALTER ROLE app_pooler CONNECTION LIMIT 1")
+        for _ in range(100):
+            self.enterContext(socket.create_connection((FIRST, 5432)))
+        self.assertIn("max_client_conn", self.primary.run("psql", URL, "-c", "SELECT").stderr)
+        self.assertTrue(self.poolers[1].evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.admin('PAUSE app', 60)"))
+        self.assert_no_alarm()
+
+    def test_a_pgbouncer_that_hardly_gets_a_cpu(self) -> None:
+        starved = self.pgbouncer(0)
+        os.sched_setscheduler(starved, os.SCHED_IDLE, os.sched_param(0))
+        for pid in (starved, *(self.start("sh", "-c", "while :; do :; done").pid for _ in range(2))):
+            os.sched_setaffinity(pid, {min(os.sched_getaffinity(0))})
+        self.assert_no_alarm()
+        self.assertEqual(self.pgbouncer(0), starved)
+
+
+class WithoutDns(Poolers):
+    def test_lookups_block_nothing_and_the_last_address_is_kept(self) -> None:
+        silent = self.enterContext(socket.socket(type=socket.SOCK_DGRAM))
+        silent.bind(("127.0.0.1", 53))
+        silent.settimeout(60)
+        self.bind(self.primary.write("resolv.conf", "nameserver 127.0.0.1\noptions timeout:30 attempts:5\n"), "/etc/resolv.conf")
+        pathlib.Path(self.folder, "hosts").write_text("127.0.0.1 localhost\n", encoding="ascii")
+        silent.recv(512)
+        # A pause asks the primary by its name. A lookup would outlast the timeout.
+        paused = self.primary.evaluate("from scalableapp import http_api\nresult = http_api.call(values[0], '/pause', {}, 60)", FIRST)
+        self.assertIn("drained", paused)
+        self.assert_no_alarm()
+        self.assertTrue(passes(FIRST, "/serves") and passes(FIRST, "/live"))
+
+
+if __name__ == "__main__":
+    unittest.main()
