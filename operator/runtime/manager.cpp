@@ -149,6 +149,7 @@ struct Manager::Impl {
     void lead();
     void awaitEnd();
     void stopAll();
+    void startOverIfLost() const;
     Alarm::Bell deadline(std::chrono::milliseconds limit);
 
     ManagerOptions options;
@@ -370,9 +371,16 @@ void Manager::Impl::awaitEnd() {
     }
 }
 
+void Manager::Impl::startOverIfLost() const {
+    if (lost && !ending && options.startOver) {
+        options.startOver();
+    }
+}
+
 Alarm::Bell Manager::Impl::deadline(std::chrono::milliseconds limit) {
-    return lastAlarm.at(clock.steady() + limit, [] {
+    return lastAlarm.at(clock.steady() + limit, [this] {
         base::logError("could not stop in time; cut off");
+        startOverIfLost();
         std::_Exit(1);
     });
 }
@@ -488,6 +496,7 @@ int Manager::run() {
     impl_->lostBell.reset();
     bool lost = impl_->lost;
     base::logInfo("stopped", {{"reason", lost ? "lease lost" : "asked to"}});
+    impl_->startOverIfLost();
     return lost ? 1 : 0;
 }
 

@@ -52,6 +52,9 @@ struct ManagerOptions {
     std::chrono::milliseconds grace{30000};  // for running reconciles after SIGTERM
     std::chrono::milliseconds startTimeout{120000};  // until a missing first list is an error
     std::shared_ptr<kube::Transport> transport;      // null: one to `cluster`
+    // Replaces the process after a lost lease, unless it was also asked to stop. It is called on any
+    // thread, when all work has stopped or has to be cut off. If it returns, the exit code is 1.
+    std::function<void()> startOver = {};
 };
 
 class Manager {

@@ -1,9 +1,14 @@
 #include "runtime/process.h"
 
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -21,7 +26,7 @@ constexpr int kUsage = 2;
 
 constexpr const char* kEndings =
     "Endpoints: /healthz (alive), /readyz (caches are complete), /metrics (Prometheus).\n"
-    "Exit codes: 0 stopped by SIGTERM or SIGINT, 1 failed or lost the lease, 2 wrong usage.\n";
+    "Exit codes: 0 stopped by SIGTERM or SIGINT, 1 failed, 2 wrong usage.\n";
 
 struct Flags {
     std::string kubeconfig;
@@ -106,7 +111,39 @@ base::LogLevel levelOf(const std::string& name) {
     return kLevels.at(name);
 }
 
-int run(const ProcessInfo& info, const Flags& flags, const Compose& compose) {
+bool hasRunningChild() {
+    pid_t reaped = 1;
+    while (reaped > 0) {
+        reaped = waitpid(-1, nullptr, WNOHANG);
+    }
+    return reaped == 0;
+}
+
+// An exec ends every thread and request as an exit would, without the kubelet's back-off. SIGTERM
+// stays blocked across it, so the next manager receives one that arrives meanwhile.
+void executeAgain(char** argv) {
+    namespace fs = std::filesystem;
+    if (hasRunningChild()) {
+        base::logError("a command still runs without the lease; exiting to end the container");
+        return;
+    }
+    std::error_code error;
+    // Libraries open their sockets without this flag.
+    for (fs::directory_iterator file("/proc/self/fd", error);
+         !error && file != fs::directory_iterator(); file.increment(error)) {
+        if (const int number = std::stoi(file->path().filename().string());
+            number > STDERR_FILENO) {
+            fcntl(number, F_SETFD, FD_CLOEXEC);
+        }
+    }
+    const auto program = fs::read_symlink("/proc/self/exe", error);
+    base::logInfo("starting over as a standby");
+    std::fflush(nullptr);
+    execv(program.c_str(), argv);
+    base::logError("cannot start over", {{"program", program.string()}});
+}
+
+int run(const ProcessInfo& info, const Flags& flags, const Compose& compose, char** argv) {
     configureHeap(flags.options.workers);
     auto address = parseAddress(flags.listen);
     if (!address) {
@@ -129,6 +166,7 @@ int run(const ProcessInfo& info, const Flags& flags, const Compose& compose) {
     options.leaseNamespace = flags.leaseNamespace;
     options.listenAddress = address->host;
     options.listenPort = address->port;
+    options.startOver = [argv] { executeAgain(argv); };
     base::logInfo("starting", {{"version", base::version()}, {"cluster", cluster->str()}});
     Manager manager(std::move(options));
     auto parts = compose(manager, flags.options);
@@ -159,7 +197,7 @@ int runProcess(int argc, char** argv, const ProcessInfo& info,
     }
     int code = 1;
     try {
-        code = run(info, flags, compose);
+        code = run(info, flags, compose, argv);
     } catch (const std::exception& error) {
         base::logError("cannot go on", {{"error", error.what()}});
     }

@@ -10,7 +10,8 @@
 //           });
 //   }
 //
-// Exit codes: 0 stopped by a signal, 1 failed or lost the lease, 2 wrong usage or unreadable input.
+// After losing the lease, the process executes its program again and becomes a standby.
+// Exit codes: 0 stopped by a signal, 1 failed, 2 wrong usage or unreadable input.
 // Thread safety: called once, from main, before any other thread.
 #pragma once
 

@@ -33,9 +33,15 @@ std::string joined(const std::vector<std::string>& lines) {
 }
 
 // It has slept through its end, and thinks that it leads.
-bool endsWhenItWakes(Scenario& run, size_t old) {
+bool standsByWhenItWakes(Scenario& run, size_t old) {
     run.replica(old).resume();
-    return run.replica(old).awaitExit(20s) == 1;
+    for (int i = 0; i < 600 && !run.replica(old).awaitExit(100ms); ++i) {
+        const auto log = run.replica(old).log();
+        if (log.find("synced", log.find("starting over as a standby")) != std::string::npos) {
+            return true;
+        }
+    }
+    return false;
 }
 
 std::string walk(Scenario& run, size_t old, End end) {
@@ -48,8 +54,8 @@ std::string walk(Scenario& run, size_t old, End end) {
         }
         if (asleep && run.leader() != old) {
             asleep = false;
-            if (!endsWhenItWakes(run, old)) {
-                return "the old leader does not end with 1 when it wakes up";
+            if (!standsByWhenItWakes(run, old)) {
+                return "the old leader does not become a standby when it wakes up";
             }
         }
     }

@@ -79,11 +79,7 @@ TEST_F(Failover, AnApiServerOutageIsSurvived) {
     // IPs. It then exits after a minute, and nothing here starts it again.
     ASSERT_TRUE(
         eventually(120s, "the Services of earlier tests are deleted", noServiceIsBeingDeleted));
-    const auto leaders = cluster({"-n", kSystemNamespace, "get", "leases", "-o",
-                                  "jsonpath={.items[*].spec.holderIdentity}"})
-                             .out;
     const auto before = restartsByPod();
-    const auto crashed = std::chrono::steady_clock::now();
     ASSERT_TRUE(power({"component", "crash", "kube-apiserver"}).ok());
     ASSERT_TRUE(power({"component", "restart", "kube-apiserver"}).ok());
     ASSERT_TRUE(eventually(60s, "the API server answers",
@@ -92,18 +88,10 @@ TEST_F(Failover, AnApiServerOutageIsSurvived) {
                            }))
         << cluster({"get", "--raw", "/readyz"}).err << power({"status"}).out
         << lastOf(power({"logs", "kube-apiserver"}).out);
-    // A leader exits when it cannot renew its Lease for 10 s. It tries every 2 s, so an outage of
-    // 6 s can be too long, and on a busy machine the API server needs that time to start.
-    const bool mayLoseLease = std::chrono::steady_clock::now() - crashed >= 6s;
     ASSERT_TRUE(kubectl({"delete", "service", "shop"}).ok());
     EXPECT_TRUE(
         eventually(60s, "the operator repairs again", [&] { return exists("service", "shop"); }));
-    const auto after = restartsByPod();
-    ASSERT_EQ(after.size(), before.size());
-    for (const auto& [pod, restarts] : before) {
-        const bool led = leaders.find(pod) != std::string::npos;
-        EXPECT_LE(after.at(pod) - restarts, led && mayLoseLease ? 1 : 0) << pod;
-    }
+    EXPECT_EQ(restartsByPod(), before) << "losing the Lease restarts no container";
 }
 
 TEST_F(Failover, AZoneWithoutPowerIsSurvived) {
