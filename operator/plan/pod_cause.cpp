@@ -247,6 +247,18 @@ std::optional<PodCause> waiting(const Json& pod, const Json& container, const Js
     return std::nullopt;
 }
 
+// The pod turned unready well after this container last started, so its previous exit is not the
+// cause. The margin is for a kubelet that reports a crash only after the restart.
+bool servedSinceRestart(const Json& pod, const Json& container) {
+    constexpr std::chrono::seconds kReportingDelay{10};
+    const auto* ready = conditionOf(pod, "Ready");
+    base::WallTime started;
+    base::WallTime unready;
+    return ready != nullptr && base::parseTime(textAt(*ready, "/lastTransitionTime"), unready) &&
+           base::parseTime(textAt(container, "/state/running/startedAt"), started) &&
+           unready > started + kReportingDelay;
+}
+
 std::optional<PodCause> containerCause(const Json& pod, const Json& container) {
     if (base::boolAt(container, "/ready") == true) {
         return std::nullopt;
@@ -260,6 +272,9 @@ std::optional<PodCause> containerCause(const Json& pod, const Json& container) {
         return completed && base::intAt(container, "/restartCount").value_or(0) == 0
                    ? std::nullopt
                    : std::optional<PodCause>(ended(pod, container, *state));
+    }
+    if (servedSinceRestart(pod, container)) {
+        return std::nullopt;
     }
     // It runs again, but ended before it ever was ready: the pause between two crashes.
     const auto* last = base::at(container, "/lastState/terminated");

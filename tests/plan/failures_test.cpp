@@ -318,6 +318,19 @@ TEST(Failures, AProbeThatFailsDuringARestartDoesNotHideTheHttpStatus) {
     EXPECT_THAT(told(closed), HasSubstr("nothing listens there"));
 }
 
+TEST(Failures, AnEarlierRestartIsNoCrashLoop) {
+    auto container = crashed(terminated("Error", 1));
+    container["state"] = {{"running", {{"startedAt", "2026-01-01T00:00:04Z"}}}};
+    auto one = pod(container);
+    const auto unreadyFrom = [&](const char* time) {
+        one["status"]["conditions"] =
+            Json::array({{{"type", "Ready"}, {"status", "False"}, {"lastTransitionTime", time}}});
+        return told(one);
+    };
+    EXPECT_THAT(unreadyFrom("2026-01-01T00:00:05Z"), HasSubstr("CrashLoopBackOff"));
+    EXPECT_THAT(unreadyFrom("2026-01-01T00:05:00Z"), HasSubstr("web: NotReady"));
+}
+
 TEST(Failures, NameTheContainerWhereThereAreSeveral) {
     auto one = pod(waiting("PodInitializing", ""));
     auto migrate = crashed(terminated("Error", 3));
