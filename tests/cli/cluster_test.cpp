@@ -188,6 +188,34 @@ TEST(Cluster, StatusShowsTheLastWordsOfAProgramThatEnded) {
     EXPECT_THAT(status.out, HasSubstr("what to do: let one program only listen at that port\n"));
 }
 
+TEST(Cluster, StatusSaysWhenNoOperatorIsRunning) {
+    StubCluster cluster;
+    cluster.answer(kShopPath, {{200, shop()}});
+    const auto statusWith = [&](const char* path, const char* item) {
+        Json object = *base::parseJson(item);
+        object["metadata"] = {{"name", "scalableapp-operator"}, {"namespace", "system"}};
+        cluster.answer(
+            path,
+            {{200, {{"metadata", {{"resourceVersion", "1"}}}, {"items", Json::array({object})}}}});
+        return cluster.run({"status", "shop"}).out;
+    };
+    const char* deployments = "/apis/apps/v1/deployments";
+    const char* leases = "/apis/coordination.k8s.io/v1/leases";
+    const auto alarm = HasSubstr("no operator is running");
+    EXPECT_THAT(cluster.run({"status", "shop"}).out, alarm);
+    EXPECT_THAT(statusWith(deployments, R"({"status": {"readyReplicas": 1}})"), Not(alarm));
+    EXPECT_THAT(statusWith(deployments, "{}"), HasSubstr("see why: kubectl -n system get"));
+    EXPECT_THAT(statusWith(leases, R"({"spec": {"holderIdentity": "a",
+        "renewTime": "2020-01-01T00:00:00.000000Z"}})"),
+                alarm);
+    EXPECT_THAT(statusWith(leases, R"({"spec": {"holderIdentity": "a",
+        "renewTime": "2200-01-01T00:00:00.000000Z"}})"),
+                Not(alarm));
+    cluster.answer(deployments, {{403}});
+    EXPECT_THAT(cluster.run({"status", "shop"}).out,
+                HasSubstr("Not checked whether an operator is running"));
+}
+
 TEST(Cluster, WhoMayNotReadDeploymentsIsTold) {
     StubCluster cluster;
     cluster.answer(kShopPath, {{200, shop()}});

@@ -67,6 +67,14 @@ status:
     std::vector<Json> pods_;
 };
 
+TEST_F(PageState, SaysWhenNoOperatorIsRunning) {
+    auto view = cli::viewOf(app_, {});
+    view.operator_ = {.missing = true, .remedy = "kubectl scalableapp check"};
+    const auto shown = cli::page::stateOf({app_, pods_, view}, {}, {}, {});
+    EXPECT_EQ(shown["verdict"], "No operator");
+    EXPECT_EQ(shown["remedy"], "kubectl scalableapp check");
+}
+
 TEST_F(PageState, BlamesOnlyTheSetThatFails) {
     addPod("web-a", "web", "", "z1");
     addPod("redis-0", "cache", "cache", "z1");

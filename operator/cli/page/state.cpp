@@ -126,7 +126,15 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
     std::string verdict = "Not ready";
     std::string cause = view.rootCause;
     std::string remedy = view.whatToDo;
-    if (view.conditions.empty()) {
+    auto notMeasured = load.notMeasured;
+    if (!view.operator_.notChecked.empty()) {
+        notMeasured["whether an operator is running"] = view.operator_.notChecked;
+    }
+    if (view.operator_.missing) {
+        verdict = "No operator";
+        cause = "No operator is running, so the application's status may be out of date.";
+        remedy = view.operator_.remedy;
+    } else if (view.conditions.empty()) {
         cause = "No status yet: is the operator running?";
     } else if (!view.errors.empty()) {
         verdict = "Requests fail";
@@ -158,7 +166,7 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
             {"recent", recent(activity)},
             {"backups", backupsOf(status)},
             {"warnings", view.warnings},
-            {"notMeasured", load.notMeasured},
+            {"notMeasured", notMeasured},
             {"singlePointsOfFailure", view.singlePointsOfFailure}};
 }
 

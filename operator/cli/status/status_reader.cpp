@@ -9,6 +9,7 @@
 
 #include "api/labels.h"
 #include "chaos/kinds.h"
+#include "cli/status/operator_presence.h"
 #include "cli/status/stale_secrets.h"
 #include "kube/resolver.h"
 #include "reconcile/resources.h"
@@ -19,6 +20,7 @@ namespace {
 // For a name server that does not answer.
 constexpr std::chrono::seconds kNamePatience{3};
 constexpr std::chrono::seconds kSecretsEvery{30};
+constexpr std::chrono::seconds kOperatorCheckEvery{10};
 
 std::vector<base::Json> trees(const kube::ObjectList& list) {
     std::vector<base::Json> out;
@@ -142,6 +144,11 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     }
     evidence.changedSecrets = changedSecrets_;
     auto view = viewOf(object, evidence);
+    if (const auto now = std::chrono::steady_clock::now(); now >= nextOperatorCheck_) {
+        nextOperatorCheck_ = now + kOperatorCheckEvery;
+        operator_ = findOperator(client_, base::systemClock().wall());
+    }
+    view.operator_ = operator_;
     return AppStatus{
         .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};
 }

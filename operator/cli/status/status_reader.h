@@ -38,6 +38,8 @@ class StatusReader {
     std::optional<NameLookup> lookup_;
     std::vector<std::string> changedSecrets_;
     std::chrono::steady_clock::time_point nextSecretCheck_;
+    OperatorPresence operator_;
+    std::chrono::steady_clock::time_point nextOperatorCheck_;
 };
 
 }  // namespace cli

@@ -428,6 +428,10 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     std::string out =
         paint.title(view.name) + " in " + view.namespace_ + ": " + state +
         (view.stage.empty() ? "" : ", stage " + view.stage + " (how far it has grown)") + "\n";
+    if (view.operator_.missing) {
+        out += paint.bad("✖ no operator is running, so this status may be out of date") +
+               "\n  see why: " + view.operator_.remedy + "\n";
+    }
     if (!view.errors.empty()) {
         out += paint.bad("✖ requests fail: " + view.errors) +
                "\n  what to do: " + view.errorsRemedy + "\n";
@@ -477,6 +481,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
             out += "  " + point + "\n";
         }
     }
+    if (!view.operator_.notChecked.empty()) {
+        out += "\nNot checked whether an operator is running: " + view.operator_.notChecked + "\n";
+    }
     return out;
 }
 
@@ -494,6 +501,11 @@ base::Json json(const AppView& view) {
                       {"pods", base::Json::array()},
                       {"conditions", api::toJson(view.conditions)},
                       {"singlePointsOfFailure", view.singlePointsOfFailure}};
+    if (view.operator_.missing) {
+        out["operator"] = {{"running", false}, {"whatToDo", view.operator_.remedy}};
+    } else if (!view.operator_.notChecked.empty()) {
+        out["operator"]["notChecked"] = view.operator_.notChecked;
+    }
     if (!view.operations.empty()) {
         out["operations"] = view.operations;
     }

@@ -34,6 +34,12 @@ struct PodRow {
 
 using plan::Hop;
 
+struct OperatorPresence {
+    bool missing = false;
+    std::string remedy = {};      // a command that shows why
+    std::string notChecked = {};  // why it is not known
+};
+
 struct AppView {
     std::string name;
     std::string namespace_;
@@ -55,6 +61,7 @@ struct AppView {
     std::vector<base::Json> operations;              // as in the status
     std::vector<std::string> warnings;               // "web: pods request no CPU ..."
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
+    OperatorPresence operator_ = {};
 };
 
 // What the name that visitors ask for leads to, seen from here.

@@ -1,0 +1,16 @@
+// Whether an operator is running. Without one, an application's status keeps its last value.
+//
+//   view.operator_ = cli::findOperator(client, clock.wall());
+//
+// Thread safety: that of the client. Blocking: requests to the API server.
+#pragma once
+
+#include "base/clock.h"
+#include "cli/status/status_view.h"
+#include "kube/client.h"
+
+namespace cli {
+
+OperatorPresence findOperator(kube::Client& client, base::WallTime now);
+
+}  // namespace cli
