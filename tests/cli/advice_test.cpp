@@ -148,6 +148,21 @@ TEST_F(Advise, AddsAPoolerAndEnlargesItOnlyWithinMaxConnections) {
                               Not(HasSubstr("kubectl patch"))));
 }
 
+TEST_F(Advise, SaysWhatANewPoolerWouldBreak) {
+    spec("database: {}");
+    auto& counters = primary(0.1, 100, 10).counters;
+    counters.mean[kConnections] = 90;
+    counters.last[kMaxConnections] = 100;
+    const auto textWith = [&](const Statements& found) {
+        return cli::advice::text(
+            cli::advice::adviceFor({.app = app_, .pods = {}, .view = {}}, load_, found).value());
+    };
+    EXPECT_THAT(textWith({}), Not(HasSubstr("LISTEN")));
+    EXPECT_THAT(textWith({.problem = "no view"}), HasSubstr("Not checked: whether"));
+    EXPECT_THAT(textWith({.sessionFeatures = {{"LISTEN", 4}}}),
+                AllOf(HasSubstr("LISTEN (4 calls)"), HasSubstr("mode: Session")));
+}
+
 TEST_F(Advise, GrowsAVolumeUnlessItGrowsByItself) {
     spec("database: {}");
     primary(0.1, 1, 0).counters.last = {{kDiskUsed, 8.5 * kGiB}, {kDiskFree, 1.5 * kGiB}};

@@ -8,6 +8,7 @@
 
 #include "chaos/support/postgres.h"
 #include "cli/advice/advice.h"
+#include "cli/check/pooler_checks.h"
 #include "cli/load/sql_text.h"
 
 namespace statements_test {
@@ -145,6 +146,24 @@ TEST_F(DatabaseStatements, SaysHowToGetThemWhereTheyAreNotCollected) {
     const auto found = measure(1s);
     EXPECT_EQ(found.problem, "");
     EXPECT_THAT(found.slowest, IsEmpty());
+}
+
+TEST_F(DatabaseStatements, NamesWhatAPoolerWouldBreak) {
+    EXPECT_THAT(cli::poolingCheck(measure(0s)).what, HasSubstr("not checked"));
+    preload();
+    server_.ask("CREATE EXTENSION pg_stat_statements");
+    server_.ask("SELECT pg_advisory_lock(1)");  // a superuser is not the application
+    ASSERT_TRUE(
+        e2e::run(asApplication({"SELECT pg_advisory_xact_lock(1) AS listen", "UNLISTEN *"})).ok());
+    EXPECT_EQ(cli::poolingCheck(measure(0s)).verdict, cli::Verdict::Good);
+
+    ASSERT_TRUE(e2e::run(asApplication({"SELECT pg_advisory_lock(2)",
+                                        "SELECT PG_TRY_ADVISORY_LOCK(3)", "/* jobs */ LISTEN a"}))
+                    .ok());
+    const auto check = cli::poolingCheck(measure(0s));
+    EXPECT_THAT(check.what,
+                HasSubstr("LISTEN (1 call) and session-level advisory locks (2 calls)"));
+    EXPECT_THAT(check.remedy, HasSubstr("`database.pooler.mode: Session`"));
 }
 
 TEST(Statements, AFailureShowsNoStatement) {

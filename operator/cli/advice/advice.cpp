@@ -175,6 +175,25 @@ base::Json checkJson(const Check& check) {
     return {{"id", check.id}, {"pressure", check.pressure}, {"evidence", check.evidence}};
 }
 
+// Shards bring a pooler too.
+void warnBeforePooling(const api::ScalableApp& app, const load::Statements& statements,
+                       Check& check) {
+    const bool addsPooler = std::ranges::any_of(check.changes, [](const Change& change) {
+        return change.pointer == "/database/pooler" ||
+               change.pointer == "/database/sharding/logicalShards";
+    });
+    if (!addsPooler || (app.database && app.database->pooler)) {
+        return;
+    }
+    if (const auto obstacle = load::poolingObstacle(statements); !obstacle.empty()) {
+        check.step += ". Caution: " + obstacle + "; " + load::kPoolingRemedy;
+    } else if (!statements.problem.empty()) {
+        check.step +=
+            ". Not checked: whether the application uses session-level advisory locks or LISTEN, "
+            "which transaction pooling breaks";
+    }
+}
+
 }  // namespace
 
 base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
@@ -189,6 +208,7 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
     // Several clusters can call for the same step.
     std::set<std::string> steps;
     for (auto& check : checks) {
+        warnBeforePooling(*app, statements, check);
         if (check.pressure < kDue) {
             out.others.push_back(std::move(check));
         } else if (steps.insert(check.id == "Backlog" ? check.evidence : check.step).second) {

@@ -9,6 +9,7 @@
 #include "chaos/kinds.h"
 #include "cli/check/checks.h"
 #include "cli/check/platform_checks.h"
+#include "cli/check/pooler_checks.h"
 #include "cli/check/production_checks.h"
 #include "cli/common/lookup.h"
 #include "reconcile/resources.h"
@@ -207,7 +208,10 @@ int checkApplication(const Globals& globals, const NamedApp& named) {
     if (!app) {
         return complain(app.error().message, kFailed);
     }
-    const auto checks = productionChecks(*app);
+    auto checks = productionChecks(*app);
+    for (auto& check : poolerChecks(globals, named, *app)) {
+        checks.push_back(std::move(check));
+    }
     printChecks(globals, checks);
     return allWell(checks) ? kOk : kFailed;
 }

@@ -78,6 +78,15 @@ std::string whyNoStatements(const base::Json& line, const std::string& kubectl) 
 
 }  // namespace
 
+std::string poolingObstacle(const Statements& statements) {
+    std::string out;
+    for (const auto& [feature, calls] : statements.sessionFeatures) {
+        out += out.empty() ? "transaction pooling would break the application's " : " and ";
+        out += feature + " (" + std::to_string(calls) + (calls == 1 ? " call)" : " calls)");
+    }
+    return out;
+}
+
 Words statementsCommand(std::chrono::seconds time) {
     const int64_t pause = std::max<int64_t>(1, (time.count() + kMostLooks - 1) / kMostLooks);
     return {"/bin/sh",
@@ -106,6 +115,9 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
             const auto line = base::parseJson(text);
             if (line && base::boolAt(*line, "/readable") == false) {
                 out.problem = whyNoStatements(*line, kubectl);
+            } else if (line && line->contains("session")) {
+                out.sessionFeatures[base::textAt(*line, "/session")] +=
+                    base::intAt(*line, "/calls").value_or(0);
             } else if (line) {
                 tally.add(pod, *line);
             }

@@ -37,7 +37,16 @@ struct Statements {
     std::vector<SlowStatement> slowest = {};
     std::vector<LockWait> lockWaits = {};
     std::string problem = {};  // why something is missing, and the remedy
+    // Calls since the statistics were reset, by the feature that needs a session: "LISTEN".
+    std::map<std::string, int64_t> sessionFeatures = {};
 };
+
+// What transaction pooling would break; empty: nothing is on record.
+std::string poolingObstacle(const Statements& statements);
+
+inline constexpr const char* kPoolingRemedy =
+    "with a pooler, give those clients DATABASE_DIRECT_URL, or set `database.pooler.mode: "
+    "Session`; calls by the migration do not matter, because it connects directly";
 
 // To run in a member's container `postgres`. It ends by itself after `time`.
 Words statementsCommand(std::chrono::seconds time);

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Prints a member's lock waits and slowest statements as lines of JSON. Arguments: how often to look, and the seconds after each look.
+# Prints a member's lock waits, slowest statements and uses of session state as lines of JSON.
+# Arguments: how often to look, and the seconds after each look.
 # The texts may have constants and passwords, which the plugin removes.
 export PGUSER=postgres PGDATABASE=postgres PGCONNECT_TIMEOUT=15 PGAPPNAME=kubectl-scalableapp PGCLIENTENCODING=UTF8
 export PGOPTIONS='-c search_path=pg_catalog -c statement_timeout=30s -c client_min_messages=error'
@@ -40,8 +41,13 @@ from (select query, s.calls - coalesce(b.calls, 0) as calls, s.total_exec_time -
       left join json_to_recordset(:'before') b (userid oid, dbid oid, queryid int8, calls int8, total_exec_time float8)
              on (b.userid, b.dbid, b.queryid) = (s.userid, s.dbid, s.queryid) and b.calls <= s.calls
       where toplevel and not rolsuper) grown
-where calls > 0 and query !~ '\mpg_(postmaster_start_time|db_role_setting|attribute)\M'
+where calls > 0 and query !~ '\mpg_(postmaster_start_time|db_role_setting|attribute|listening_channels)\M'
 order by milliseconds desc limit 20;
+select json_build_object('session', feature, 'calls', sum(calls))
+from :home.pg_stat_statements(true) s join pg_roles r on r.oid = s.userid
+join (values ('session-level advisory locks', '\mpg_(try_)?advisory_lock(_shared)?"?\s*\('),
+             ('LISTEN', '^(\s|/\*.*\*/|--[^\n]*\n)*listen\M')) features (feature, pattern) on query ~* pattern
+where not rolsuper group by feature;
 \endif
 SQL
 } | psql -XAtq -v ON_ERROR_STOP=1 -v VERBOSITY=terse

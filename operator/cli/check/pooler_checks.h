@@ -1,0 +1,23 @@
+// `check APP`: whether an application without a pooler could take one.
+//
+//   for (const cli::Check& check : cli::poolerChecks(globals, named, app)) { ... }
+//
+// Thread safety: none. Blocking: runs psql in each database member.
+#pragma once
+
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "cli/check/checks.h"
+#include "cli/common/lookup.h"
+#include "cli/load/statements.h"
+
+namespace cli {
+
+Check poolingCheck(const load::Statements& statements);
+
+// Empty without a ready member, or with a pooler, of whose clients the status warns.
+std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
+                                const api::ScalableApp& app);
+
+}  // namespace cli
