@@ -168,11 +168,14 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning :
-         {"DatabaseExposed", "EarlierDatabase", "EdgeConfigOutdated", "ForwardedInClearText",
-          "ImportNeedsAttention", "NoResourceRequests", "ParameterOverridden", "Reindexing",
-          "ReservedName", "UntestedVersion", "VolumeNotResized", "WhenStalledNotInForce",
-          "PartiallyEnforced", "WorkerNotStopped", "BucketNotServed", "EarlierFiles",
-          "NoFilesRestored", "UploadsNotSynced", "VolumeAlmostFull"}) {
+         {"DatabaseExposed",      "EarlierDatabase",      "EdgeConfigOutdated",
+          "ForwardedInClearText", "ImportNeedsAttention", "NoResourceRequests",
+          "ParameterOverridden",  "Reindexing",           "ReservedName",
+          "UntestedVersion",      "VolumeNotResized",     "WhenStalledNotInForce",
+          "PartiallyEnforced",    "WorkerNotStopped",     "BucketNotServed",
+          "EarlierFiles",         "NoFilesRestored",      "PodNotAnswering",
+          "PoolerHung",           "PoolerCutOff",         "PooledSessionState",
+          "UploadsNotSynced",     "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {
