@@ -55,6 +55,9 @@ void readExposure(Fields& from, LoadBalancer& out) {
               "Secret of type kubernetes.io/tls in the same namespace, with the certificate for "
               "`host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that "
               "depends on the controller's settings.");
+    from.boolean("externalTLS", out.externalTLS,
+                 "Whether the platform ends TLS for `host`. The public URL is then HTTPS without "
+                 "`tlsSecretName`.");
     from.rule(out.host.empty() || validHost(out.host),
               "`host` must be a DNS name in lower case, for example `shop.example.com`",
               {"self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-"
@@ -222,6 +225,8 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
                 "LoadBalancer`, only nodes with a pod of the outermost tier accept external "
                 "requests (`externalTrafficPolicy: Local`), to preserve client addresses.");
             from.integer("replicas", out.replicas, 2, 32, "Number of HAProxy pods.");
+            from.boolean("outlierDetection", out.outlierDetection,
+                         "Replaces web and HAProxy pods that serve far worse than their peers.");
             readResources(from, out.resources,
                           "Resource requests and limits of each HAProxy pod. Requests default to "
                           "100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request "

@@ -49,13 +49,21 @@ struct LoadBalancer {
     Exposure exposure = Exposure::ClusterIP;
     std::string host;                    // of Ingress and Gateway, never of another exposure
     std::vector<std::string> hosts;      // likewise; "*.shop.example" stands for any
-    std::string tlsSecretName;           // likewise; empty: plain HTTP
+    std::string tlsSecretName;           // likewise
     std::vector<NameValue> annotations;  // of the object by which requests come in
     std::vector<NameValue> serviceAnnotations;
     bool nodePort = false;   // `service.type`
     std::string healthPath;  // that the outermost proxies answer themselves; empty: none
     int64_t drainSeconds = kDefaultProxyDrainSeconds;  // of HAProxy pods and edges
+    bool externalTLS = false;
+    bool outlierDetection = true;
     bool operator==(const LoadBalancer&) const = default;
+
+    bool servesHttps() const { return !host.empty() && (externalTLS || !tlsSecretName.empty()); }
+    // Scheme and host as visitors see them. Empty without `host`.
+    std::string publicUrl() const {
+        return host.empty() ? "" : (servesHttps() ? "https://" : "http://") + host;
+    }
 };
 
 struct CircuitBreaker {

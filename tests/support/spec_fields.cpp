@@ -192,6 +192,7 @@ const std::map<std::string, Json>& companions() {
         {"cdn.origins[].port", {{"host", "a.example"}}},
         {"loadBalancer.hosts", {{"exposure", "Ingress"}, {"host", "c"}}},
         {"loadBalancer.image", {{"algorithm", "RoundRobin"}}},
+        {"loadBalancer.outlierDetection", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.overrides", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.replicas", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.resources", {{"algorithm", "RoundRobin"}}},
