@@ -28,11 +28,7 @@ std::string shortened(std::string text) {
         text.pop_back();
     }
     if (text.size() > kMaxDetail) {
-        size_t end = kMaxDetail;
-        while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) {
-            --end;  // no character is cut in two
-        }
-        text = text.substr(0, end) + "...";
+        text = base::cutUtf8(text, kMaxDetail) + "...";
     }
     return base::oneLine(text);
 }

@@ -5,6 +5,7 @@
 
 #include "cli/common/interrupt.h"
 #include "cli/common/lookup.h"
+#include "cli/common/stored_release.h"
 #include "cli/copy/follower.h"
 #include "cli/copy/preconditions.h"
 #include "cli/copy/report.h"
@@ -231,6 +232,13 @@ int copyCommand(const Globals& globals, const Flags& flags) {
         }
         Source source{
             .object = named.json, .app = std::move(*app), .volumeGiB = volumeGiBOf(named)};
+        // With --image, the copy tries a new release, and that needs the spec's settings.
+        if (auto serving = flags.image.empty() && !flags.load
+                               ? releaseServingInstead(named.client, source.app)
+                               : std::nullopt) {
+            source.object["spec"] = *serving->rawSpec;
+            source.app = std::move(*serving);
+        }
         return Run(globals, flags, named, std::move(source)).run();
     });
 }

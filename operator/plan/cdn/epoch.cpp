@@ -6,9 +6,9 @@
 
 #include "plan/cdn/groups.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
+#include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_resources.h"
@@ -105,12 +105,7 @@ class Content {
 
     bool rolledOut(const WebGroup& group) const {
         const auto* deployment = find(group.name);
-        auto count = [&](const char* pointer) {
-            return base::intAt(*deployment, pointer).value_or(0);
-        };
-        return deployment != nullptr && isAsked(*deployment) &&
-               count("/status/observedGeneration") >= count("/metadata/generation") &&
-               count("/status/updatedReplicas") == count("/status/replicas");
+        return deployment != nullptr && isAsked(*deployment) && hasOnlyCurrentPods(*deployment);
     }
 
     bool isCurrent(const Json& pod) const {
@@ -165,8 +160,8 @@ std::string contentBefore(const Observed& observed) {
 
 Epoch epochOf(const ScalableApp& app, const Observed& observed) {
     Content content(app, observed);
-    // Edges cache only the previous release meanwhile, so no purge is pending.
-    const bool held = heldByCanary(app, observed);
+    // The web pods cannot be compared with the spec then, and they stay as they are.
+    const bool held = app.hold.unrecorded;
     Epoch out{.value = "", .settled = observed.assumeServing || held || content.settled()};
     std::string before = out.settled && !held ? "" : contentBefore(observed);
     out.value = (before.empty() ? content.digest() : before) + "-" +

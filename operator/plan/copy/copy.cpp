@@ -223,6 +223,7 @@ Tier copyTier() {
     return {.name = kCopyTier,
             .condition = "CopyReady",
             .alsoSets = {kExpired},
+            .plansCandidate = true,
             .wanted = isCopy,
             .intents = copyIntents,
             .state = copyState,

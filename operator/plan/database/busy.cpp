@@ -77,8 +77,8 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
         case Handover:
             return isDraining(app) || app.remembered.region.handingOver ? "the handover" : "";
         case Release:
-            return previousReleaseServes(app, observed)
-                       ? "the release of " + app.web.image +
+            return previousReleaseServes(app)
+                       ? "the release of " + app.candidate().web.image +
                              ", which keeps the pods on the source until it is rolled out or "
                              "rolled back,"
                        : "";

@@ -31,14 +31,7 @@ constexpr size_t kRunDigits = 10;
 
 // It must come back from the status as it is, so no character is cut in two.
 std::string lineWithin(const std::string& text, size_t longest) {
-    constexpr unsigned kKindOfByte = 0xc0;
-    constexpr unsigned kContinuation = 0x80;
-    const auto line = base::oneLine(text);
-    while (longest > 0 && longest < line.size() &&
-           (static_cast<unsigned char>(line[longest]) & kKindOfByte) == kContinuation) {
-        --longest;
-    }
-    return line.substr(0, longest);
+    return base::cutUtf8(base::oneLine(text), longest);
 }
 
 // Null: that primary does not answer, or knows nothing of this run.
@@ -240,7 +233,8 @@ GuardRecord recordInJobs(const ScalableApp& app, const Observed& observed) {
 }  // namespace
 
 bool isAccepted(const ScalableApp& app) {
-    return app.migration && app.migration->guard && app.migration->guard->accept == app.web.image;
+    return app.migration && app.migration->guard &&
+           app.migration->guard->accept == app.candidate().web.image;
 }
 
 Primaries tagsOfPrimaries(const ScalableApp& app, const Observed& observed) {
