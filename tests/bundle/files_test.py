@@ -1,4 +1,6 @@
 """Copies and restores of a bucket's files: the containers that the operator plans, with real restic and versitygw."""
+import concurrent.futures
+import contextlib
 import datetime
 import glob
 import http.server
@@ -226,7 +228,44 @@ class OnAVolume(Files):
         sh("mount", "-t", "tmpfs", "-o", f"size=1m,uid={USER}", "none", small)
         self.addCleanup(sh, "umount", small)
         self.assertIn("raise `bucket.storage.sizeGiB`", self.restore(small))
-        self.assertEqual(contents_of(small), {})
+        self.assertEqual(contents_of(small), {"backup/restoring": b""})
+
+    def test_an_unfinished_restore_is_copied_once_it_is_accepted(self) -> None:
+        self.start_server()
+        self.restore(self.volume, application="other")
+        self.start_copier()
+        self.assertIn("their restore did not finish", self.request().stderr)
+        self.assertEqual(self.copier.run(self.python, "-m", "scalableapp.backup.files.accept", self.volume).returncode, 0)
+        self.assertEqual(self.ask()["files"], 0)
+
+    def test_a_file_that_is_deleted_meanwhile_is_no_failure_but_other_errors_are(self) -> None:
+        self.start_server()
+        self.start_copier()
+        self.await_first_copy()
+        # restic lists the folder first, and reaches `z` only after most of the others.
+        for name in "abcdefz":
+            self.put(name, b"")
+            os.truncate(f"{self.volume}/files/{name}", 100 << 20)
+
+        def copy_while(act: Any) -> "subprocess.CompletedProcess[str]":
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                answer = pool.submit(self.request)
+                while not answer.done():
+                    if found := [one for one in glob.glob("/proc/[0-9]*/fd/*") if is_link_to(one, self.volume + "/files/a")]:
+                        act(int(found[0].split("/")[2]))
+                        break
+                return answer.result()
+
+        def is_link_to(link: str, path: str) -> bool:
+            with contextlib.suppress(OSError):
+                return os.readlink(link) == path
+            return False
+
+        self.assertIn("lack of memory: raise", copy_while(lambda process: os.kill(process, 9)).stderr)
+        result = copy_while(lambda _: os.remove(self.volume + "/files/z"))
+        self.assertEqual((result.stderr, self.status()["last"]["files"]), ("", 6))
+        os.chmod(self.volume + "/files/a", 0)
+        self.assertIn("permission denied", self.request().stderr)
 
     def test_copies_expire_except_those_of_a_lost_volume(self) -> None:
         self.start_server()
@@ -246,7 +285,7 @@ class OnAVolume(Files):
         now = datetime.datetime.now(datetime.timezone.utc)
         self.assertEqual(self.restored(self.status()["earlierUntil"])["age"], b"20")
         self.assertEqual(self.restored((now - datetime.timedelta(days=15)).isoformat())["age"], b"20")
-        self.assertEqual(self.restored((now - datetime.timedelta(days=4)).isoformat())["age"], b"1")
+        self.assertEqual(self.restored((now - datetime.timedelta(days=4)).isoformat())["age"], b"5")
         self.assertEqual(self.ask("discard"), {"discarded": 1})
         self.assertNotIn("earlierUntil", self.status())
 
@@ -334,6 +373,32 @@ class InS3(InABucket):
         self.assertEqual(self.restore(self.new_volume()), {"files": 0})
         self.secrets["keys"]["AWS_SECRET_ACCESS_KEY"] = "wrong"
         self.assertRegex(self.restore(self.new_volume()), "403.*check the keys")
+
+    def test_a_moment_has_the_files_that_were_deleted_or_replaced_later(self) -> None:
+        os.mkdir(self.stored)
+        for name in ("in/deleted", "replaced-before", "replaced-after"):
+            self.put(name, b"old")
+        os.setxattr(self.volume + "/files", "user.cors", b"rules")
+        self.start_copier()
+        self.await_first_copy()
+        self.assertEqual(self.status()["largestFolder"], 3)
+        self.put("replaced-before", b"new")
+        moment = self.moment()
+        os.remove(self.volume + "/files/in/deleted")
+        self.put("replaced-after", b"new")
+        self.put("in/later", b"new")
+        self.ask()
+        self.end(self.copier_process)
+
+        volume = self.new_volume()
+        self.assertIn("restore failed", self.restore(volume, moment, encryptionSecretName="missing"))
+        self.start_copier(volume)
+        self.assertIn("their restore did not finish", self.request().stderr)
+        self.end(self.copier_process)
+        self.assertIsInstance(result := self.restore(volume, moment), dict, result)
+        self.assertEqual(contents_of(volume + "/files"),
+                         {"in/deleted": b"old", "in/later": b"new", "replaced-before": b"new", "replaced-after": b"old"})
+        self.assertEqual(os.getxattr(volume + "/files", "user.cors"), b"rules")
 
     def test_a_pod_identity_replaces_the_keys(self) -> None:
         self.serve(agent := http.server.ThreadingHTTPServer(("127.0.0.1", 0), PodIdentityAgent))

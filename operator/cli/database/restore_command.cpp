@@ -141,14 +141,17 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
 std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
     const auto name = textAt(manifest, "/metadata/name");
     const auto in = " -n " + app.namespace_;
+    const auto waitFor = [&](const std::string& condition) {
+        return "#      kubectl wait --for=condition=" + condition + " scalableapp/" + name + in +
+               " --timeout=2h\n";
+    };
     const auto first = "# Restores the database" +
                        std::string(plan::hasOwnBucket(app) ? " and the files" : "") + " of " +
                        app.name +
                        " into a new application, which has no web pods, workers or jobs yet.\n"
-                       "# 1. Apply this manifest, and wait:\n"
-                       "#      kubectl wait --for=condition=DatabaseReady scalableapp/" +
-                       name + in +
-                       " --timeout=2h\n"
+                       "# 1. Apply this manifest, and wait:\n" +
+                       waitFor("DatabaseReady") +
+                       (plan::hasOwnBucket(app) ? waitFor(plan::kBucketCondition) : "") +
                        "# 2. Check the data:\n"
                        "#      kubectl scalableapp psql " +
                        name + in + "\n";
@@ -277,8 +280,7 @@ std::string filesNote(const api::ScalableApp& app, const std::string& time, cons
     }
     if (list.is_null()) {
         return std::string("# The files come from ") +
-               (time.empty() ? "their newest copy"
-                             : "their first copy after that time, or else the newest") +
+               (time.empty() ? "their newest copy" : "their copies before and after that time") +
                ". The bucket's pod did not list\n"
                "# the copies, so see `status.bucket.restored` of the new application for the "
                "gap.\n";
@@ -294,8 +296,8 @@ std::string filesNote(const api::ScalableApp& app, const std::string& time, cons
                       base::formatAge(std::chrono::seconds(std::abs(*gap)));
     if (*gap >= 0 && !time.empty()) {
         return copy +
-               " after that time.\n# Files that were deleted or replaced in between are missing or "
-               "newer.\n";
+               " after that time.\n# Files that were deleted or replaced in between come from the "
+               "copy before it, if that has them.\n";
     }
     return copy + (time.empty() ? " ago" : " before that time") +
            ".\n# Later uploads are missing. If the bucket still has them, first run: " + takeOne +

@@ -1,8 +1,10 @@
 #include "plan/backup/files.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
+#include "base/quantity.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/report.h"
 #include "plan/common/children.h"
@@ -16,6 +18,8 @@ namespace plan {
 namespace {
 
 using base::Json;
+
+constexpr const char* kRaiseCopierMemory = "raise `database.backup.resources.limits.memory`";
 
 bool hasFiles(const Cluster& db) {
     return db.number == 0 && copiesFiles(db.app);
@@ -74,6 +78,71 @@ std::optional<Cause> filesProblem(const Cluster& db, const std::optional<Json>& 
             out->fix = "see why: kubectl -n " + db.app.namespace_ + " logs " +
                        bucketPodName(db.app) + " -c " + kBackupContainer;
         }
+    }
+    return out;
+}
+
+// With cgroup v2 the kernel kills the sidecar together with restic, so only the pod's status tells.
+std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observed& observed,
+                                       const Json& summary) {
+    const auto* pod = findChild(observed, "Pod", bucketPodName(app));
+    if (pod == nullptr) {
+        return std::nullopt;
+    }
+    for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
+        for (const std::string state : {"/state/terminated", "/lastState/terminated"}) {
+            if (base::viewAt(container, "/name") == kBackupContainer &&
+                base::textAt(container, state + "/reason") == "OOMKilled" &&
+                base::textAt(container, state + "/finishedAt") >
+                    base::textAt(summary, "/last/finishedAt")) {
+                return Cause{.reason = "BackupFailed",
+                             .subject = "",
+                             .detail = "the bucket's files: restic ran out of memory",
+                             .since = "",
+                             .needsHelp = true,
+                             .fix = kRaiseCopierMemory};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+// A sidecar of 0.3 does not report `largestFolder`.
+void warnOfManyFiles(const api::ScalableApp& app, const Observed& observed, const Json& report,
+                     TierState& out) {
+    constexpr int64_t kBaseBytes = int64_t{128} << 20;
+    constexpr int64_t kBytesPerEntry = int64_t{7} << 10;
+    constexpr int64_t kFewEntries = 1000;
+    const auto* copier = plannedContainer(observed, bucketServiceName(app), kBackupContainer);
+    const auto entries = base::intAt(report, "/largestFolder").value_or(0);
+    const auto limit = copier == nullptr ? "" : base::textAt(*copier, "/resources/limits/memory");
+    const auto memory = base::Quantity::parse(limit);
+    if (!memory) {
+        return;
+    }
+    const auto bytes = static_cast<int64_t>(memory->nanos() / 1'000'000'000);
+    const auto most = std::max(kFewEntries, (bytes - kBaseBytes) / kBytesPerEntry);
+    if (entries >= most * 4 / 5) {
+        out.warnings.push_back({.reason = "ManyFiles",
+                                .message = "a folder of the bucket has " + std::to_string(entries) +
+                                           " files, and " + limit +
+                                           " of memory can back up about " +
+                                           std::to_string(most - most % kFewEntries) +
+                                           " in one folder: " + kRaiseCopierMemory});
+    }
+}
+
+// If the volume was lost with its database, the time is that of the warning `EarlierDatabase`.
+std::string earlierFilesTime(const Json& files, const Json& database) {
+    auto out = base::textAt(files, "/earlierUntil");
+    const auto ownSince = base::textAt(files, "/earliest");
+    const Json* ofThatTime = nullptr;
+    for (const auto& one : base::arrayAt(database, "/databases")) {
+        ofThatTime = base::textAt(one, "/earliest") <= out ? &one : ofThatTime;
+    }
+    if (ofThatTime != nullptr && ofThatTime->contains("replaced") &&
+        (ownSince.empty() || base::textAt(*ofThatTime, "/latest") < ownSince)) {
+        out = base::textAt(*ofThatTime, "/latest");
     }
     return out;
 }
@@ -155,6 +224,12 @@ void reportFiles(const Cluster& db, const Observed& observed, TierState& out) {
          .cronJob = filesName(db.app.name),
          .missedSince = backups::timeAt(db.remembered.backup.summary, "/files/missedSince")},
         summary, out.requeueAfter);
+    if (report) {
+        warnOfManyFiles(db.app, observed, *report, out);
+    }
+    if (!out.cause) {
+        out.cause = copierOutOfMemory(db.app, observed, summary);
+    }
     if (!out.cause) {
         auto problem = filesProblem(db, report);
         out.cause = problem ? std::move(problem) : std::move(late);
@@ -164,8 +239,9 @@ void reportFiles(const Cluster& db, const Observed& observed, TierState& out) {
     if (!summary.contains("last")) {
         out.doing = "WaitingForFirstBackup";
     }
-    if (const auto until = base::textAt(summary, "/earlierUntil"); !until.empty()) {
-        out.warnings.push_back(earlierFiles(db.app, until, out.summary));
+    if (summary.contains("earlierUntil")) {
+        out.warnings.push_back(
+            earlierFiles(db.app, earlierFilesTime(summary, out.summary), out.summary));
     }
     out.summary["files"] = std::move(summary);
 }

@@ -2,6 +2,7 @@
 
 #include "api/labels.h"
 #include "plan/backup/repository.h"
+#include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/stateful_set.h"
@@ -34,6 +35,16 @@ api::Overrides overridesOf(const Cluster& db) {
     return out;
 }
 
+// It gets a newer operator's image only after the bucket's pod, so an upgrade restarts neither.
+std::string fileServerImage(const Cluster& db, const Observed& observed) {
+    const auto* gateway = plannedContainer(observed, bucketServiceName(db.app), kBucketContainer);
+    const auto* running = plannedContainer(observed, backupSet(db).name, "files");
+    const auto newest = bucketImage(observed);
+    const bool follows =
+        running == nullptr || gateway == nullptr || base::textAt(*gateway, "/image") == newest;
+    return follows ? newest : base::textAt(*running, "/image");
+}
+
 // Shares the volumes of the first container.
 Json fileServer(const Cluster& db, const Observed& observed) {
     Json command =
@@ -47,7 +58,7 @@ Json fileServer(const Cluster& db, const Observed& observed) {
         {{"name", "secret-ca"}, {"mountPath", "/etc/scalableapp/ca"}, {"readOnly", true}});
     const Json ownFolder{{"name", "SCALABLEAPP_WORK"}, {"value", "/tmp/files"}};
     return {{"name", "files"},
-            {"image", bucketImage(observed)},
+            {"image", fileServerImage(db, observed)},
             {"command", std::move(command)},
             {"env", Json::array({filesPassword(db.app.name), ownFolder})},
             {"resources", proxyResources(db.spec.backup->resources)},
@@ -158,6 +169,17 @@ const char* suffixOf(const api::Backup& backup) {
 }
 
 }  // namespace
+
+const Json* plannedContainer(const Observed& observed, const std::string& set, const char* name) {
+    if (const auto* found = findChild(observed, "StatefulSet", set)) {
+        for (const auto& container : base::arrayAt(*found, "/spec/template/spec/containers")) {
+            if (base::viewAt(container, "/name") == name) {
+                return &container;
+            }
+        }
+    }
+    return nullptr;
+}
 
 MemberSet backupSet(const Cluster& db) {
     const auto& backup = *db.spec.backup;

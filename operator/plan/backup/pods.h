@@ -31,4 +31,8 @@ bool servesFiles(const Cluster& db);
 base::Result<base::Json> filesCronJob(const Cluster& db, const Observed& observed);
 base::Result<std::vector<base::Json>> backupWorkloads(const Cluster& db, const Observed& observed);
 
+// A container in the template of an existing StatefulSet. Null: there is none.
+const base::Json* plannedContainer(const Observed& observed, const std::string& set,
+                                   const char* name);
+
 }  // namespace plan

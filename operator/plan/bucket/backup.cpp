@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/quantity.h"
 #include "plan/backup/repository.h"
 #include "plan/bucket/address.h"
 #include "plan/bucket/restore.h"
@@ -54,7 +55,7 @@ FileProgram restorerOf(const api::ScalableApp& app) {
     const auto& restore = *app.database->restore;
     auto settings = *restoreSettings(clusterOf(app));
     FileProgram out{.container = kRestoreContainer,
-                    .module = "scalableapp.backup.files.restore",
+                    .module = kRestoreModule,
                     .arguments = {},
                     .secrets = restoreMounts(restore),
                     .needsIdentity = restore.bucket && restore.bucket->secretName.empty()};
@@ -75,9 +76,17 @@ FileProgram restorerOf(const api::ScalableApp& app) {
     return out;
 }
 
+// restic holds all entries of a folder in memory. This limit is enough for 200,000.
 Json fileProgramResources(const api::ScalableApp& app) {
-    return proxyResources(app.database->backup ? app.database->backup->resources
-                                               : api::Resources{});
+    constexpr const char* kUsualLimit = "1536Mi";
+    const auto given = app.database->backup ? app.database->backup->resources : api::Resources{};
+    Json out = proxyResources(given);
+    const auto limit = base::Quantity::parse(base::textAt(out, "/limits/memory"));
+    const auto usual = base::Quantity::parse(kUsualLimit);
+    if (!given.limits.contains("memory") && limit && usual && *limit < *usual) {
+        out["limits"]["memory"] = kUsualLimit;
+    }
+    return out;
 }
 
 // The account that the cloud already trusts for the database's backups.

@@ -1,5 +1,6 @@
 #include "plan/bucket/restore.h"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "plan/bucket/address.h"
 #include "plan/bucket/backup.h"
 #include "plan/bucket/pods.h"
+#include "plan/common/annotations.h"
 
 namespace plan {
 namespace {
@@ -18,10 +20,11 @@ using base::Json;
 constexpr std::string_view kFilesFailed = "restore failed: ";
 constexpr size_t kLongestFilesMessage = 400;
 constexpr size_t kLongestFilesValue = 64;
+// Set on the StatefulSet by the user.
+constexpr const char* kAbandonRestore = "scalableapp.dev/abandon-restore";
 
 // Null: the pod has not started, or is about to be replaced with a corrected one.
-const Json* restorerStatus(const api::ScalableApp& app, const Observed& observed) {
-    const auto view = observeSet(bucketSet(app), observed);
+const Json* restorerStatus(const SetView& view) {
     if (view.pods.empty() || !outdatedMembers(view).empty()) {
         return nullptr;
     }
@@ -49,21 +52,41 @@ Json restoreRecord(const Json& from) {
     return out;
 }
 
-void reportUnfinishedRestore(const Json& container, TierState& out) {
-    for (const char* field : {"/state/terminated/message", "/lastState/terminated/message"}) {
-        if (const auto message = base::textAt(container, field);
+std::string abandonRestoreCommand(const api::ScalableApp& app) {
+    return "kubectl -n " + app.namespace_ + " annotate statefulset " + bucketServiceName(app) +
+           " " + kAbandonRestore + "=true";
+}
+
+// Empty: it has not failed.
+std::string restorerFailure(const Json& container) {
+    for (const std::string state : {"/state/terminated", "/lastState/terminated"}) {
+        if (const auto message = base::textAt(container, state + "/message");
             message.starts_with(kFilesFailed)) {
-            out.cause = Cause{
-                .reason = "RestoreFailed",
-                .subject = "",
-                .detail = base::oneLine(message.substr(kFilesFailed.size(), kLongestFilesMessage)),
-                .since = "",
-                .needsHelp = true,
-                .fix =
-                    "correct that, and the pod tries again by itself; without "
-                    "`database.restore` it starts with the files that it has"};
-            return;
+            return base::oneLine(message.substr(kFilesFailed.size(), kLongestFilesMessage));
         }
+        if (base::textAt(container, state + "/reason") == "OOMKilled") {
+            return "restic ran out of memory: raise `database.backup.resources.limits.memory`";
+        }
+    }
+    return "";
+}
+
+bool filesAreWithheld(const api::ScalableApp& app) {
+    return app.copy && (!app.copy->mask.empty() || app.copy->streamed);
+}
+
+void reportUnfinishedRestore(const api::ScalableApp& app, const Json& container, TierState& out) {
+    if (auto failure = restorerFailure(container); !failure.empty()) {
+        out.cause = Cause{.reason = "RestoreFailed",
+                          .subject = "",
+                          .detail = std::move(failure),
+                          .since = "",
+                          .needsHelp = true,
+                          .fix =
+                              "correct that, and the pod tries again by itself. To start without "
+                              "the files, remove `database.restore` and run: " +
+                              abandonRestoreCommand(app)};
+        return;
     }
     if (base::at(container, "/state/running") != nullptr && (!out.cause || out.cause->starting)) {
         out.cause.reset();
@@ -75,19 +98,48 @@ void reportUnfinishedRestore(const Json& container, TierState& out) {
 }  // namespace
 
 bool restoresFiles(const api::ScalableApp& app) {
-    const bool isWithheld = app.copy && (!app.copy->mask.empty() || app.copy->streamed);
-    return hasOwnBucket(app) && app.database && app.database->restore && !isWithheld;
+    return hasOwnBucket(app) && app.database && app.database->restore && !filesAreWithheld(app);
+}
+
+bool restoreIsUnderWay(const SetView& view) {
+    const auto* container = restorerStatus(view);
+    return container != nullptr && (base::at(*container, "/state/running") != nullptr ||
+                                    base::intAt(*container, "/state/terminated/exitCode") == 0);
+}
+
+bool restoreOutlivesSpec(const api::ScalableApp& app, const SetView& view) {
+    if (restoresFiles(app) || filesAreWithheld(app) || view.statefulSet == nullptr ||
+        annotationOf(*view.statefulSet, kAbandonRestore) == "true") {
+        return false;
+    }
+    const auto& planned = base::arrayAt(*view.statefulSet, "/spec/template/spec/initContainers");
+    if (std::none_of(planned.begin(), planned.end(), [](const Json& one) {
+            return base::viewAt(one, "/command/3") == kRestoreModule;
+        })) {
+        return false;
+    }
+    const auto* container = restorerStatus(view);
+    return container != nullptr ? base::intAt(*container, "/state/terminated/exitCode") != 0
+                                : !app.remembered.bucket.contains("restored");
 }
 
 void reportFileRestore(const api::ScalableApp& app, const Observed& observed, TierState& out) {
-    if (!restoresFiles(app)) {
+    const auto view = observeSet(bucketSet(app), observed);
+    if (restoreOutlivesSpec(app, view)) {
+        out.warnings.push_back(
+            {.reason = "RestoreUnfinished",
+             .message = "`database.restore` was removed before the files were back. Their restore "
+                        "continues, and changes to the bucket's pod wait for it. To start without "
+                        "the files: " +
+                        abandonRestoreCommand(app)});
+    } else if (!restoresFiles(app)) {
         return;
     }
     const auto* before = base::at(app.remembered.bucket, "/restored");
     Json record = before == nullptr ? Json::object() : restoreRecord(*before);
-    if (const auto* container = restorerStatus(app, observed)) {
+    if (const auto* container = restorerStatus(view)) {
         if (base::intAt(*container, "/state/terminated/exitCode") != 0) {
-            reportUnfinishedRestore(*container, out);
+            reportUnfinishedRestore(app, *container, out);
         } else if (auto result =
                        base::parseJson(base::textAt(*container, "/state/terminated/message"))) {
             record = restoreRecord(*result);

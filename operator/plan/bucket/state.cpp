@@ -12,6 +12,7 @@
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -168,6 +169,18 @@ void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState
     }
 }
 
+void reportMissingFiles(const api::ScalableApp& app, const Json& report, TierState& out) {
+    if (base::boolAt(report, "/restoreUnfinished").value_or(false)) {
+        out.warnings.push_back(
+            {.reason = "RestoreUnfinished",
+             .message = "the bucket lacks files, and is not backed up, because its restore did not "
+                        "finish. Set `database.restore` again, or accept the loss: kubectl -n " +
+                        app.namespace_ + " exec " + bucketPodName(app) + " -c " + kBucketContainer +
+                        " -- " + kBundlePython + " -m scalableapp.backup.files.accept " +
+                        kBucketVolumePath});
+    }
+}
+
 TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) {
     const auto set = bucketSet(app);
     const auto view = observeSet(set, observed);
@@ -186,6 +199,7 @@ TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) 
     const Json report = volumeReport(app, observed);
     reportUsage(app, report, out);
     reportFileSystem(app, report, out);
+    reportMissingFiles(app, report, out);
     if (auto stuck = growthProblem(set, view, observed); stuck && (ready == 1 || !out.cause)) {
         out.cause = std::move(stuck);
     }
@@ -198,6 +212,10 @@ TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) 
         out.warnings.push_back({.reason = "BucketNotServed",
                                 .message = "browsers cannot reach " + app.loadBalancer.host +
                                            app.bucket->path + ": set `loadBalancer.algorithm`"});
+    } else if (app.bucket->publicEndpoint && app.loadBalancer.host.empty()) {
+        out.warnings.push_back({.reason = "BucketNotServed",
+                                .message = "`bucket.publicEndpoint` has no effect without a public "
+                                           "URL: set `loadBalancer.host`"});
     }
     reportFileRestore(app, observed, out);
     return out;

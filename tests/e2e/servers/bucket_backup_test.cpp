@@ -1,6 +1,11 @@
 // The files of the application's own bucket go to the backup pod's PVC, and come back in a restore.
 #include <gmock/gmock.h>
 
+#include <fstream>
+#include <iterator>
+#include <sstream>
+
+#include "e2e/servers/bucket.h"
 #include "e2e/servers/writer.h"
 
 namespace {
@@ -59,6 +64,72 @@ TEST_F(BucketBackup, ADeletedFileComesBackFromThePvc) {
         "pixels b'image/png'\n");
     EXPECT_NE(field("scalableapp", "back", "/status/bucket/restored/copy"), "");
     EXPECT_TRUE(becomesReady("back", 240s));
+}
+
+class BucketRestore : public WithBucket<BucketBackup> {
+  protected:
+    // Runs the commands in the comments of a printed manifest. Returns their output.
+    std::string follow(const std::string& printed, const std::string& sql) const {
+        std::string out;
+        std::istringstream lines(printed);
+        for (std::string line; std::getline(lines, line);) {
+            const std::string begin = "#      kubectl ";
+            if (!line.starts_with(begin)) {
+                continue;
+            }
+            std::istringstream command(line.substr(begin.size()));
+            std::vector<std::string> words{std::istream_iterator<std::string>(command), {}};
+            const bool isPsql = words.front() == "scalableapp";
+            if (isPsql) {
+                words.erase(words.begin());
+                words.resize(words.size() - 2);  // plugin() adds the same -n
+                words.insert(words.end(), {"--", "-Atc", sql});
+            }
+            const auto result = isPsql ? plugin(words) : cluster(words, "", 400s);
+            EXPECT_TRUE(result.ok()) << line << result.err;
+            out += result.out;
+        }
+        return out;
+    }
+};
+
+TEST_F(BucketRestore, ThePrintedStepsBringBackEveryFile) {
+    if (!havePower()) {
+        GTEST_SKIP() << "the S3 server's image needs the local cluster";
+    }
+    ASSERT_NO_FATAL_FAILURE(startStore());
+    apply(kBucketSecrets);
+    const auto original =
+        withDatabase(
+            "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, "
+            "replicas: 0, backup: {" +
+            inBucket() + "}") +
+        "  bucket: {storage: {sizeGiB: 1}}\n";
+    apply(original);
+    ASSERT_TRUE(eventually(400s, "there is a backup",
+                           [&] { return conditionIs("shop", "BackupReady", "True"); }));
+    ASSERT_TRUE(onObject("shop",
+                         "os.mkdir('/data/new'); "
+                         "[open(f'/data/new/{n}', 'w').write(str(n)) for n in range(5000)]; "
+                         "os.rename('/data/new', path)")
+                    .ok());
+    ask(primary(),
+        "create table written as select 4711 as number; grant select on written to public");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 240s).ok());
+    ASSERT_TRUE(kubectl({"delete", "scalableapp", "shop", "--cascade=foreground"}, "", 180s).ok());
+    ASSERT_TRUE(kubectl({"delete", "pvc", "--all"}, "", 180s).ok());
+
+    std::ofstream(file()) << original;
+    const auto printed = plugin({"restore", "shop", "-f", file(), "--name", "shop"});
+    ASSERT_TRUE(printed.ok()) << printed.err;
+    apply(printed.out);
+    EXPECT_THAT(follow(printed.out, "select number from written"), HasSubstr("4711"));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/bucket/restored/files"), "5000");
+    apply(original);
+    ASSERT_TRUE(becomesReady("shop", 300s));
+    EXPECT_TRUE(eventually(120s, "the bucket has every file", [&] {
+        return onObject("shop", "print(len(os.listdir(path)))").out == "5000\n";
+    }));
 }
 
 }  // namespace

@@ -36,6 +36,13 @@ class FileBackups : public testing::Test {
         return (*find(seen, "StatefulSet", "shop-bucket"))["spec"]["template"];
     }
 
+    Json nextTemplate(const char* name) {
+        const auto planned = next();
+        return find(planned, "StatefulSet", name)->at("spec").at("template");
+    }
+
+    std::string nextWarnings() { return base::dumpJson(next().status["warnings"]); }
+
     Json takenAgo(std::chrono::seconds age) const {
         const auto time = base::formatTime(seen.now - age);
         return {{"count", 1}, {"last", {{"startedAt", time}, {"finishedAt", time}}}};
@@ -158,6 +165,82 @@ TEST_F(FileBackups, ARestoreReportsItsProgressItsFailureAndItsResult) {
     restorerIs("{}");
     EXPECT_EQ(base::intAt(next().status, "/bucket/restored/gapSeconds"), -60);
     EXPECT_THAT(base::dumpJson(next().status), Not(HasSubstr("NoFilesRestored")));
+}
+
+TEST_F(FileBackups, ARestoreGoesOnWithoutItsFieldUntilItEndsOrIsAbandoned) {
+    for (const bool abandoned : {false, true}) {
+        start(kFilesRestored);
+        shop = app(kFilesOnVolume, R"({"bucket": {}})");
+        for (const char* status : {"{}", R"({"state": {"terminated": {"exitCode": 1}}})",
+                                   R"({"state": {"running": {}}})"}) {
+            restorerIs(status);
+            EXPECT_EQ(nextTemplate("shop-bucket"), bucketTemplate());
+            EXPECT_THAT(nextWarnings(), HasSubstr("RestoreUnfinished"));
+        }
+        const auto held = next();
+        EXPECT_EQ(conditionOf(held, "BucketReady"), "Restoring");
+        auto& annotations = (*find(seen, "StatefulSet", "shop-bucket"))["metadata"]["annotations"];
+        annotations = find(held, "StatefulSet", "shop-bucket")->at("metadata").at("annotations");
+        if (abandoned) {
+            annotations["scalableapp.dev/abandon-restore"] = "true";
+        } else {
+            restorerIs(R"({"state": {"terminated": {"exitCode": 0}}})");
+        }
+        EXPECT_FALSE(nextTemplate("shop-bucket")["spec"].contains("initContainers"));
+    }
+}
+
+TEST_F(FileBackups, AnOperatorUpgradeChangesNeitherPodUntilTheBucketIsRestarted) {
+    start(kFilesOnVolume);
+    auto& bucket = *find(seen, "StatefulSet", "shop-bucket");
+    bucket["status"]["readyReplicas"] = 1;
+    const Json before = nextTemplate("shop-backup");
+    seen.environment.bucketImage = "scalableapp-bucket:next";
+    EXPECT_EQ(nextTemplate("shop-bucket"), bucketTemplate());
+    EXPECT_EQ(nextTemplate("shop-backup"), before);
+    bucket["metadata"]["annotations"]["scalableapp.dev/restart-requested"] = "now";
+    bucket["spec"]["template"] = nextTemplate("shop-bucket");
+    EXPECT_EQ(base::textAt(nextTemplate("shop-backup"), "/spec/containers/1/image"),
+              "scalableapp-bucket:next");
+}
+
+TEST_F(FileBackups, WarnBeforeAFolderOutgrowsTheirMemory) {
+    start(kFilesOnVolume);
+    sidecarSays({{"largestFolder", 150000}});
+    EXPECT_THAT(nextWarnings(), Not(HasSubstr("ManyFiles")));
+    sidecarSays({{"largestFolder", 170000}});
+    EXPECT_THAT(nextWarnings(), HasSubstr("about 205000 in one folder: raise `database.backup."));
+    start(R"({"replicas": 0, "backup": {"resources": {"limits": {"memory": "512Mi"}}}})");
+    sidecarSays({{"largestFolder", 50000}});
+    EXPECT_THAT(nextWarnings(), HasSubstr("512Mi of memory can back up about 56000"));
+}
+
+TEST_F(FileBackups, NameMemoryWhenTheirContainerIsKilled) {
+    start(kFilesRestored);
+    restorerIs(R"({"lastState": {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}})");
+    EXPECT_THAT(conditionOf(next(), "BucketReady", "message"), HasSubstr("out of memory: raise"));
+
+    start(kFilesOnVolume);
+    databaseIsBackedUp();
+    restorerIs("{}");
+    auto& sidecar = seen.children.back()["status"]["containerStatuses"][0];
+    sidecar["name"] = "backup";
+    sidecar["lastState"]["terminated"] = {{"reason", "OOMKilled"},
+                                          {"finishedAt", base::formatTime(seen.now - 1min)}};
+    sidecarSays(takenAgo(2min));
+    EXPECT_THAT(conditionOf(next(), "BackupReady", "message"), HasSubstr("out of memory"));
+    sidecarSays(takenAgo(0s));
+    EXPECT_EQ(conditionOf(next(), "BackupReady"), "Serving");
+}
+
+TEST_F(FileBackups, FilesThatWereLostWithTheirDatabaseHaveItsTime) {
+    start(kFilesOnVolume);
+    sidecarSays({{"count", 0}, {"earlierUntil", "2027-01-01T03:00:00Z"}});
+    answer("backup/status/shop-backup-0", *base::parseJson(R"({"count": 2, "databases": [
+        {"earliest": "2027-01-01T00:00:00Z", "latest": "2027-01-01T09:00:00Z", "replaced": true},
+        {"earliest": "2027-01-02T00:00:00Z", "latest": "2027-01-02T01:00:00Z"}]})"));
+    EXPECT_THAT(nextWarnings(), HasSubstr("EarlierFiles"));
+    EXPECT_THAT(nextWarnings(), Not(HasSubstr("T03:00:00Z")));
 }
 
 TEST_F(FileBackups, NoFilesReachAMaskedOrStreamedCopy) {

@@ -38,6 +38,7 @@ class Copier:
         # A request is answered by the first copy that starts after it.
         self.requested = self.served = 0.0
         self.failures = 0
+        self.largest_folder = 0
         self.listing = threading.Lock()
         self.changing = threading.Lock()
         self.wake = threading.Event()
@@ -81,6 +82,7 @@ class Copier:
     def take_copy(self, tool: restic.Restic) -> None:
         started = time.time()
         os.makedirs(os.path.join(self.path, volume.OBJECTS), exist_ok=True)
+        self.largest_folder = volume.largest_folder(self.path)
         self.change(tool, "backup", "--no-scan", "--host=" + self.volume, "--exclude=" + os.path.join(self.path, volume.UNFINISHED),
                     volume.OBJECTS)
         self.served = started
@@ -99,6 +101,8 @@ class Copier:
 
     def step(self) -> None:
         self.volume = self.volume or volume.id_of(self.path)
+        if volume.restore_is_unfinished(self.path):
+            raise Problem("RestoreUnfinished", "no copy is taken, because their restore did not finish: see the warning RestoreUnfinished")
         if self.own() and self.requested <= self.served and not self.expired():
             return
         self.waiting = "waiting for the backup pod" if self.awaits_server() else ""
@@ -118,6 +122,7 @@ class Copier:
 
     def work(self) -> None:
         shutil.rmtree(os.path.join(self.path, volume.STAGING), ignore_errors=True)  # of a restore that was given up
+        self.largest_folder = volume.largest_folder(self.path)
         in_a_row = 0
         while True:
             self.wake.clear()
@@ -136,7 +141,8 @@ class Copier:
     def status(self, _: dict[str, Any]) -> tuple[int, Any]:
         problem, known = self.problem, self.copies
         return 200, {"id": self.repository.id, "running": self.running, "waiting": self.waiting, "served": self.served,
-                     "failures": self.failures, **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
+                     "failures": self.failures, "largestFolder": self.largest_folder,
+                     **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
                      **(copies.summary_of(known, self.volume) if known is not None else {})}
 
     def request(self, _: dict[str, Any]) -> tuple[int, Any]:

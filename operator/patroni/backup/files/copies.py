@@ -52,6 +52,15 @@ def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
     return next((one for one in own if one.started >= target), own[-1])
 
 
+def before(copies: list[Copy], chosen: Copy, target: float) -> list[Copy]:
+    """The copies that may have files of the target moment which `chosen` lacks, newest first. The last one ended before that moment."""
+    out = [chosen]
+    for one in reversed(copies[:copies.index(chosen)]):
+        if one.volume == chosen.volume and out[-1].finished >= int(target):
+            out.append(one)
+    return out[1:]
+
+
 def expired(own: list[Copy], oldest_needed: float) -> list[Copy]:
     """A file may have been deleted just before the next copy, so the age of that one counts."""
     return [one for one, following in zip(own, own[1:]) if following.started <= oldest_needed]

@@ -3,10 +3,12 @@ import dataclasses
 import json
 import os
 import re
+import signal
 import socket
 import ssl
 import subprocess
 import tempfile
+from typing import IO
 
 from ... import contract, paths
 from .. import pgbackrest, stores
@@ -17,7 +19,7 @@ FOLDER = "files"  # of the repository, beside pgBackRest's folders
 SERVER_PORT = 8000
 AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # of the server's certificate
 USER = "files"
-NO_REPOSITORY, LOCKED, WRONG_PASSWORD = 10, 11, 12
+FILES_SKIPPED, NO_REPOSITORY, LOCKED, WRONG_PASSWORD = 3, 10, 11, 12
 SECRET_VARIABLES = ("RESTIC_PASSWORD", "RESTIC_REST_PASSWORD", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
                     "AZURE_ACCOUNT_KEY", "AZURE_ACCOUNT_SAS")
 TEST_OPTIONS = os.environ.get("SCALABLEAPP_RESTIC_OPTIONS", "").split()  # for emulators
@@ -43,6 +45,13 @@ def one_line(text: str, secrets: list[str]) -> str:
     return re.sub(r"[^ -~]", "?", line)[:pgbackrest.LONGEST_MESSAGE]
 
 
+def skipped_only_deleted_files(errors: IO[bytes]) -> bool:
+    """A snapshot is complete without the files that the application deleted while it was taken."""
+    errors.seek(0)
+    harmless = re.compile(rb"(no such file or directory|not a directory|^Warning: at least one source file could not be read|^)$")
+    return all(harmless.search(line.strip()) for line in errors)
+
+
 @dataclasses.dataclass(frozen=True)
 class Restic:
     environment: dict[str, str]
@@ -57,13 +66,17 @@ class Restic:
             try:
                 result = subprocess.run(command, env=environment, cwd=cwd,
                                         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors, timeout=timeout, check=False)
-                if result.returncode == 0:
+                if result.returncode == 0 or (arguments[0] == "backup" and result.returncode == FILES_SKIPPED and
+                                              skipped_only_deleted_files(errors)):
                     return result.stdout.decode(errors="replace")
                 code, what = result.returncode, "failed"
             except subprocess.TimeoutExpired:
                 code, what = 0, f"did not finish in {timeout} s"
             errors.seek(0)
             text = errors.read(READ_OF_ERRORS).decode(errors="surrogateescape")
+        if code == -signal.SIGKILL:
+            raise Problem("BackupFailed", f"restic {arguments[0]} was killed, probably for lack of memory: raise "
+                                          "`database.backup.resources.limits.memory`", code)
         if code == WRONG_PASSWORD:
             raise Problem("WrongPassphrase", "the passphrase does not decrypt the copies of the files", code)
         if text.startswith('{"message_type":"exit_error"'):  # with --json

@@ -1,14 +1,16 @@
 """python3 -m scalableapp.backup.files.restore RESTORE VOLUME: the init container of a bucket with `database.restore`. Once for each
-volume it adds the files of a copy that the volume lacks. It only reads the repository. RESTORE is the JSON of contract.Restore.
+volume it adds the backed-up files that the volume lacks. It only reads the repository. RESTORE is the JSON of contract.Restore.
 
 Its termination message is the JSON of the result, or FAILED and the reason."""
 import json
 import os
 import shutil
+import stat
 import sys
 from typing import Any
 
 from ... import contract, network, paths
+from ...bucket.volume import OWNER_ATTRIBUTE, POLICY_ATTRIBUTE
 from .. import pgbackrest, stores
 from ..pgbackrest import Problem
 from ..restore import FAILED, PREFIX, repository_below
@@ -56,20 +58,50 @@ def move_missing(staging: str, objects: str) -> None:
             move_missing(source, target)
 
 
-def add_files(tool: restic.Restic, copy: copies.Copy, path: str) -> None:
-    """Only complete files reach the bucket. A partial one would count as existing in the next attempt."""
-    objects, staging = os.path.join(path, volume.OBJECTS), os.path.join(path, volume.STAGING)
-    shutil.rmtree(staging, ignore_errors=True)
+def add_settings(staging: str, objects: str) -> None:
+    """The bucket's CORS rules and tags are attributes of its folder. Its owner and policy come from the spec."""
+    for name in set(os.listxattr(staging)) - {*os.listxattr(objects), OWNER_ATTRIBUTE, POLICY_ATTRIBUTE}:
+        if name.startswith("user."):
+            os.setxattr(objects, name, os.getxattr(staging, name))
+
+
+def set_aside_newer(staging: str, target: float, aside: str) -> None:
+    """Moves away the files that were written after the target, so that an earlier copy can supply the version of that moment."""
+    for name in os.listdir(staging):
+        path = os.path.join(staging, name)
+        status = os.lstat(path)
+        if stat.S_ISDIR(status.st_mode):
+            set_aside_newer(path, target, os.path.join(aside, name))
+            if not os.listdir(path) and "user.etag" not in os.listxattr(path):  # with an ETag, a folder is an object
+                os.rmdir(path)
+        elif status.st_mtime > target:
+            os.makedirs(aside, exist_ok=True)
+            os.rename(path, os.path.join(aside, name))
+
+
+def add_files(tool: restic.Restic, sources: list[copies.Copy], target: float | None, path: str) -> None:
+    """`sources` are newest first. Only complete files reach the bucket: a partial one would count as existing in the next attempt."""
+    objects, work = os.path.join(path, volume.OBJECTS), os.path.join(path, volume.STAGING)
+    staging = os.path.join(work, volume.OBJECTS)
+    shutil.rmtree(work, ignore_errors=True)
     try:
-        os.makedirs(objects, exist_ok=True)
-        reserve_existing(objects, staging)
-        tool.run("restore", f"{copy.id}:/{volume.OBJECTS}", "--target=" + staging, "--overwrite=never", "--include-xattr=user.*",
-                 "--no-lock", timeout=None)
-        os.sync()
-        move_missing(staging, objects)
+        for copy in sources:
+            print(f"Restoring from the copy {copy.id[:8]}, which has {copy.files} files", flush=True)
+            os.makedirs(os.path.join(work, copy.id))
+            reserve_existing(objects, staging)
+            tool.run("restore", copy.id, "--target=" + work, "--overwrite=never", "--include-xattr=user.*", "--no-lock", timeout=None)
+            if target is not None and copy is not sources[-1]:
+                set_aside_newer(staging, target, os.path.join(work, copy.id))
+            os.sync()
+            add_settings(staging, objects)
+            move_missing(staging, objects)
+            shutil.rmtree(staging)
+        # A newer version is better than none.
+        for copy in reversed(sources):
+            move_missing(os.path.join(work, copy.id), objects)
         os.sync()
     finally:
-        shutil.rmtree(staging, ignore_errors=True)
+        shutil.rmtree(work, ignore_errors=True)
 
 
 def restore(settings: contract.Restore, path: str) -> dict[str, Any]:
@@ -79,11 +111,11 @@ def restore(settings: contract.Restore, path: str) -> dict[str, Any]:
         raise Problem("RestoreFailed", f'`targetTime` "{settings.target_time}" is not a valid date: write it as '
                                        "2027-01-31T09:30:00Z") from None
     tool = connect(settings.source)
-    copy = copies.for_moment(copies.read(tool) or [], target) if tool else None
+    found = (copies.read(tool) if tool else None) or []
+    copy = copies.for_moment(found, target)
     if tool is None or copy is None:
         return {"files": 0}
-    print(f"Restoring {copy.files} files of the copy {copy.id[:8]}", flush=True)
-    add_files(tool, copy, path)
+    add_files(tool, [copy, *(copies.before(found, copy, target) if target else ())], target, path)
     return {"copy": copy.id[:8], "takenAt": copies.describe(copy)["startedAt"], "files": copy.files,
             **({"gapSeconds": round(copy.started - target)} if target else {})}
 
@@ -92,6 +124,7 @@ def main(settings: str, path: str) -> None:
     try:
         record = volume.read(path, volume.RESTORED)
         if record is None:
+            volume.write(path, volume.RESTORING, "")
             record = json.dumps(restore(contract.parse(contract.Restore, json.loads(settings)), path))
             volume.write(path, volume.RESTORED, record)
     except (Problem, OSError) as problem:

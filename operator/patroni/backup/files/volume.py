@@ -1,10 +1,12 @@
 """What backups and restores keep on the bucket's volume."""
+import contextlib
 import os
 
 OBJECTS = "files"
 UNFINISHED = os.path.join(OBJECTS, ".sgwtmp")  # versitygw's uploads in progress
 STAGING = os.path.join(UNFINISHED, "restore")
 ID = os.path.join("backup", "volume")
+RESTORING = os.path.join("backup", "restoring")  # exists once a restore has begun
 RESTORED = os.path.join("backup", "restored.json")
 
 
@@ -24,6 +26,23 @@ def write(volume: str, name: str, text: str) -> None:
         file.flush()
         os.fsync(file.fileno())
     os.replace(path + ".new", path)
+
+
+def restore_is_unfinished(volume: str) -> bool:
+    return os.path.exists(os.path.join(volume, RESTORING)) and not os.path.exists(os.path.join(volume, RESTORED))
+
+
+def largest_folder(volume: str) -> int:
+    """The most entries in one folder, which decide how much memory restic needs."""
+    most, folders = 0, [os.path.join(volume, OBJECTS)]
+    while folders:
+        # The application may delete a folder meanwhile, and restic reports any other error.
+        with contextlib.suppress(OSError), os.scandir(folders.pop()) as entries:
+            for count, entry in enumerate(entries, 1):
+                most = max(most, count)
+                if entry.is_dir(follow_symlinks=False) and entry.path != os.path.join(volume, UNFINISHED):
+                    folders.append(entry.path)
+    return most
 
 
 def id_of(volume: str) -> str:
