@@ -55,6 +55,7 @@ std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t 
                    {"single", std::to_string(kLightRank + 1)},
                    {"half", std::to_string(pending / 2)},
                    {"most", std::to_string(pending * 3 / 4)},
+                   {"all", std::to_string(pending)},
                    {"wait", std::to_string(queueSeconds * 1000 - kClockMarginMilliseconds)},
                    {"degraded", kDegradedHeader}});
 }

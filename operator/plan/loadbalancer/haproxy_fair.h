@@ -1,9 +1,9 @@
 // The HAProxy rules of `bulkhead.order: Fair`: when the pods are full, light clients go first.
 //
 // The public frontend ranks each request by its client's requests in flight, plus 8 if it has no
-// credentials. The backends with pods serve low ranks first, and answer high ranks with 429 before
-// the queue is full. A 429 is no error for the breaker, for a canary or for `HighErrorRate`.
-// Thread safety: pure functions.
+// credentials. The backends with pods serve low ranks first, and answer high ranks with 429: those
+// without credentials before the queue is full. A 429 is no error for the breaker, for a canary or
+// for `HighErrorRate`. Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>

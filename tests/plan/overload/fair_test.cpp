@@ -74,6 +74,20 @@ TEST_P(FairInHaproxy, HeavyClientsAreTurnedAwayFirstAndVisitorsLast) {
     EXPECT_EQ(check.get().body, "ok");
 }
 
+TEST_P(FairInHaproxy, OneAddressWithCredentialsMayUseTheWholeQueue) {
+    auto longer = queueing();
+    longer.resilience.bulkhead->maxPendingRequests = 20;
+    const Balancer balancer(longer, busyPod());
+    for (int i = 0; i < 20; ++i) {
+        enter(balancer, {.headers = kKnown});
+    }
+    EXPECT_EQ(ask(balancer.port(), {.headers = "x-scalableapp-signed-in: yes\r\n"}).status, 429);
+    enter(balancer, {.headers = kKnown});
+    EXPECT_EQ(ask(balancer.port(), {.headers = kKnown}).status, 429);
+    EXPECT_EQ(servedInOrder().size(), 21U);
+    EXPECT_EQ(pod(0).requests().back().header("x-scalableapp-signed-in"), "");
+}
+
 TEST_P(FairInHaproxy, NothingIsRefusedWhileThePodsHaveRoom) {
     auto roomy = queueing();
     roomy.resilience.bulkhead =
