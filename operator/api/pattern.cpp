@@ -2,6 +2,8 @@
 
 #include <regex.h>
 
+#include <algorithm>
+
 namespace api {
 namespace {
 
@@ -24,6 +26,15 @@ void requirePattern(Fields& from, const char* name, const std::string& value, co
     const std::string rule = std::string("self.matches('") + pattern + "')";
     from.rule(value.empty() || from.problem().trusting || matches(value, pattern),
               std::string("`") + name + "` " + remedy, {rule.c_str(), name});
+}
+
+void requirePatternOfItems(Fields& from, const char* name, const std::vector<std::string>& values,
+                           const char* pattern, const char* remedy) {
+    const std::string rule = std::string("self.matches('") + pattern + "')";
+    const std::string items = std::string(name) + "[]";
+    const auto fits = [&](const std::string& value) { return matches(value, pattern); };
+    from.rule(from.problem().trusting || std::ranges::all_of(values, fits),
+              std::string("`") + name + "` " + remedy, {rule.c_str(), items.c_str()});
 }
 
 void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about) {

@@ -8,6 +8,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "api/fields.h"
 
@@ -17,6 +18,10 @@ namespace api {
 // quote or backslash.
 void requirePattern(Fields& from, const char* name, const std::string& value, const char* pattern,
                     const char* remedy);
+
+// The same for each item of a list.
+void requirePatternOfItems(Fields& from, const char* name, const std::vector<std::string>& values,
+                           const char* pattern, const char* remedy);
 
 // A text field that names a Secret in the application's namespace.
 void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about);

@@ -22,6 +22,19 @@ void readOwnBucket(Fields& from, Uploads& out) {
     requirePattern(from, "path", out.path, "^/[a-z0-9][-a-z0-9]+[a-z0-9]$",
                    "must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', "
                    "such as /uploads");
+    // The policy that names them has to fit into the 4 KiB that ext4 has for extended attributes.
+    from.texts("publicPrefixes", out.publicPrefixes, 16, 64,
+               "Folders, such as `media/`, whose files anyone may read. They cannot be listed.");
+    from.different("publicPrefixes", out.publicPrefixes);
+    requirePatternOfItems(from, "publicPrefixes", out.publicPrefixes,
+                          "^([A-Za-z0-9_][-A-Za-z0-9_.]*/)+$",
+                          "must be folders such as media/, without a leading '/' or a '*'");
+    from.boolean("publicEndpoint", out.publicEndpoint,
+                 "Sets BUCKET_ENDPOINT to the public URL. Use it if the application signs links "
+                 "with its only S3 client.");
+    from.rule(out.isOwn() || from.find("publicPrefixes") == nullptr,
+              "remove `publicPrefixes`: an `external` bucket has its provider's policy",
+              {"!has(self.external) || !has(self.publicPrefixes)"});
     readStorage(from, out.storage, "The PVC with the files.");
     readResources(from, out.resources, "Resources of the bucket's pod.");
     readOverrides(from, out.overrides, "Further settings of the bucket's pod.");
@@ -44,7 +57,8 @@ void readUploads(Fields& spec, std::optional<Uploads>& out) {
             auto& bucket = out.emplace();
             from.object(
                 "external",
-                "Binds an existing bucket instead. `path` and `storage` then have no effect.",
+                "Binds an existing bucket instead. `path`, `publicEndpoint` and `storage` then "
+                "have no effect.",
                 [&](Fields& external) { readExternalBucket(external, bucket); });
             readOwnBucket(from, bucket);
             from.rule(bucket.isOwn() ||
@@ -62,13 +76,14 @@ void checkUploads(Fields& spec, const ScalableApp& app) {
               {"!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || "
                "!has(self.geo.regions)"});
     spec.rule(
-        !own || !app.cdn ||
+        !own || !app.cdn || !app.bucket->publicPrefixes.empty() ||
             std::ranges::none_of(
                 app.cdn->paths,
                 [&](const CdnPath& rule) { return cachesBelow(rule, app.bucket->path); }),
         "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that "
-        "rule, or choose another `bucket.path`",
+        "rule, or set `bucket.publicPrefixes`",
         {"!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || "
+         "(has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || "
          "!self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || "
          "one.match.startsWith(self.bucket.path + '/') || "
          "one.match.startsWith(self.bucket.path + '*')))"});

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/pod_fields.h"
 
@@ -18,6 +19,8 @@ struct Uploads {
     Storage storage{.sizeGiB = 10};
     Resources resources;
     Overrides overrides;
+    std::vector<std::string> publicPrefixes;  // of keys; each ends with '/'
+    bool publicEndpoint = false;
     bool operator==(const Uploads&) const = default;
 
     bool isOwn() const { return externalSecretName.empty(); }

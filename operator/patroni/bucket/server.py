@@ -1,26 +1,41 @@
 """The program of the bucket's pod: prepares the volume and the application's key, runs versitygw, and answers GET /status.
 
-    python3 -I -m scalableapp.bucket.server VOLUME NAME GATEWAY [OPTION...]"""
+    python3 -I -m scalableapp.bucket.server VOLUME NAME GATEWAY --port :PORT [OPTION...]
+
+The relay listens on PORT, and versitygw on loopback. The variable PUBLIC_PREFIXES may have a JSON list."""
 import errno
 import json
 import os
 import signal
+import socket
 import subprocess
 import sys
+import threading
 import time
 from typing import Any
 
 from .. import http_api, paths
+from ..backup.files.volume import restore_is_unfinished
+from . import policy, relay
 from . import volume as volumes
 
 RETRY_SECONDS = 5
+GATEWAY_ADDRESS = ("127.0.0.1", 7071)
+
+
+def set_policy_later(volume: str, document: bytes) -> None:
+    while not volumes.set_policy(volume, document):
+        time.sleep(RETRY_SECONDS)
 
 
 def prepare(volume: str, name: str, key_id: str, report: dict[str, Any]) -> None:
     """Waits instead of exiting, so that the operator can ask what is wrong."""
+    document = policy.document(name, key_id, json.loads(os.environ.get("PUBLIC_PREFIXES", "[]")))
     while True:
         try:
             volumes.prepare(volume, name, key_id)
+            if not volumes.set_policy(volume, document):
+                threading.Thread(target=set_policy_later, args=(volume, document), daemon=True).start()
         except OSError as error:
             problem = "its file system has no extended attributes" if error.errno == errno.ENOTSUP else str(error)
             if report.get("problem") != problem:
@@ -43,16 +58,42 @@ def start_gateway(command: list[str], volume: str, key_id: str, key: str) -> sub
                              "posix", "--bucketlinks", os.path.join(volume, "buckets")], env={**os.environ, **root})
 
 
+def gateway_listens() -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(GATEWAY_ADDRESS) == 0
+
+
+def serve(port: int, gateway: subprocess.Popen[bytes]) -> None:
+    """The port is open only while the gateway's is: the readiness probe and the balancers' retries rely on that."""
+    stop = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stop.set())
+    while gateway.poll() is None and not stop.is_set() and not gateway_listens():
+        time.sleep(0.05)
+    front = relay.Relay(port, GATEWAY_ADDRESS)
+    while gateway.poll() is None and not stop.is_set():
+        front.step()
+    front.stop_listening()
+    gateway.terminate()
+    while gateway.poll() is None:
+        front.step()
+    deadline = time.monotonic() + relay.LINGER_SECONDS
+    while front.links and time.monotonic() < deadline:
+        front.step()
+
+
 def main(volume: str, name: str, *command: str) -> int:
     key_id, key = paths.secret("bucket", "access-key-id"), paths.secret("bucket", "secret-access-key")
     if not key_id or not key:
         sys.exit("The bucket's Secret lacks `access-key-id` or `secret-access-key`: delete it, and the operator creates it again")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # process 1 would ignore it
     report: dict[str, Any] = {}
-    http_api.serve({"GET /status": lambda _: (200, {**report, "usedPercent": volumes.used_percent(volume)})})
+    http_api.serve({"GET /status": lambda _: (200, {**report, "usedPercent": volumes.used_percent(volume),
+                                                    "restoreUnfinished": restore_is_unfinished(volume)})})
     prepare(volume, name, key_id, report)
-    gateway = start_gateway(list(command), volume, key_id, key)
-    signal.signal(signal.SIGTERM, lambda *_: gateway.terminate())
+    words, at = list(command), command.index("--port") + 1
+    words[at] = "%s:%d" % GATEWAY_ADDRESS
+    gateway = start_gateway(words, volume, key_id, key)
+    serve(int(command[at].rpartition(":")[2]), gateway)
     code = gateway.wait()
     return code if code >= 0 else 128 - code
 

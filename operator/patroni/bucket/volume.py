@@ -3,11 +3,13 @@
 A new `bucket.path` therefore moves nothing, and pods of the previous release keep working under the old name."""
 import array
 import contextlib
+import errno
 import fcntl
 import json
 import os
 
 OWNER_ATTRIBUTE = "user.acl"  # where versitygw keeps a bucket's owner
+POLICY_ATTRIBUTE = "user.policy"
 GET_FLAGS, SET_FLAGS, SYNCHRONOUS = 0x80086601, 0x40086602, 0x8  # of linux/fs.h on amd64 and arm64
 PERCENT_STEP = 5  # so that the application's status does not change with every upload
 LEAST_FREE_BYTES = 16 << 20
@@ -40,18 +42,32 @@ def write_synchronously(files: str) -> bool:
         return False
 
 
+def _ensure_attribute(path: str, name: str, wanted: bytes) -> None:
+    with contextlib.suppress(OSError):
+        if os.getxattr(path, name) == wanted:
+            return
+    os.setxattr(path, name, wanted)
+
+
+def set_policy(volume: str, policy: bytes) -> bool:
+    """False if the volume is too full for its first policy. The bucket is private then, and has to start so that files can be deleted."""
+    files = os.path.join(volume, "files")
+    try:
+        _ensure_attribute(files, POLICY_ATTRIBUTE, policy)
+    except OSError as error:
+        if error.errno != errno.ENOSPC or POLICY_ATTRIBUTE in os.listxattr(files):
+            raise
+        return False
+    return True
+
+
 def prepare(volume: str, name: str, owner: str) -> None:
     """Writes only what is missing, so that the gateway also starts on a full volume."""
     files = os.path.join(volume, "files")
     link = os.path.join(volume, "buckets", name)
     os.makedirs(files, exist_ok=True)
     os.makedirs(os.path.dirname(link), exist_ok=True)
-    wanted = json.dumps({"Owner": owner}).encode()
-    present = None
-    with contextlib.suppress(OSError):
-        present = os.getxattr(files, OWNER_ATTRIBUTE)
-    if present != wanted:
-        os.setxattr(files, OWNER_ATTRIBUTE, wanted)
+    _ensure_attribute(files, OWNER_ATTRIBUTE, json.dumps({"Owner": owner}).encode())
     if not os.path.islink(link):
         os.symlink("../files", link)
 

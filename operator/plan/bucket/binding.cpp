@@ -25,6 +25,12 @@ std::string bucketAddress(const api::ScalableApp& app) {
     return bucketHost(app) + ":" + std::to_string(kBucketPort);
 }
 
+// Without a public address, that of the Service.
+std::string endpointForBrowsers(const api::ScalableApp& app) {
+    const auto url = app.loadBalancer.publicUrl();
+    return url.empty() || bucketLacksBalancer(app) ? bucketEndpoint(app) : url;
+}
+
 }  // namespace
 
 bool bucketLacksBalancer(const api::ScalableApp& app) {
@@ -36,12 +42,7 @@ std::string bucketEndpoint(const api::ScalableApp& app) {
 }
 
 std::string bucketUrl(const api::ScalableApp& app) {
-    const auto& balancer = app.loadBalancer;
-    if (balancer.host.empty() || bucketLacksBalancer(app)) {
-        return bucketEndpoint(app) + app.bucket->path;
-    }
-    return (balancer.tlsSecretName.empty() ? "http://" : "https://") + balancer.host +
-           app.bucket->path;
+    return endpointForBrowsers(app) + app.bucket->path;
 }
 
 std::string bucketBindingName(const api::ScalableApp& app) {
@@ -49,8 +50,11 @@ std::string bucketBindingName(const api::ScalableApp& app) {
     if (!hasOwnBucket(app)) {
         return app.bucket->externalSecretName;
     }
-    return bucketServiceName(app) + "-" +
-           intentHash(base::Json{{"url", bucketUrl(app)}}).substr(0, kDigits);
+    base::Json content{{"url", bucketUrl(app)}};
+    if (app.bucket->publicEndpoint) {
+        content["publicEndpoint"] = true;
+    }
+    return bucketServiceName(app) + "-" + intentHash(content).substr(0, kDigits);
 }
 
 std::vector<Binding> bucketBindings(const api::ScalableApp& app) {
@@ -83,7 +87,8 @@ std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Obser
         secretMayBeMissing(observed, "StatefulSet", server, binding)) {
         values.insert({{"type", "s3"},
                        {"provider", "scalableapp"},
-                       {"endpoint", bucketEndpoint(app)},
+                       {"endpoint", app.bucket->publicEndpoint ? endpointForBrowsers(app)
+                                                               : bucketEndpoint(app)},
                        {"name", app.bucket->bucketName()},
                        {"region", kBucketRegion},
                        {"url", bucketUrl(app)}});

@@ -5,6 +5,7 @@
 #include "plan/bucket/address.h"
 #include "plan/bucket/backup.h"
 #include "plan/bucket/binding.h"
+#include "plan/bucket/restore.h"
 #include "plan/common/names.h"
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
@@ -73,6 +74,10 @@ base::Result<Json> gatewayPod(const api::ScalableApp& app, const Observed& obser
             {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
           {"containers", Json::array({gatewayContainer(app, observed)})},
           {"volumes", Json::array({{{"name", "tmp"}, {"emptyDir", {{"medium", "Memory"}}}}})}}}};
+    if (const auto& prefixes = app.bucket->publicPrefixes; !prefixes.empty()) {
+        out["spec"]["containers"][0]["env"].push_back(
+            {{"name", "PUBLIC_PREFIXES"}, {"value", base::dumpJson(Json(prefixes))}});
+    }
     mountSecrets({{.name = "bucket", .secret = bucketServiceName(app)}}, out);
     addFileBackup(app, observed, out);
     return withOverrides(std::move(out), app.bucket->overrides, labels);
@@ -96,15 +101,26 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
     if (!pod) {
         return pod;
     }
+    if (restoreOutlivesSpec(app, view)) {
+        // No spec has these inputs, so the template follows the spec again after the restore.
+        Json held = statefulSet(app, bucketSet(app), view,
+                                {.replicas = 1,
+                                 .pod = std::move(*pod),
+                                 .keepsTemplate = false,
+                                 .inputs = Json{{"restoring", true}}});
+        held["spec"]["template"] = view.statefulSet->at("spec").at("template");
+        return held;
+    }
     // Without the image, which changes with every release of the operator.
     Json inputs = templateInputs("", app.bucket->resources, app.bucket->overrides);
     inputs["path"] = app.bucket->path;
+    inputs["publicPrefixes"] = app.bucket->publicPrefixes;
     if (Json backup = fileBackupInputs(app); !backup.is_null()) {
         inputs["backup"] = std::move(backup);
     }
     // A pod that never ran may be waiting for a corrected image.
     const bool hasRun = countAt(view.statefulSet, "/status/readyReplicas") > 0 ||
-                        app.remembered.bucket.contains("usedPercent");
+                        app.remembered.bucket.contains("usedPercent") || restoreIsUnderWay(view);
     return statefulSet(app, bucketSet(app), view,
                        {.replicas = 1,
                         .pod = std::move(*pod),

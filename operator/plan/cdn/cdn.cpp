@@ -43,20 +43,22 @@ std::string configOf(const ScalableApp& app, const Observed& observed) {
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
     const auto exposure = app.loadBalancer.exposure;
-    return nginxConfig({.app = app.name,
-                        .webHost = webHostOf(app),
-                        .healthPath = reachable ? check.path : "",
-                        .healthHeaders = check.headers,
-                        .originSeconds = originSeconds(app),
-                        .idleSeconds = idleSeconds(app),
-                        .behindController = exposure == api::Exposure::Ingress ||
-                                            exposure == api::Exposure::Gateway,
-                        .requestLogs = app.monitoring.requestLogs,
-                        .ownHealthPath = app.loadBalancer.healthPath,
-                        .marksSharedRequests = app.web.canary.has_value(),
-                        .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
-                        .bucketPath = servedBucketPath(app),
-                        .cdn = *app.cdn});
+    return nginxConfig(
+        {.app = app.name,
+         .webHost = webHostOf(app),
+         .healthPath = reachable ? check.path : "",
+         .healthHeaders = check.headers,
+         .originSeconds = originSeconds(app),
+         .idleSeconds = idleSeconds(app),
+         .behindController =
+             exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
+         .requestLogs = app.monitoring.requestLogs,
+         .ownHealthPath = app.loadBalancer.healthPath,
+         .marksSharedRequests = app.web.canary.has_value(),
+         .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
+         .bucketPath = servedBucketPath(app),
+         .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
+         .cdn = *app.cdn});
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {

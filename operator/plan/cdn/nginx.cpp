@@ -188,19 +188,54 @@ std::string bucketUpstream(const NginxModel& model) {
         "bucket", nginx::member("origin-" + (web == origins.end() ? origins.front() : *web).name));
 }
 
-// These take precedence over the regular expressions of all cache rules.
+bool hasPublicFiles(const NginxModel& model) {
+    return !model.bucketPath.empty() && !model.publicPrefixes.empty();
+}
+
+// `$edge_s3_call` is set for every request to the bucket but an anonymous download.
+std::string publicFileMaps(const NginxModel& model) {
+    if (!hasPublicFiles(model)) {
+        return "";
+    }
+    return "    map $request_method:$http_authorization$http_upgrade:$args $edge_signed {\n"
+           "        ~*x-amz- yes;\n"
+           "        ~^(GET|HEAD):: \"\";\n"
+           "        default yes;\n    }\n"
+           "    map $edge_signed$uri $edge_s3_call {\n"
+           "        ~^yes" +
+           model.bucketPath + "/ yes;\n        default \"\";\n    }\n";
+}
+
+// Such a call must reach neither the cache nor another origin. It keeps its `$request_uri`.
+std::string s3CallRule(const NginxModel& model) {
+    return hasPublicFiles(model) ? "        if ($edge_s3_call) {\n            rewrite ^ " +
+                                       model.bucketPath + ";\n        }\n"
+                                 : "";
+}
+
+// `=` and `^~` take precedence over the regular expressions of the cache rules. The longer locations
+// of public files do not.
 std::string bucketLocations(const NginxModel& model) {
     if (model.bucketPath.empty()) {
         return "";
     }
     const std::string rules = " {\n" + nginx::passed(model, "bucket") + "        }\n";
-    return "        location = " + model.bucketPath + rules + "        location ^~ " +
-           model.bucketPath + "/" + rules;
+    std::string out = "        location = " + model.bucketPath + rules + "        location ^~ " +
+                      model.bucketPath + "/" + rules;
+    for (const auto& prefix : model.publicPrefixes) {
+        out.append("        location ")
+            .append(model.bucketPath)
+            .append("/")
+            .append(prefix)
+            .append(rules);
+    }
+    return out;
 }
 
 std::string publicServer(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) +
+                      s3CallRule(model) +
                       "        keepalive_requests 100000;\n"
                       "        keepalive_timeout " +
                       number(model.idleSeconds) +
@@ -355,7 +390,8 @@ std::string nginxConfig(const NginxModel& model) {
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);
     }
-    return out + bucketUpstream(model) + publicServer(model) + adminServer(model) + "}\n";
+    return out + publicFileMaps(model) + bucketUpstream(model) + publicServer(model) +
+           adminServer(model) + "}\n";
 }
 
 }  // namespace plan

@@ -56,6 +56,7 @@ struct NginxModel {
     bool marksSharedRequests = false;  // for a load balancer with a canary
     bool marksPriority = false;        // for a load balancer with `bulkhead.order: Fair`
     std::string bucketPath = {};       // where the load balancer serves the bucket; empty: nowhere
+    std::vector<std::string> publicPrefixes = {};  // below `bucketPath`
     api::Cdn cdn = {};
 };
 

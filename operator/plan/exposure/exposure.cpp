@@ -372,9 +372,8 @@ void tellOfClauses(const ScalableApp& app, const Environment& environment, TierS
 }
 
 std::string urlOf(const ScalableApp& app, const std::string& address) {
-    const auto& spec = app.loadBalancer;
     if (byName(app)) {
-        return (spec.tlsSecretName.empty() ? "http://" : "https://") + spec.host;
+        return app.loadBalancer.publicUrl();
     }
     bool ipv6 = address.find(':') != std::string::npos;
     return address.empty() ? "" : "http://" + (ipv6 ? "[" + address + "]" : address);

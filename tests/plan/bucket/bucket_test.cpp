@@ -86,6 +86,18 @@ TEST(BucketBinding, HasThePublicUrlOnlyBehindALastingLoadBalancer) {
     EXPECT_THAT(reasonsOfWarnings(plan), testing::Contains("BucketNotServed"));
 }
 
+TEST(BucketBinding, CanHaveThePublicEndpointWithTheTlsOfThePlatform) {
+    const auto plan = firstBucketPlan(R"({"bucket":{"publicEndpoint":true},"loadBalancer":{
+        "algorithm":"RoundRobin","exposure":"Ingress","host":"shop.example","externalTLS":true}})");
+    EXPECT_EQ(variablesOf(plan)["BUCKET_ENDPOINT"], "https://shop.example");
+    EXPECT_EQ(variablesOf(plan)["BUCKET_URL"], "https://shop.example/uploads");
+    EXPECT_NE(textAt(plan.status, "/bucket/secretName"),
+              textAt(firstBucketPlan(kPublic).status, "/bucket/secretName"));
+    const auto withoutHost = firstBucketPlan(R"({"bucket":{"publicEndpoint":true}})");
+    EXPECT_EQ(variablesOf(withoutHost)["BUCKET_ENDPOINT"], "http://shop-bucket.ns.svc:7070");
+    EXPECT_THAT(reasonsOfWarnings(withoutHost), testing::Contains("BucketNotServed"));
+}
+
 class OwnBucket : public testing::Test {
   protected:
     OwnBucket() : app_(shopWith(kOwn)), seen_(plan_test::seenAfter(app_)) {
@@ -216,6 +228,16 @@ TEST_F(OwnBucket, ANewImageWaitsForARestartUnlessThePodNeverRan) {
     (*plan_test::find(seen_, "StatefulSet", "shop-bucket"))["status"]["readyReplicas"] = 0;
     EXPECT_EQ(textAt(templateIn(reconcile("")), "/spec/containers/0/image"),
               "scalableapp-bucket:next");
+}
+
+TEST_F(OwnBucket, PublicPrefixesReachARunningPod) {
+    app_ = shopWith(R"({"bucket":{"publicPrefixes":["media/"]}})");
+    EXPECT_EQ(textAt(templateIn(reconcile()), "/spec/containers/0/env/0/value"), R"(["media/"])");
+}
+
+TEST_F(OwnBucket, WarnsOfARestoreThatDidNotFinish) {
+    EXPECT_THAT(reasonsOfWarnings(reconcile(R"({"usedPercent":5,"restoreUnfinished":true})")),
+                ElementsAre("RestoreUnfinished"));
 }
 
 TEST_F(OwnBucket, ItsVolumeGrows) {

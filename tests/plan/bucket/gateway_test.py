@@ -1,14 +1,17 @@
 """The operator's bucket with the clients that applications use. Run by tests/plan/bucket/run."""
+import glob
 import hashlib
 import http.client
 import io
 import json
 import os
+import socket
 import subprocess
 import sys
 import time
 import unittest
 import urllib.parse
+import urllib.request
 
 import boto3
 import botocore.exceptions
@@ -100,6 +103,65 @@ class Access(GatewayTest):
         pod.wait_for("the link expires", lambda: browse("GET", brief)[0] == 403, 5)
         self.assertRefused("SignatureDoesNotMatch", self.client(secret="another").get_object, Bucket="uploads", Key="a")
 
+    def test_only_files_under_a_public_prefix_need_no_signature(self):
+        self.start(publicPrefixes=["media/", *(f"{number:063}/" for number in range(15))])
+        s3 = self.client()
+        for key in ("media/a", "media2/a", "private/media/a"):
+            s3.put_object(Bucket="uploads", Key=key, Body=b"content")
+        self.assertEqual(browse("GET", PUBLIC + "/uploads/media/a"), (200, b"content"))
+        self.assertEqual(browse("HEAD", PUBLIC + "/uploads/media/a")[0], 200)
+        for method, path in (("GET", "/media2/a"), ("GET", "/private/media/a"), ("GET", "/media/../media2/a"), ("GET", "?prefix=media/"),
+                             ("GET", "/media/"), ("PUT", "/media/b"), ("DELETE", "/media/a")):
+            self.assertIn(browse(method, PUBLIC + "/uploads" + path)[0], (400, 403), (method, path))
+        self.kill()
+        self.start()
+        self.assertEqual(browse("GET", PUBLIC + "/uploads/media/a")[0], 403)
+
+    def test_no_call_locks_the_application_out(self):
+        rule = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::uploads/public/*"}
+        policy = json.dumps({"Version": "2012-10-17", "Statement": [rule]})
+        os.setxattr(self.made("volume/files"), "user.policy", policy.encode())  # as 0.3 accepted it
+        pod.run("chown", "-R", "999:999", self.volume)
+        self.start()
+        s3 = self.client()
+        self.assertRefused("AccessDenied", s3.put_bucket_policy, Bucket="uploads", Policy=policy)
+        self.assertRefused("AccessDenied", s3.delete_bucket_policy, Bucket="uploads")
+        self.assertRefused("AccessDenied", s3.delete_bucket, Bucket="uploads")
+        self.assertRefused("AccessDenied", s3.put_object, Bucket="uploads", Key=".sgwtmp", Body=b"")
+        self.assertRefused("AccessDenied", s3.put_object_lock_configuration, Bucket="uploads",
+                           ObjectLockConfiguration={"ObjectLockEnabled": "Enabled"})
+        s3.delete_objects(Bucket="uploads", Delete={"Objects": [{"Key": "/"}, {"Key": "."}]})
+        s3.put_bucket_cors(Bucket="uploads", CORSConfiguration={"CORSRules": [{"AllowedMethods": ["GET"], "AllowedOrigins": ["*"]}]})
+        s3.put_object(Bucket="uploads", Key="folder/")
+        s3.put_object(Bucket="uploads", Key="a", Body=b"stored")
+        self.assertEqual(self.read("a"), b"stored")
+
+    def begin_upload(self, key):
+        def uploads():
+            return sum(".sgwtmp" in os.path.realpath(one) for one in glob.glob("/proc/[0-9]*/fd/*"))
+
+        before, sender = uploads(), socket.create_connection(("127.0.0.1", 7070))
+        head = f"PUT {self.link('put_object', key).removeprefix(PUBLIC)} HTTP/1.1\r\nHost: shop.example\r\nContent-Length: 200000\r\n\r\n"
+        sender.sendall(head.encode() + bytes(100000))
+        pod.wait_for("the gateway writes it", lambda: uploads() > before)
+        return sender
+
+    def test_an_unfinished_upload_stores_nothing(self):
+        self.start()
+        self.client().put_object(Bucket="uploads", Key="a", Body=b"whole")
+        pod.wait_for("it is logged", lambda: "| PUT |" in self.output())
+        with self.begin_upload("a"), self.begin_upload("new"), self.begin_upload("complete") as complete:
+            complete.sendall(bytes(100000))
+            complete.shutdown(socket.SHUT_WR)
+            self.assertIn(b" 200 ", complete.recv(100))
+        pod.wait_for("the gateway has ended them", lambda: self.output().count("| PUT |") == 4)
+        with self.begin_upload("a"):
+            self.process.kill()  # only the relay's process
+            pod.wait_for("the gateway has ended it", lambda: self.output().count("| PUT |") == 5)
+        os.killpg(self.process.pid, 9)
+        self.assertEqual({os.path.basename(one): os.path.getsize(one) for one in glob.glob(self.volume + "/files/*")},
+                         {"a": 5, "complete": 200000})
+
     def test_the_key_reaches_no_other_bucket(self):
         with open(os.path.join(self.made("volume/buckets/other"), "a"), "w") as file:
             file.write("of somebody else")
@@ -117,6 +179,59 @@ class Access(GatewayTest):
             env={"ADMIN_ACCESS_KEY_ID": self.binding["access-key-id"], "ADMIN_SECRET_ACCESS_KEY": pod.PASSWORD,
                  "ADMIN_REGION": self.binding["region"], "ADMIN_ENDPOINT_URL": "http://" + pod.ADDRESS})
         self.assertIn("AdminAccessDenied", admin.stdout + admin.stderr)
+
+
+class BehindHaproxy(GatewayTest):
+    """An application with a single S3 client, which has the binding's endpoint."""
+    spec = {**GatewayTest.spec, "loadBalancer": {"algorithm": "RoundRobin", "exposure": "Ingress", "host": "localhost"}}
+
+    def setUp(self):
+        super().setUp()
+        self.start(publicEndpoint=True, publicPrefixes=["media/"])
+        with open(os.path.join(self.folder, "haproxy.cfg"), "w") as file:
+            file.write("global\n maxconn 500\ndefaults\n mode http\n timeout client 5m\n timeout connect 1m\n"
+                       "frontend public\n bind 127.0.0.1:80\n default_backend bucket\n" +
+                       self.backend.replace(" init-addr none resolvers cluster", ""))
+        balancer = self.enterContext(subprocess.Popen(["haproxy", "-f", file.name]))
+        self.addCleanup(balancer.kill)
+        pod.wait_for("HAProxy listens", lambda: pod.listens(80))
+        self.s3 = self.client(self.binding["endpoint"])
+
+    def stored(self, key, body=b"content", **more):
+        self.s3.put_object(Bucket="uploads", Key=key, Body=body, **more)
+        return self.s3.generate_presigned_url("get_object", {"Bucket": "uploads", "Key": key})
+
+    @staticmethod
+    def headers_of(url, headers=None):
+        with urllib.request.urlopen(urllib.request.Request(url, headers=headers or {}), timeout=50) as response:
+            return response.headers
+
+
+class Balancer(BehindHaproxy):
+    def test_headers_are_adapted(self):
+        foreign = {"X-Amz-Cf-Id": "any", "Cookie": "session=" + "x" * 9000, "Authorization": "Basic dTpw"}
+        for url in (self.stored("media/a"), self.binding["url"] + "/media/a"):
+            self.assertTrue(url.startswith("http://localhost/uploads/"), url)
+            self.assertEqual(self.headers_of(url, foreign)["Content-Security-Policy"], "sandbox")
+        self.assertEqual(self.headers_of(self.stored("a", ContentType="video/mp4"))["Content-Security-Policy"], "sandbox allow-same-origin")
+        for sent, served in (("aws-chunked", None), ("gzip,aws-chunked", "gzip"), ("aws-chunked, br", "br"), ("gzip", "gzip")):
+            self.assertEqual(self.headers_of(self.stored("a", ContentEncoding=sent))["Content-Encoding"], served)
+
+
+class Browser(BehindHaproxy):
+    def test_paused_downloads_leave_room(self):
+        path = self.stored("video", bytes(30 << 20)).removeprefix("http://localhost")
+        for _ in range(200):
+            player = self.enterContext(socket.create_connection(("127.0.0.1", 80), timeout=50))
+            player.sendall(f"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
+            self.assertIn(b" 200 ", player.recv(20))
+        self.assertEqual(self.headers_of(self.stored("picture"))["Content-Length"], "7")
+
+    def test_chromium_opens_a_link_and_runs_no_script(self):
+        link = self.stored("page", b"<p>stored</p><script>document.body.remove()</script>", ContentType="text/html")
+        page = subprocess.run(["chromium", "--headless", "--no-sandbox", "--no-proxy-server", "--user-data-dir=" + self.made("profile"),
+                               "--dump-dom", link], capture_output=True, text=True, timeout=300)
+        self.assertIn("<p>stored</p>", page.stdout, page.stderr)
 
 
 class Volume(GatewayTest):

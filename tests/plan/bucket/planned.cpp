@@ -1,7 +1,8 @@
-// Prints the bucket's pod and Secrets as the operator plans them for an application, as JSON.
+// Prints the bucket's pod, Secrets and HAProxy backend as the operator plans them, as JSON.
 //   planned-bucket '{"web": {"image": "shop:1"}, "bucket": {}}'
 #include <iostream>
 
+#include "plan/loadbalancer/haproxy_bucket.h"
 #include "plan/plan.h"
 
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test that called it
@@ -26,6 +27,7 @@ int main(int count, char** words) {
     for (const auto& secret : planned.secrets) {
         out["secrets"][base::textAt(secret.object, "/metadata/name")] = secret.object["stringData"];
     }
+    out["backend"] = plan::bucketBackend({.path = "/uploads", .address = "127.0.0.1:7070"}, 2);
     out["binding"] = base::textAt(planned.status, "/bucket/secretName");
     std::cout << base::dumpJson(out) << "\n";
 }

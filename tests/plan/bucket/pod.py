@@ -31,6 +31,8 @@ def listens(port):
 
 
 class PodTest(unittest.TestCase):
+    spec = {"web": {"image": "shop:1"}}
+
     def setUp(self):
         run("ip", "link", "set", "lo", "up")
         self.folder = tempfile.mkdtemp()
@@ -50,15 +52,16 @@ class PodTest(unittest.TestCase):
         self.addCleanup(run, "umount", "--lazy", arguments[-1])
 
     def start(self, port=7070, **bucket):
-        spec = json.dumps({"web": {"image": "shop:1"}, "bucket": bucket})
+        spec = json.dumps({**self.spec, "bucket": bucket})
         planned = json.loads(subprocess.check_output([os.environ["PLANNED"], spec], text=True).replace("${password:bucket}", PASSWORD))
         self.binding = planned["secrets"][planned["binding"]]
+        self.backend = planned["backend"]
         container, user = planned["pod"]["containers"][0], planned["pod"]["securityContext"]
         root = self.root_of(planned)
         with open(self.log, "a") as log:
             self.process = subprocess.Popen(
                 [shutil.which("chroot"), f"--userspec={user['runAsUser']}:{user['runAsGroup']}", root, *container["command"]],
-                env={}, stdout=log, stderr=log, start_new_session=True)
+                env={one["name"]: one["value"] for one in container.get("env", ())}, stdout=log, stderr=log, start_new_session=True)
         self.addCleanup(self.kill)
         wait_for("the pod listens", lambda: listens(port) or self.process.poll() is not None)
         self.assertIsNone(self.process.poll(), self.output())
@@ -89,7 +92,7 @@ class PodTest(unittest.TestCase):
         if self.process.poll() is None:
             os.killpg(self.process.pid, signal.SIGKILL)
             self.process.wait()
-        wait_for("its port is free", lambda: not listens(7070))
+        wait_for("its port is free", lambda: not listens(7070) and not listens(7071))
 
     def output(self):
         with open(self.log) as log:

@@ -74,6 +74,31 @@ TEST_P(BucketInHaproxy, SignedLinksAndFormsWorkAlsoThroughAnEdge) {
     EXPECT_EQ(edge.get("/page").header("x-cache"), "HIT");
 }
 
+TEST_P(BucketInHaproxy, EdgesCacheOnlyAnonymousDownloadsOfPublicFiles) {
+    Pod bucket("bucket");
+    Pod fallback("fallback");
+    const Balancer balancer(withBucketAt(bucket.port()), {{"web", pods(1)}});
+    auto nginx = cachingEverything();
+    nginx.publicPrefixes = {"media/"};
+    nginx.cdn.origins.push_back({.name = "fallback", .host = "127.0.0.1", .port = fallback.port()});
+    const EdgeProcess edge(nginx, balancer.port());
+    EXPECT_EQ(edge.get("/uploads/media/a.png").body, "bucket");
+    const auto cached = edge.get("/uploads/media/a.png");
+    EXPECT_EQ(cached.header("x-cache"), "HIT");
+    EXPECT_EQ(cached.header("content-security-policy"), "sandbox");
+    bucket.status = 503;
+    for (const char* path :
+         {"/uploads/media/a.png?X-Amz-Signature=1", "/uploads/a.png", "/uploads/media2/a.png"}) {
+        EXPECT_EQ(edge.get(path).header("x-cache"), "PASS") << path;
+        EXPECT_EQ(bucket.requests().back().target, path);
+    }
+    EXPECT_EQ(ask(edge.port(), {.path = "/uploads/media/a.png",
+                                .headers = "Authorization: AWS4-HMAC-SHA256 a\r\n"})
+                  .status,
+              503);
+    EXPECT_EQ(fallback.hits(), 0);
+}
+
 TEST_P(BucketInHaproxy, NothingButTheBucketIsReached) {
     Pod bucket("bucket");
     const Balancer balancer(withBucketAt(bucket.port()), {{"web", pods(1)}});

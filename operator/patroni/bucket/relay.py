@@ -1,0 +1,145 @@
+"""Passes TCP connections on to versitygw, and never lets it see a client's end of stream.
+
+versitygw 1.8.0 takes the end of the stream for the end of an upload, whatever Content-Length says, and stores the fragment. After a
+reset it stores nothing. Connections to it therefore always end with a reset, even if this process is killed."""
+import contextlib
+import resource
+import selectors
+import socket
+import struct
+import time
+
+CHUNK_BYTES = 128 << 10
+SEGMENT_BYTES = 8 << 10
+LINGER_SECONDS = 5  # of silence, after one side has stopped sending
+KEEPALIVE_SECONDS = 15
+
+
+class Side:
+    def __init__(self, connection: socket.socket) -> None:
+        self.socket = connection
+        self.unsent = b""
+        self.ended = False  # it sends no more
+        self.broken = False  # it accepts no more
+        self.events = 0
+        connection.setblocking(False)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, CHUNK_BYTES)
+
+    def receive(self) -> bytes:
+        try:
+            data = self.socket.recv(CHUNK_BYTES)
+        except BlockingIOError:
+            return b""
+        except OSError:
+            data, self.broken = b"", True
+        self.ended = not data
+        return data
+
+    def send(self, data: bytes) -> None:
+        try:
+            self.unsent = data[self.socket.send(data):] if data else b""
+        except BlockingIOError:
+            self.unsent = data
+        except OSError:
+            self.unsent, self.broken = b"", True
+
+
+class Link:
+    """A client's connection, and the one to the gateway that belongs to it."""
+
+    def __init__(self, client: socket.socket, gateway: socket.socket) -> None:
+        self.client, self.gateway = Side(client), Side(gateway)
+        self.active_at = time.monotonic()
+
+    def advance(self, side: Side, events: int) -> None:
+        other = self.gateway if side is self.client else self.client
+        if not self.gateway.ended:
+            self.active_at = time.monotonic()
+        if events & selectors.EVENT_WRITE:
+            side.send(side.unsent)
+        if events & selectors.EVENT_READ and not other.unsent:
+            other.send(side.receive())
+            if side is self.gateway and side.ended:
+                # Closing with a part of a refused upload unread could destroy the response.
+                with contextlib.suppress(OSError):
+                    other.socket.shutdown(socket.SHUT_WR)
+
+    def is_over(self) -> bool:
+        client, gateway = self.client, self.gateway
+        is_silent = time.monotonic() - self.active_at > LINGER_SECONDS and not client.unsent
+        return client.broken or (client.ended and gateway.ended) or ((client.ended or gateway.ended) and is_silent)
+
+
+def listen(port: int) -> socket.socket:
+    both = socket.has_dualstack_ipv6()
+    out = socket.create_server(("", port), family=socket.AF_INET6 if both else socket.AF_INET, dualstack_ipv6=both, backlog=4096)
+    out.setblocking(False)
+    # Accepted connections inherit these, which find a client whose node is lost.
+    out.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    for option in (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL):
+        out.setsockopt(socket.IPPROTO_TCP, option, KEEPALIVE_SECONDS)
+    return out
+
+
+def connect(address: tuple[str, int]) -> socket.socket:
+    out = socket.socket()
+    out.setblocking(False)
+    out.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+    # With the defaults of loopback, each paused download would hold megabytes of the pod's memory.
+    out.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, CHUNK_BYTES // 2)
+    out.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, SEGMENT_BYTES)
+    out.connect_ex(address)  # a failure shows in the first read
+    return out
+
+
+class Relay:
+    def __init__(self, port: int, gateway: tuple[str, int]) -> None:
+        _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
+        self.gateway = gateway
+        self.links: set[Link] = set()
+        self.swept_at = time.monotonic()
+        self.listener = listen(port)
+        self.selector = selectors.DefaultSelector()
+        self.selector.register(self.listener, selectors.EVENT_READ)
+
+    def stop_listening(self) -> None:
+        self.selector.unregister(self.listener)
+        self.listener.close()
+
+    def accept(self) -> None:
+        # An error means that no client waits, or that descriptors have run out for now.
+        with contextlib.suppress(OSError):
+            link = Link(self.listener.accept()[0], connect(self.gateway))
+            self.links.add(link)
+            self.watch(link)
+
+    def watch(self, link: Link) -> None:
+        """A side is read only when the other one has taken all earlier data."""
+        is_over = link.is_over()
+        for side, other in ((link.client, link.gateway), (link.gateway, link.client)):
+            wanted = (0 if side.ended or other.unsent else selectors.EVENT_READ) | (selectors.EVENT_WRITE if side.unsent else 0)
+            events = 0 if is_over else wanted
+            if side.events and side.events != events:
+                self.selector.unregister(side.socket)
+            if events and side.events != events:
+                self.selector.register(side.socket, events, (link, side))
+            side.events = events
+            if is_over:
+                side.socket.close()
+                self.links.discard(link)
+
+    def step(self) -> None:
+        for key, events in self.selector.select(0.2):
+            if key.data is None:
+                self.accept()
+                continue
+            link, side = key.data
+            if link in self.links:
+                link.advance(side, events)
+                self.watch(link)
+        if time.monotonic() - self.swept_at > 1:
+            self.swept_at = time.monotonic()
+            for link in list(self.links):
+                self.watch(link)
