@@ -10,7 +10,7 @@ import psycopg2
 
 from .. import contract
 from ..mover import Problem, Unfit, schema, some, source
-from . import number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
+from . import keys, number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
 from .clusters import Clusters
 from .records import Record
 
@@ -50,6 +50,7 @@ class Coordinator:
         self._failures = 0
         self._move_problem = ""
         self._needs_migration = False
+        self._keys = keys.Check()
         self._upkeep = upkeep.Upkeep()
         self.tag = contract.ShardsTag()  # replaced as a whole, because another thread reads it
 
@@ -95,13 +96,15 @@ class Coordinator:
         if repair.repair(clusters, settings.backups) or setup.note_locations(clusters) or \
                 setup.enrol_databases(clusters, settings) or setup.create_empty_shard(clusters, settings):
             return True
+        self._keys.follow(clusters, settings.tables)
         self._send_heartbeat(settings)
         self._check_complete(settings)
         if self._routed != (wanted := (self._routing, len(records.locate(clusters.records)))):
             self._refresh_poolers()
             self._routed = wanted
         self._upkeep.follow(clusters, settings)
-        self._publish(findings=self._upkeep.findings or None)
+        findings = {one.reason: one for one in (*self._upkeep.findings, *self._keys.findings)}
+        self._publish(findings=tuple(findings.values()) or None)
         moves = [] if settings.paused or settings.hold else self._possible_moves(settings)
         self._publish(id=settings.id, routed=wanted[1], held=settings.hold, problem=self._move_problem if moves else None)
         return time.monotonic() >= self._next_move and self._try_moves(settings, moves)
