@@ -11,8 +11,10 @@ from psycopg2 import extras
 
 from .. import sql
 from . import Problem, access, catalog, contents, replication, schema, some, source, trial
+from .deadline import within
 
 CATCH_UP_SECONDS = 30  # while the source is closed
+CUTOVER_SECONDS = 90  # from closing the source to the commit
 MOST_LAG_BYTES = 64 << 20  # at which the source may be closed
 USABLE_SHARE = 0.7  # of the free space; WAL needs the rest
 
@@ -152,16 +154,17 @@ class Move:
         Returns the tables that differ all the same."""
         with self.source.connect() as cursor, self.target.connect() as target:
             self.source.set_open(False)
-            source.end_sessions(cursor)
-            self._catch_up(cursor, self.source.set_open(False))
-            if source.sessions(cursor) or schema.fingerprint(cursor) != baseline.verified:
-                raise Problem("the source's schema or sessions changed during the cutover: try again")
-            catalog.check_nothing_stays_behind(cursor)
-            unreplicated.check_current(cursor)
-            self._copy_sequences(cursor, target)
-            carried = contents.carried_extension_tables(cursor, target, whole=True)
-            left = contents.extension_tables(cursor).keys() - carried.keys()
-            contents.begin_comparison(target)
+            with within(CUTOVER_SECONDS, (cursor, target), "the cutover"):
+                source.end_sessions(cursor)
+                self._catch_up(cursor, self.source.set_open(False))
+                if source.sessions(cursor) or schema.fingerprint(cursor) != baseline.verified:
+                    raise Problem("the source's schema or sessions changed during the cutover: try again")
+                catalog.check_nothing_stays_behind(cursor)
+                unreplicated.check_current(cursor)
+                self._copy_sequences(cursor, target)
+                carried = contents.carried_extension_tables(cursor, target, whole=True)
+                left = contents.extension_tables(cursor).keys() - carried.keys()
+                contents.begin_comparison(target)
             commit()
             with contextlib.suppress(psycopg2.Error):  # nobody can connect to drop it later, and it harms nothing
                 unsubscribe(self.name, self.target.name)

@@ -9,11 +9,13 @@ from psycopg2 import errors, extensions
 
 from .. import paths, sql
 from . import Problem, Unfit, some
+from .deadline import within
 
 # They monitor managed servers, write no application data, and cannot be disconnected.
 PROVIDERS_USERS = ["rdsadmin", "cloudsqladmin", "cloudsqlagent", "azuresu", "azure_superuser"]
 SESSIONS_END_SECONDS = 5
 SLOT_SECONDS = 60
+FENCE_SECONDS = 30
 # Most of them make rows print alike on every server.
 SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
            "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
@@ -71,8 +73,10 @@ class Source:
 
     def set_open(self, is_open: bool) -> str:
         """Unlike a connection limit, this also stops superusers. Returns a position that is after every earlier commit."""
-        with self.connect_beside() as cursor:
+        with self.connect_beside() as cursor, within(FENCE_SECONDS, (cursor,), f"ALTER DATABASE on {self._called}"):
+            cursor.execute("BEGIN")  # a server that gets to the statement after the deadline must not commit it
             sql.run(cursor, "ALTER DATABASE {} ALLOW_CONNECTIONS " + str(is_open), self.database)
+            cursor.execute("COMMIT")
             return str(sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
 
 

@@ -7,15 +7,18 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+import psycopg2
 from psycopg2 import errors
 
 from .. import contract, sql
 from ..mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
+from ..mover.deadline import Overdue, within
 from . import MOVE, copies, identity, member, number_of, poolers, records, split
 from .clusters import Cluster, Clusters
 from .records import Record
 
 SWITCH_SECONDS = 3  # from the pause to the commit; the poolers wait longer
+TARGET_SECONDS = 20  # for all of the target's answers before the commit
 MOST_ERRORS = 5
 LONGEST_RETRY_SECONDS = 30
 
@@ -171,6 +174,7 @@ class Transfer:
         self._baseline.check(old.cursor, old.database.as_superuser, new.database.as_superuser)
         if self._split:
             self._split.await_writers()
+        self._target.flush()  # a target that lacks its synchronous standby blocks here, and not in the commit
         if not await_standbys(self._target, SWITCH_SECONDS):
             raise Problem(f"a standby of cluster {self._target.number} is behind")
         self._catch_up()
@@ -184,7 +188,7 @@ class Transfer:
                 hosts = self._supervisor.find_poolers()
                 self._prepare_switch(old, new)
                 return self._switch(old, new, copy, hosts)
-            except (schema.Changed, Unfit):
+            except (schema.Changed, Unfit, Overdue):
                 raise
             except Problem as refusal:
                 if any(one.state == records.FENCED for one in self._origin.read()[1] if one.name == copy.name):
@@ -202,21 +206,29 @@ class Transfer:
             deadline = time.monotonic() + SWITCH_SECONDS
             fenced = copies.close(self._origin, self._record, self._target.number)
             try:
-                self._fence(old)
-                if not self._catches_up(self._origin.flush(), deadline):
-                    raise Problem(f"the copy did not catch up within a pause of {SWITCH_SECONDS} s")
-                self._check_unchanged(old)
-                self._copy_sequences(old, new)
-            except (Problem, errors.LockNotAvailable, errors.QueryCanceled) as error:
-                copies.reopen(self._origin, fenced)
-                raise error if isinstance(error, Problem) else Problem("a long transaction holds a lock that the switch needs") from None
-            self._finish_copy(new)
+                with within(TARGET_SECONDS, (self._target.cursor, new.cursor, new.superuser),
+                            f"the switch of {copy.name} to cluster {self._target.number}"):
+                    self._complete_copy(old, new, deadline)
+                    self._finish_copy(new)
+            except (Problem, psycopg2.Error):
+                copies.reopen(self._origin, fenced)  # the commit was never sent, so the target need not answer
+                raise
             copies.activate(self._target, copy, copy.epoch if has_new_types else self._record.types_epoch)
             with contextlib.suppress(errors.OperationalError):
                 await_standbys(self._target, SWITCH_SECONDS)
         self.pause_seconds = time.monotonic() - started
         logger.info("%s is on cluster %d after a pause of %.2f s", copy.name, self._target.number, self.pause_seconds)
         return fenced
+
+    def _complete_copy(self, old: End, new: End, deadline: float) -> None:
+        try:
+            self._fence(old)
+            if not self._catches_up(self._origin.flush(), deadline):
+                raise Problem(f"the copy did not catch up within a pause of {SWITCH_SECONDS} s")
+            self._check_unchanged(old)
+            self._copy_sequences(old, new)
+        except (errors.LockNotAvailable, errors.QueryCanceled):
+            raise Problem("a long transaction holds a lock that the switch needs") from None
 
     def _fence(self, old: End) -> None:
         if self._split:

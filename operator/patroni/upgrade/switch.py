@@ -1,8 +1,11 @@
 """python3 -m upgrade.switch SETTINGS: with all members stopped, makes the first one's data that of another major version, and keeps
 the present data beside it. It may be killed at any point, and goes on when it runs again."""
+import contextlib
 import json
 import os
 import shutil
+import signal
+from collections.abc import Iterator
 from typing import Any
 
 import psycopg2
@@ -11,6 +14,8 @@ from .. import contract, data_directory, first_member
 from . import convert, job, kept, old_programs
 
 MOST_ATTEMPTS = 3
+LEAST_SECONDS, SECONDS_PER_GIB = 3600, 600  # generous, because indexes may be rebuilt
+CLEANUP_SECONDS = 30
 
 
 def rename(source: str, target: str) -> None:
@@ -28,6 +33,20 @@ def require_last_primary(settings: contract.UpgradeSettings, member: dict[str, A
         raise job.Refusal(f"{settings.member} was not the primary when it stopped, so it may lack writes")
 
 
+@contextlib.contextmanager
+def time_limit(seconds: int) -> Iterator[None]:
+    """The alarm repeats, because stopping a server that hangs would hang too. What is left ends with the container."""
+    def give_up(*_: Any) -> None:
+        raise job.Refusal(f"the conversion of the data did not finish within {seconds // 60} minutes: see the Job's log")
+
+    signal.signal(signal.SIGALRM, give_up)
+    signal.setitimer(signal.ITIMER_REAL, seconds, CLEANUP_SECONDS)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0)
+
+
 def make_newer(data: str, target: str) -> None:
     """The database is down meanwhile, so a pod that keeps being killed, as for its memory, gives up."""
     new, attempts = data + ".new", data + ".attempts"
@@ -38,7 +57,8 @@ def make_newer(data: str, target: str) -> None:
             raise job.Refusal(f"the Job's pod was killed {MOST_ATTEMPTS} times: raise `database.resources.limits.memory`")
         shutil.rmtree(new, ignore_errors=True)
         data_directory.remove_lock_files(data, new)
-        convert.convert(data, new, old_programs.activate(), "--copy")
+        with time_limit(LEAST_SECONDS + (SECONDS_PER_GIB * data_directory.size_of(data) >> 30)):
+            convert.convert(data, new, old_programs.activate(), "--copy")
     except (job.Refusal, OSError, psycopg2.Error) as error:
         shutil.rmtree(new, ignore_errors=True)
         data_directory.remove_marker(attempts)

@@ -8,6 +8,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/release.h"
+#include "plan/common/requeue.h"
 #include "plan/database/busy.h"
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
@@ -24,6 +25,7 @@ constexpr const char* kShrinking = "Shrinking";
 constexpr const char* kStopping = "Stopping";
 constexpr const char* kUpgrading = "Upgrading";
 constexpr std::chrono::hours kTimeout{72};  // the check copies and backs up all data
+constexpr std::chrono::minutes kLongestSwitchStart{15};
 constexpr size_t kLongestCause = 600;
 
 int64_t numberOf(const Operation& operation, const char* parameter) {
@@ -111,6 +113,27 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
                                               " is the primary and the only member");
 }
 
+// Only a Job that has never run can be given up, because any other may have switched the data.
+bool switchNeverStarts(const Json& job, const Observed& observed) {
+    base::WallTime created;
+    if (!base::parseTime(base::viewAt(job, "/metadata/creationTimestamp"), created) ||
+        observed.now < created + kLongestSwitchStart) {
+        return false;
+    }
+    for (const std::string outcome : {"failed", "succeeded"}) {
+        if (base::intAt(job, "/status/" + outcome).value_or(0) > 0 ||
+            base::at(job, "/status/uncountedTerminatedPods/" + outcome + "/0") != nullptr) {
+            return false;
+        }
+    }
+    // podsOfJob() would leave out an evicted pod.
+    return std::ranges::none_of(childrenOf(observed, kBackupTier), [&](const Json* child) {
+        return base::viewAt(*child, "/metadata/ownerReferences/0/name") ==
+                   base::viewAt(job, "/metadata/name") &&
+               base::viewAt(*child, "/status/phase") != "Pending";
+    });
+}
+
 Operation afterSwitch(const Cluster& db, const Operation& operation, const Observed& observed) {
     const auto* job =
         findChild(observed, "Job", upgradeJobName(db.app, operation, UpgradeJob::Switch));
@@ -124,6 +147,11 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
     }
     if (endedAs(*job, "Failed") != nullptr) {
         return operation.at(kFailed, whyUpgradeFailed(*job, observed));
+    }
+    if (switchNeverStarts(*job, observed)) {
+        return operation.at(kFailed,
+                            "gave up after " + std::to_string(kLongestSwitchStart.count()) +
+                                " minutes of " + waitFor(operation, *job, observed).message);
     }
     // The way out for a Job that cannot start. One that has run may have to finish.
     const bool untouched =
@@ -347,6 +375,9 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     }
     out.doing = "Upgrading";
     out.preparing = true;
+    if (upgrade.mostMembers == 0) {  // a Job that does not start causes no event
+        sooner(out.requeueAfter, std::chrono::milliseconds(std::chrono::minutes(1)));
+    }
     if (const auto& failure = upgrade.failure) {
         out.summary["failedUpgrade"] = {
             {"to", failure->to}, {"image", failure->image}, {"message", failure->message}};

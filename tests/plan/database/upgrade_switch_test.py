@@ -3,6 +3,7 @@ import contextlib
 import itertools
 import os
 import pathlib
+import signal
 import sys
 import tempfile
 import unittest
@@ -51,6 +52,18 @@ class Switch(unittest.TestCase):
             self.switch("15", "17", convert=lambda *_: sys.exit())
         self.assertRaisesRegex(job.Refusal, "killed 3 times", self.switch, "15", "17")
         self.assertRaisesRegex(job.Refusal, "no longer has", self.switch, "15", "14")
+        self.assertEqual(self.state(), ("old", {"major": 15}))
+
+    def test_a_conversion_that_hangs_is_given_up_even_if_its_cleanup_hangs(self) -> None:
+        def hang(*_: Any) -> None:
+            try:
+                signal.pause()
+            finally:
+                signal.pause()
+
+        self.begin()
+        with mock.patch.multiple(switch, LEAST_SECONDS=0.1, CLEANUP_SECONDS=0.5):
+            self.assertRaisesRegex(job.Refusal, "did not finish", self.switch, "15", "17", convert=hang)
         self.assertEqual(self.state(), ("old", {"major": 15}))
 
     def test_only_a_confirmation_of_the_present_version_deletes_the_other(self) -> None:

@@ -122,6 +122,35 @@ TEST_F(Upgrade, NoMemberStartsWhileAPodOfItsJobHasTheVolume) {
     EXPECT_THAT(state(), testing::EndsWith(" 3"));
 }
 
+TEST_F(Upgrade, TheOldVersionReturnsIfTheSwitchNeverStarts) {
+    settle();
+    endJob("Complete");
+    members_.resize(1);
+    settle();
+    members_.clear();
+    settle();
+    jobs_.back()["metadata"]["creationTimestamp"] = "2020-01-01T00:00:00Z";
+    jobs_.back()["status"]["failed"] = 1;
+    settle();
+    EXPECT_EQ(state(), "Upgrading postgres:15 0") << "an earlier pod may have switched the data";
+
+    jobs_.back().erase("status");
+    Json pod = jobs_.back()["spec"]["template"];
+    pod["kind"] = "Pod";
+    pod["status"]["phase"] = "Running";
+    pod["metadata"]["ownerReferences"][0]["name"] = jobs_.back()["metadata"]["name"];
+    jobs_.push_back(pod);
+    settle();
+    EXPECT_EQ(state(), "Upgrading postgres:15 0");
+
+    jobs_.back()["status"]["phase"] = "Pending";
+    settle();
+    EXPECT_THAT(textAt(last_.status, "/operations/0/message"), HasSubstr("after 15 minutes"));
+    jobs_.clear();
+    settle();
+    EXPECT_EQ(state(), "Failed postgres:15 3");
+}
+
 TEST_F(Upgrade, ALowerVersionIsRefusedBeforeAnythingIsTouched) {
     spec_ = specOf(14, 14);
     settle();
