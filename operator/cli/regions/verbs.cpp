@@ -15,14 +15,6 @@ void addPeerNamespace(CLI::App& command, RegionFlags& flags) {
         ->type_name("NAMESPACE");
 }
 
-void addPeer(CLI::App& command, RegionFlags& flags) {
-    command
-        .add_option("--peer-context", flags.peerContext,
-                    "the kubeconfig context of the other region")
-        ->type_name("CONTEXT");
-    addPeerNamespace(command, flags);
-}
-
 void addWaiting(CLI::App& command, RegionFlags& flags) {
     command.add_option("--timeout", flags.timeoutSeconds, "seconds to wait for the regions")
         ->check(CLI::Range(1, 86400).description(""))
@@ -37,6 +29,14 @@ void addChange(CLI::App& command, RegionFlags& flags) {
 }
 
 }  // namespace
+
+void addPeer(CLI::App& command, RegionFlags& flags) {
+    command
+        .add_option("--peer-context", flags.peerContext,
+                    "the kubeconfig context of the other region")
+        ->type_name("CONTEXT");
+    addPeerNamespace(command, flags);
+}
 
 void declareRegionVerbs(CLI::App& app, CommandLine& line) {
     auto* group =

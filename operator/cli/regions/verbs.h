@@ -2,8 +2,12 @@
 #pragma once
 
 #include "cli/common/command_line.h"
+#include "cli/regions/pair.h"
 
 namespace cli::regions {
+
+// Adds --peer-context and --peer-namespace.
+void addPeer(CLI::App& command, RegionFlags& flags);
 
 void declareRegionVerbs(CLI::App& app, CommandLine& line);
 

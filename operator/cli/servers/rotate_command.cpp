@@ -11,11 +11,14 @@
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/tier_lists.h"
+#include "cli/regions/view.h"
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
 #include "plan/common/canary.h"
 #include "plan/common/job_runs.h"
+#include "plan/database/bundle.h"
+#include "plan/pooler/binding.h"
 #include "reconcile/passwords.h"
 
 namespace cli {
@@ -24,30 +27,32 @@ namespace {
 using base::Json;
 using Pods = std::map<std::string, std::string>;  // names by UID
 
-// Each step returns why it has not finished, or nothing.
+// The application in one region.
+struct RotatedRegion {
+    const Target* target;
+    std::vector<FollowedSecret> secrets;
+};
+
+// Each step returns why it has not finished, or nothing. A step is in force in every region before
+// the next begins, so either region can take over at any time.
 class Rotation {
   public:
-    Rotation(const Target& target, std::vector<FollowedSecret> secrets,
-             std::chrono::seconds timeout)
-        : target_(target),
-          secrets_(std::move(secrets)),
-          deadline_(std::chrono::steady_clock::now() + timeout) {}
+    Rotation(std::vector<RotatedRegion> all, std::chrono::seconds timeout)
+        : regions_(std::move(all)), deadline_(std::chrono::steady_clock::now() + timeout) {}
 
     // Everything that can be refused, before the first Secret changes.
     std::string check() const {
-        for (const auto& secret : secrets_) {
-            auto object = read(secret);
-            if (!object) {
-                return object.error().message;
-            }
-            if (auto patch = rotationPatch(*object, kAdding, "-"); !patch) {
-                return patch.error().message;
-            }
-            if (auto why = whyCannotFollow(target_, secret); !why.empty()) {
-                return why;
-            }
-        }
-        return "";
+        return forEachSecret(
+            [&](const Target& target, const FollowedSecret& secret) -> std::string {
+                auto copies = readCopies(target, secret);
+                if (!copies) {
+                    return copies.error().message;
+                }
+                if (auto patch = rotationPatch(copies->own, kAdding, "-"); !patch) {
+                    return patch.error().message;
+                }
+                return whyCannotFollow(target, secret);
+            });
     }
 
     std::string run() const {
@@ -59,7 +64,8 @@ class Rotation {
         }
         if (why.empty()) {
             std::cerr << "replacing the pods that have the old ones\n";
-            why = replaceClients();
+            why =
+                forEachRegion([&](const RotatedRegion& region) { return replaceClients(region); });
         }
         if (why.empty()) {
             std::cerr << "removing the old logins\n";
@@ -69,26 +75,85 @@ class Rotation {
     }
 
   private:
-    base::Result<Json> read(const FollowedSecret& secret) const {
-        auto found = target_.client.get(secretType(), {target_.app.namespace_, secret.name}, {});
+    struct Copies {
+        Json own;
+        Json twin;  // in the other region; the same as `own` if the Secret is not shared
+    };
+
+    std::string forEachRegion(const std::function<std::string(const RotatedRegion&)>& step) const {
+        for (const auto& region : regions_) {
+            if (auto why = step(region); !why.empty()) {
+                const auto& geo = region.target->app.geo;
+                return geo && regions_.size() > 1 ? geo->region + ": " + why : why;
+            }
+        }
+        return "";
+    }
+
+    std::string forEachSecret(
+        const std::function<std::string(const Target&, const FollowedSecret&)>& step) const {
+        return forEachRegion([&](const RotatedRegion& region) -> std::string {
+            for (const auto& secret : region.secrets) {
+                if (auto why = step(*region.target, secret); !why.empty()) {
+                    return why;
+                }
+            }
+            return "";
+        });
+    }
+
+    static base::Result<Json> read(const Target& target, const FollowedSecret& secret) {
+        auto found = target.client.get(secretType(), {target.app.namespace_, secret.name}, {});
         if (!found) {
             return base::fail("Secret " + secret.name + ": " + found.error().str());
         }
         return (*found)->json();
     }
 
-    std::string write(const FollowedSecret& secret, const Json& object,
-                      const std::string& step) const {
+    // `region secret` copies the Secrets of database and pooler. Cache and queue are local.
+    const Target* sharedWith(const Target& target, const FollowedSecret& secret) const {
+        if (secret.tier != plan::kDatabaseTier && secret.tier != plan::kPoolerTier) {
+            return nullptr;
+        }
+        for (const auto& region : regions_) {
+            if (region.target != &target &&
+                std::ranges::count(region.secrets, secret.name, &FollowedSecret::name) > 0) {
+                return region.target;
+            }
+        }
+        return nullptr;
+    }
+
+    base::Result<Copies> readCopies(const Target& target, const FollowedSecret& secret) const {
+        const auto* peer = sharedWith(target, secret);
+        const auto own = read(target, secret);
+        const auto twin = peer == nullptr ? own : read(*peer, secret);
+        if (!own || !twin) {
+            return base::fail((own ? twin : own).error().message);
+        }
+        if (!canRotateTogether(*own, *twin)) {
+            return base::fail(
+                "the Secret " + secret.name +
+                " has different logins in the two regions: in the region that follows, "
+                "apply the primary region's output of `kubectl scalableapp region secret " +
+                target.app.name + "`");
+        }
+        return Copies{.own = *own, .twin = *twin};
+    }
+
+    static std::string write(const Target& target, const FollowedSecret& secret,
+                             const Copies& copies, const std::string& step) {
         auto password = reconcile::randomText();
         if (!password) {
             return password.error().str();
         }
-        auto patch = rotationPatch(object, step, *password);
+        const auto chosen = nextPassword(copies.twin);
+        auto patch = rotationPatch(copies.own, step, chosen.empty() ? *password : chosen);
         if (!patch) {
             return patch.error().message;
         }
-        auto done = target_.client.patch(secretType(), {target_.app.namespace_, secret.name},
-                                         kube::PatchType::MergePatch, *patch, {});
+        auto done = target.client.patch(secretType(), {target.app.namespace_, secret.name},
+                                        kube::PatchType::MergePatch, *patch, {});
         return done ? "" : "Secret " + secret.name + ": " + done.error().str();
     }
 
@@ -108,70 +173,82 @@ class Rotation {
 
     // A Secret that an earlier run has taken further stays at its step.
     std::string advance(const std::string& from, const std::string& to) const {
-        std::map<std::string, std::string> steps;
-        for (const auto& secret : secrets_) {
-            auto object = read(secret);
-            if (!object) {
-                return object.error().message;
-            }
-            auto& step = steps[secret.name] = rotationStep(*object);
-            if (step == from) {
-                if (auto why = write(secret, *object, to); !why.empty()) {
-                    return why;
+        std::map<const FollowedSecret*, std::string> steps;
+        auto failure =
+            forEachSecret([&](const Target& target, const FollowedSecret& secret) -> std::string {
+                auto copies = readCopies(target, secret);
+                if (!copies) {
+                    return copies.error().message;
                 }
-                step = to;
-            }
-            refreshMounts(target_, secret);
+                auto& step = steps[&secret] = rotationStep(copies->own);
+                const bool hasFinished = step.empty() && rotationStep(copies->twin) == kSwitched;
+                if (step == from && !hasFinished) {
+                    if (auto why = write(target, secret, *copies, to); !why.empty()) {
+                        return why;
+                    }
+                    step = to;
+                }
+                refreshMounts(target, secret);
+                // Both regions' servers have the roles of the primary region, so they cannot confirm
+                // two different steps. The last step waits for them.
+                if (!to.empty() &&
+                    (hasFinished || (step == kSwitched && rotationStep(copies->twin).empty()))) {
+                    steps.erase(&secret);
+                }
+                return "";
+            });
+        if (!failure.empty()) {
+            return failure;
         }
-        for (const auto& secret : secrets_) {
-            auto why = await([&] { return podBehind(target_, secret, steps[secret.name]); });
-            if (!why.empty()) {
-                return why;
-            }
-        }
-        return "";
+        return forEachSecret([&](const Target& target, const FollowedSecret& secret) {
+            return steps.contains(&secret)
+                       ? await([&] { return podBehind(target, secret, steps.at(&secret)); })
+                       : std::string();
+        });
     }
 
-    bool isClient(const Json& pod) const {
+    static bool isClient(const RotatedRegion& region, const Json& pod) {
         if (!plan::isActivePod(pod) ||
             podsOfTier(labelOf(pod, api::kTierLabel)).role == plan::PodRole::Server) {
             return false;
         }
         const auto spec = base::dumpJson(pod.at("spec"));
-        return std::ranges::any_of(secrets_, [&](const FollowedSecret& secret) {
+        return std::ranges::any_of(region.secrets, [&](const FollowedSecret& secret) {
             return spec.find("ame\":\"" + secret.name + "\"") != std::string::npos;
         });
     }
 
     // Of the whole namespace, because the user's own workloads may refer to the Secrets too.
-    base::Result<Pods> clients() const {
+    static base::Result<Pods> clients(const RotatedRegion& region) {
+        const auto& target = *region.target;
         kube::ListOptions options;
-        options.namespace_ = target_.app.namespace_;
-        auto list = target_.client.list(podType(), options, {});
+        options.namespace_ = target.app.namespace_;
+        auto list = target.client.list(podType(), options, {});
         if (!list) {
             return base::fail(list.error().str());
         }
         Pods out;
         for (const auto& pod : list->items) {
-            if (isClient(pod->json())) {
+            if (isClient(region, pod->json())) {
                 out[pod->meta().uid] = pod->meta().key.name;
             }
         }
         return out;
     }
 
-    std::string replaceClients() const {
-        const auto before = clients();
+    std::string replaceClients(const RotatedRegion& region) const {
+        const auto& target = *region.target;
+        const auto before = clients(region);
         if (!before) {
             return before.error().message;
         }
         auto restarted =
-            restartWorkloads(target_.client, {target_.app.namespace_, target_.app.name}, "");
+            restartWorkloads(target.client, {target.app.namespace_, target.app.name}, "");
         if (!restarted) {
             return restarted.error().message;
         }
         return await([&]() -> base::Result<std::string> {
-            auto now = clients();
+            auto now = clients(region);
             if (!now) {
                 return base::fail(now.error().message);
             }
@@ -184,8 +261,7 @@ class Rotation {
         });
     }
 
-    const Target& target_;
-    std::vector<FollowedSecret> secrets_;
+    std::vector<RotatedRegion> regions_;
     std::chrono::steady_clock::time_point deadline_;
 };
 
@@ -204,10 +280,30 @@ void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& 
     }
 }
 
-}  // namespace
+// Empty: the database's passwords can change.
+std::string whyRegionsCannotRotate(const Target& target, bool hasPeer) {
+    if (!hasPeer) {
+        return api::peerOf(target.app.geo) == nullptr
+                   ? ""
+                   : "the database's passwords are shared with the other region: name it with "
+                     "--peer-context, or use --tier cache or --tier queue";
+    }
+    if (api::peerOf(target.app.geo) == nullptr) {
+        return target.app.name +
+               " has no second region: leave out --peer-context and --peer-namespace";
+    }
+    const Json reported{{"status", target.app.lastStatus}};
+    return regions::isInSync(reported)
+               ? ""
+               : "the regions are not in sync, so a new password would not reach both: " +
+                     regions::regionMessage(reported);
+}
 
-int rotateCommand(const Globals& globals, const RotateFlags& flags) {
-    return withTarget(globals, flags.name, [&](const Target& target) {
+int rotateIn(const std::vector<const Target*>& targets, const Globals& globals,
+             const RotateFlags& flags) {
+    std::vector<RotatedRegion> all;
+    for (const auto* one : targets) {
+        const auto& target = *one;
         if (const auto step = base::textAt(target.app.remembered.canary, "/step");
             !step.empty() && step != plan::canary_step::kIdle &&
             !plan::canary_step::isAccepted(step)) {
@@ -220,6 +316,9 @@ int rotateCommand(const Globals& globals, const RotateFlags& flags) {
         }
         auto secrets = followedSecrets(target.app, flags.tier);
         if (flags.tier.empty() || flags.tier == "database") {
+            if (auto why = whyRegionsCannotRotate(target, targets.size() > 1); !why.empty()) {
+                return complain(why, kFailed);
+            }
             addSecretOfFormerPooler(target, secrets);
         }
         if (secrets.empty()) {
@@ -228,33 +327,43 @@ int rotateCommand(const Globals& globals, const RotateFlags& flags) {
                                 " that the operator runs",
                             kFailed);
         }
-        if (api::peerOf(target.app.geo) != nullptr &&
-            (flags.tier.empty() || flags.tier == "database")) {
-            return complain(
-                "the database's passwords are shared with the other region, whose logins would "
-                "fail: use --tier cache or --tier queue",
-                kFailed);
+        all.push_back({.target = one, .secrets = std::move(secrets)});
+    }
+    const Rotation rotation(all, std::chrono::seconds(flags.timeoutSeconds));
+    if (auto why = rotation.check(); !why.empty()) {
+        return failWith({.message = why});
+    }
+    if (auto why = rotation.run(); !why.empty()) {
+        return complain(why + "; every client's login still works, and the same command " +
+                            "finishes the rotation",
+                        interrupted() ? exitCodeOfInterrupt() : kFailed);
+    }
+    auto names = Json::array();
+    std::string list;
+    for (const auto& secret : all.front().secrets) {
+        names.push_back(secret.name);
+        list += (list.empty() ? "" : ", ") + secret.name;
+    }
+    std::cout << (globals.output == "text"
+                      ? "new passwords are in force, and the old ones are refused: " + list + "\n"
+                      : render({{"name", flags.name}, {"secrets", names}}, globals.output));
+    return kOk;
+}
+
+}  // namespace
+
+int rotateCommand(const Globals& globals, const RotateFlags& flags) {
+    return withTarget(globals, flags.name, [&](const Target& own) {
+        if (!flags.peer.namesPeer()) {
+            return rotateIn({&own}, globals, flags);
         }
-        const Rotation rotation(target, secrets, std::chrono::seconds(flags.timeoutSeconds));
-        if (auto why = rotation.check(); !why.empty()) {
-            return failWith({.message = why});
-        }
-        if (auto why = rotation.run(); !why.empty()) {
-            return complain(why + "; every client's login still works, and the same command " +
-                                "finishes the rotation",
-                            interrupted() ? exitCodeOfInterrupt() : kFailed);
-        }
-        auto names = Json::array();
-        std::string list;
-        for (const auto& secret : secrets) {
-            names.push_back(secret.name);
-            list += (list.empty() ? "" : ", ") + secret.name;
-        }
-        std::cout << (globals.output == "text"
-                          ? "new passwords are in force, and the old ones are refused: " + list +
-                                "\n"
-                          : render({{"name", flags.name}, {"secrets", names}}, globals.output));
-        return kOk;
+        auto both = flags.peer;
+        both.name = flags.name;
+        return regions::withPair(globals, both, [&](const regions::Pair& pair) {
+            return withTarget(pair.peerGlobals, flags.name, [&](const Target& peer) {
+                return rotateIn({&own, &peer}, globals, flags);
+            });
+        });
     });
 }
 

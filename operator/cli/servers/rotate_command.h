@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/common/command.h"
+#include "cli/regions/pair.h"
 
 namespace cli {
 
@@ -13,6 +14,7 @@ struct RotateFlags {
     std::string name;
     std::string tier;  // empty: database, cache and queue
     int64_t timeoutSeconds = 900;
+    regions::RegionFlags peer = {};  // only the context and the namespace
 };
 
 // Blocks until the old passwords are refused. Returns the exit code.

@@ -85,6 +85,27 @@ std::string rotationStep(const Json& secret) {
     return value.empty() ? "" : value.starts_with(kSwitched) ? kSwitched : kAdding;
 }
 
+std::string nextPassword(const Json& secret) {
+    std::istringstream words(valueOf(secret, "rotation"));
+    std::string last;
+    for (std::string word; words >> word;) {
+        last = word;
+    }
+    return last;
+}
+
+bool canRotateTogether(const Json& one, const Json& other) {
+    if (rotationStep(one).empty() || rotationStep(other).empty()) {
+        return valueOf(one, "username") == valueOf(other, "username") &&
+               valueOf(one, "password") == valueOf(other, "password");
+    }
+    const auto loginsOf = [](const Json& secret) {
+        const auto value = valueOf(secret, "rotation");
+        return value.substr(value.find('\n') + 1);
+    };
+    return loginsOf(one) == loginsOf(other);
+}
+
 base::Result<Json> rotationPatch(const Json& secret, const std::string& step,
                                  const std::string& password) {
     auto data = step == kAdding     ? adding(secret, password)

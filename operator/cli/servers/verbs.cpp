@@ -2,6 +2,7 @@
 
 #include "cli/common/declare.h"
 #include "cli/common/options.h"
+#include "cli/regions/verbs.h"
 #include "cli/servers/client_commands.h"
 #include "cli/servers/forward_command.h"
 #include "cli/servers/rotate_command.h"
@@ -53,6 +54,7 @@ void declareRotate(CLI::App& app, CommandLine& line) {
     addName(*command, flags->name);
     addChoice(*command, "--tier", flags->tier, {"database", "cache", "queue"},
               "only this one; default: all");
+    regions::addPeer(*command, flags->peer);
     command->add_option("--timeout", flags->timeoutSeconds, "seconds to wait for servers and pods")
         ->check(CLI::Range(1, 86400).description(""))
         ->type_name("SECONDS")
