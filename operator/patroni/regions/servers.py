@@ -10,7 +10,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors, extensions
 
-from .. import diverged_wal
+from .. import diverged_wal, resolver
 from . import state
 from .decision import Problem
 
@@ -32,6 +32,7 @@ def login(host: str, port: int) -> dict[str, Any]:
 
 def ask(address: dict[str, Any]) -> state.Server:
     deadline = time.monotonic() + SECONDS
+    address = resolver.resolved(address, SECONDS)
     with contextlib.closing(psycopg2.connect(replication="true", application_name="scalableapp-check", async_=True, **address)) as server:
         def row(command: str) -> Any:
             cursor = server.cursor()
