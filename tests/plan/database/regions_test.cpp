@@ -121,6 +121,50 @@ TEST_F(Regions, AHandoverWaitsAMinuteForTheQueue) {
     EXPECT_EQ(plan::undrained(spec_, seen_), "");
 }
 
+TEST_F(Regions, AHandoverWaitsAMinuteForRedisLists) {
+    ask(R"({"region":"east","term":3})", R"("cache":{"purpose":"CacheAndSession"},)");
+    spec_.workers[0].redisLists = {"queue:default"};
+    report(kLeading);
+    Json redis = *find(seen_, "Pod", "shop-pg-0");
+    redis["metadata"]["name"] = "shop-sessions-0";
+    redis["metadata"]["labels"]["scalableapp.dev/tier"] = "cache";
+    redis["metadata"].erase("ownerReferences");
+    seen_.children.push_back(redis);
+    const auto polls = plan::drainPolls(spec_, seen_);
+    ASSERT_EQ(polls.size(), 1U);
+    EXPECT_THAT(polls[0].body, HasSubstr("queue:default"));
+    EXPECT_FALSE(plan::regionSettings(spec_, seen_).drained) << "without an answer";
+
+    const plan::PodAnswer empty{.status = 200, .body = ":0\r\n"};
+    const plan::PodAnswer filled{.status = 200, .body = ":3\r\n"};
+    EXPECT_NE(polls[0].digest(empty), polls[0].digest(filled));
+    seen_.answers[polls[0].id] = empty;
+    EXPECT_TRUE(plan::regionSettings(spec_, seen_).drained);
+    seen_.answers[polls[0].id] = filled;
+    EXPECT_EQ(plan::undrained(spec_, seen_), "the Redis lists of the worker w");
+    seen_.now += std::chrono::seconds(60);
+    EXPECT_EQ(plan::undrained(spec_, seen_), "");
+}
+
+TEST_F(Regions, ASingleOneLeavesTheBucketAndItsRouteAsTheyAre) {
+    const std::string tiers = R"({"loadBalancer":{"algorithm":"RoundRobin"},"bucket":{})";
+    const auto planned = [&](const std::string& geo) {
+        spec_ = app(R"({"replicas":2,"backup":{}})", tiers + geo + "}");
+        report(kLeading, R"({"inSync":false})");
+        std::string out;
+        for (const auto& intent : plan_.intents) {
+            const auto tier = textAt(intent.object, "/metadata/labels/scalableapp.dev~1tier");
+            out += tier == "database" ? "" : base::dumpJson(intent.object) + "\n";
+        }
+        return out;
+    };
+    const auto without = planned(R"(,"geo":{"region":"west"})");
+    EXPECT_THAT(without, HasSubstr("shop-bucket"));
+    EXPECT_EQ(planned(R"(,"geo":{"region":"west","primary":{"region":"west","term":2},"regions":[
+                  {"name":"west","database":"db.west:5432","web":"https://west.example"}]})"),
+              without);
+}
+
 TEST_F(Regions, TheMembersClaimIsNotUndone) {
     ask(R"({"region":"east"})");
     report(kFollowing);

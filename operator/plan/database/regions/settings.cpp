@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "plan/cache/lists.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/release.h"
@@ -19,6 +20,7 @@ using base::Json;
 
 // A queue under load may never be empty.
 constexpr std::chrono::seconds kLongestDrain{60};
+constexpr std::chrono::seconds kDrainPollEvery{1};
 constexpr size_t kPurgeDigits = 16;
 
 std::vector<std::string> queuesWithWorkers(const ScalableApp& app) {
@@ -29,6 +31,28 @@ std::vector<std::string> queuesWithWorkers(const ScalableApp& app) {
         }
     }
     return out;
+}
+
+std::string drainPollOf(const api::Worker& worker) {
+    return "geo/lists/" + worker.name;
+}
+
+std::string emptyListsDigest(const PodAnswer& answer) {
+    return listsIn(answer).length == 0 ? "empty" : "";
+}
+
+std::vector<PodRequest> queueDrainPolls(const ScalableApp& app, const Observed& observed) {
+    const auto queues = queuesWithWorkers(app);
+    if (queues.empty()) {
+        return {};
+    }
+    return backlogPolls(observed, kDrainPollEvery, [queues](const PodAnswer& answer) {
+        std::string out;
+        for (const auto& queue : queues) {
+            out += backlogIn(answer, queue) == 0 ? "empty," : ",";
+        }
+        return out;
+    });
 }
 
 // Only what a new database needs, because it is part of the pod template.
@@ -128,21 +152,32 @@ std::string undrained(const ScalableApp& app, const Observed& observed) {
             return "the queue " + queue;
         }
     }
+    for (const auto& worker : app.workers) {
+        if (!worker.redisLists.empty() && listsOf(observed, drainPollOf(worker)).length != 0) {
+            return "the Redis lists of the worker " + worker.name;
+        }
+    }
     return "";
 }
 
 std::vector<PodRequest> drainPolls(const ScalableApp& app, const Observed& observed) {
-    const auto queues = queuesWithWorkers(app);
-    if (!drainDeadline(app) || queues.empty()) {
+    if (!drainDeadline(app)) {
         return {};
     }
-    return backlogPolls(observed, std::chrono::seconds(1), [queues](const PodAnswer& answer) {
-        std::string out;
-        for (const auto& queue : queues) {
-            out += backlogIn(answer, queue) == 0 ? "empty," : ",";
+    auto out = queueDrainPolls(app, observed);
+    // The workers' own polls exist only for those that scale by their lists.
+    for (const auto& worker : app.workers) {
+        if (!worker.redisLists.empty()) {
+            const auto polls = listPolls(app, observed,
+                                         {.id = drainPollOf(worker),
+                                          .path = "",
+                                          .every = kDrainPollEvery,
+                                          .digest = emptyListsDigest},
+                                         worker.redisLists);
+            out.insert(out.end(), polls.begin(), polls.end());
         }
-        return out;
-    });
+    }
+    return out;
 }
 
 }  // namespace plan

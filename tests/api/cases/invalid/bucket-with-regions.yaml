@@ -1,4 +1,4 @@
-# `geo.regions` needs `bucket.external`
+# a second entry in `geo.regions` needs `bucket.external`
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}
@@ -9,5 +9,7 @@ spec:
   database: {}
   geo:
     region: east
-    regions: [{name: east, database: "db.east.example:5432", web: "https://east.example"}]
+    regions:
+      - {name: east, database: "db.east.example:5432", web: "https://east.example"}
+      - {name: west, database: "db.west.example:5432", web: "https://west.example"}
     primary: {region: east}
