@@ -123,6 +123,30 @@ TEST_F(ErrorRate, AnOldReleaseIsNotBlamed) {
     EXPECT_EQ(during(45s, 77, 100), "ServerErrors");
 }
 
+TEST_F(ErrorRate, OneFailingPodIsBlamedBeforeTheRelease) {
+    released(60s);
+    (*plan_test::find(seen_, "Pod", "shop-web-1-0"))["status"]["podIP"] = "10.0.0.1";
+    seen_.answers["loadBalancer/outliers/lb"] = {200, "suspect 10.0.0.1:8080 failing\n"};
+    EXPECT_EQ(during(45s, 50, 100), "ErrorsFromPod");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message, HasSubstr("shop-web-1-0"));
+}
+
+TEST_F(ErrorRate, AFailedDatabaseIsBlamedUnlessTheReleaseCameLater) {
+    released(60s);
+    during(45s, 77, 100);
+    const auto withFaultSince = [&](std::chrono::seconds ago) {
+        api::removeCondition(shop_.conditions, "DatabaseReady");
+        shop_.conditions.push_back({.type = "DatabaseReady",
+                                    .status = api::kFalse,
+                                    .reason = "NoPrimary",
+                                    .message = "database: NoPrimary",
+                                    .lastTransitionTime = base::formatTime(seen_.now - ago)});
+        return during(5s, 77, 100);
+    };
+    EXPECT_EQ(withFaultSince(30s), "ErrorsFromDependency");
+    EXPECT_EQ(withFaultSince(1h), "ErrorsAfterRelease");
+}
+
 TEST_F(ErrorRate, StatusAdviceAndThePageLeadWithTheReleaseBefore) {
     released(60s);
     EXPECT_EQ(during(45s, 77, 100), "ErrorsAfterRelease");

@@ -12,6 +12,7 @@
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/loadbalancer/outliers.h"
 
 namespace plan {
 namespace {
@@ -128,14 +129,30 @@ const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime sinc
     return longAgo ? nullptr : &last;
 }
 
-ExtraCondition highErrorRate(const api::ScalableApp& app, const api::RememberedErrors& errors) {
+// A fault that is much older than the errors explains them less well than a new release.
+bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
+    base::WallTime began;
+    return base::parseTime(fault.lastTransitionTime, began) && began + 1min >= since;
+}
+
+ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observed,
+                             const api::RememberedErrors& errors) {
     ExtraCondition out{.type = kErrorRateCondition,
                        .value = true,
                        .reason = "ServerErrors",
                        .message = std::to_string(errors.percent) +
                                   " % of the responses have a 5xx status, since " +
                                   base::formatTime(errors.since)};
-    if (const auto* release = releaseBefore(app, errors.since)) {
+    const auto* release = releaseBefore(app, errors.since);
+    const auto* dependency = troubledDependency(app);
+    if (const auto outlier = outlierCausingErrors(observed); !outlier.empty()) {
+        out.reason = "ErrorsFromPod";
+        out.message += "; " + outlier;
+    } else if (dependency != nullptr &&
+               (release == nullptr || beganWithErrors(*dependency, errors.since))) {
+        out.reason = "ErrorsFromDependency";
+        out.message += "; " + dependency->message;
+    } else if (release != nullptr) {
         out.reason = "ErrorsAfterRelease";
         out.message += "; release " + std::to_string(base::intAt(*release, "/number").value_or(0)) +
                        " (" + base::textAt(*release, "/image") + ") began just before, at " +
@@ -183,7 +200,7 @@ void reportErrors(const api::ScalableApp& app, const Observed& observed, TierSta
     const bool was = api::findCondition(app.conditions, kErrorRateCondition) != nullptr;
     const bool is = errors && errors->seenAt >= errors->since + kSustained;
     if (is) {
-        out.conditions.push_back(highErrorRate(app, *errors));
+        out.conditions.push_back(highErrorRate(app, observed, *errors));
     }
     if (was != is) {
         out.events.push_back(

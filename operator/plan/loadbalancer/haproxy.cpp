@@ -15,6 +15,7 @@
 #include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/loadbalancer/haproxy_fair.h"
 #include "plan/loadbalancer/haproxy_load.h"
+#include "plan/loadbalancer/haproxy_outliers.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
 #include "plan/loadbalancer/maintenance.h"
@@ -72,8 +73,7 @@ std::string globalSection(const HaproxyModel& model) {
                       "s\n"
                       // The maintenance page needs no web pod.
                       "    set-var proc.seen int(" +
-                      (model.maintenanceRetryAfter ? "1" : "0") +
-                      ")\n"
+                      (model.maintenanceRetryAfter ? "1" : "0") + ")\n" + outlierMode(model) +
                       ".if feature(LUA)\n"
                       // 3.1 and later ask which it shall be, before the first script.
                       ".if version_atleast(3.1)\n"
@@ -259,11 +259,11 @@ std::string zoneRules(const HaproxyModel& model) {
 }
 
 std::string backendRules(const HaproxyModel& model) {
-    const std::string canary = model.canary ? canaryRoute() : "";
+    const std::string first = (model.canary ? canaryRoute() : "") + outlierTrialRoute(model);
     if (!zonesHaveWeights(model)) {
-        return canary + "    default_backend web\n";
+        return first + "    default_backend web\n";
     }
-    return canary +
+    return first +
            "    use_backend %[var(txn.zone)] if { var(txn.zone) -m found }\n"
            "    default_backend " +
            model.pools.front().name + "\n";
@@ -291,15 +291,16 @@ std::string addressRules(AddressFrom from) {
            "    http-request del-header x-edge-key\n";
 }
 
-// Ready once a pod was found, and then for good: without any pod HAProxy is still the one to say
-// so.
+// Ready once a pod has passed a check, and then for good: when all pods fail, HAProxy has to send
+// the error or the static response.
 std::string readinessRules(const HaproxyModel& model, const std::string& path) {
     const std::string asked = " if { path " + path + " }";
-    std::string out;
+    std::string out = ".if feature(LUA)\n    http-request set-var(proc.seen) lua.passed_checks" +
+                      asked + " { var(proc.seen) -m int eq 0 }\n.else\n";
     for (const auto& backend : webBackends(model)) {
         out += "    http-request set-var(proc.seen) int(1) if { nbsrv(" + backend + ") gt 0 }\n";
     }
-    return out + "    http-request return status 200" + asked +
+    return out + ".endif\n    http-request return status 200" + asked +
            " { var(proc.seen) -m int gt 0 }\n    http-request return status 503" + asked + "\n";
 }
 
@@ -415,7 +416,9 @@ std::string checkRules(const HaproxyModel& model) {
     for (const auto& header : headers) {
         out += " hdr " + asArgument(header.name) + " " + asFormat(header.value);
     }
-    return out + "\n    http-check expect status 200-399\n";
+    // A pod of another release may not know this path or host. It has passed its own readiness
+    // probe, or it would not be listed.
+    return out + "\n    http-check expect status 200-499\n";
 }
 
 std::string backendSection(const HaproxyModel& model, const std::string& name,
@@ -436,6 +439,7 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
     if (waitsToRetry(resilience)) {
         out += otherPodRule();
     }
+    out += outlierTrialRules(model);
     // Two connections in a row that a pod did not take say more than checks, and at once: with
     // several such pods a request would run out of retries among them. A check brings it back.
     out +=
@@ -454,6 +458,8 @@ std::string canarySections(const HaproxyModel& model, const HaproxyCanary& canar
     auto ofCanary = model;
     ofCanary.healthPath = canary.healthPath;
     ofCanary.healthHeaders = canary.healthHeaders;
+    ofCanary.healthPort = canary.healthPort;
+    ofCanary.outlierDetection = false;
     return backendSection(ofCanary, kCanaryBackend, {canary.pool}) + canaryResponseRules() + "\n" +
            canaryFileHop(requestSeconds(model), zoneRules(model) + backendRules(model));
 }
@@ -462,7 +468,7 @@ std::string adminSection(const HaproxyModel& model) {
     std::string out = "frontend admin\n" + bindOf(kBalancerAdminPort) +
                       "    option dontlog-normal\n"
                       "    http-request return status 200 if { path /healthz }\n" +
-                      readinessRules(model, "/readyz") +
+                      readinessRules(model, "/readyz") + outlierReportRule(model) +
                       "    http-request use-service prometheus-exporter if { path /metrics }\n";
     if (model.resilience.circuitBreaker) {
         out += breakerMetric();

@@ -53,6 +53,7 @@ struct HaproxyCanary {
     HaproxyPool pool;
     std::string healthPath = "/healthz";
     std::vector<api::NameValue> healthHeaders = {};
+    int64_t healthPort = 0;
 };
 
 // The application's own bucket.
@@ -81,6 +82,7 @@ struct HaproxyModel {
     bool behindController = false;  // the exposure is an Ingress or a Gateway
     bool reportsLoad = false;
     std::optional<HaproxyBucket> bucket = {};
+    bool outlierDetection = false;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

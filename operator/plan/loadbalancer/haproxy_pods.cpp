@@ -132,7 +132,8 @@ std::string newcomerServers(const std::string& pool, int64_t slots) {
 
 std::string podsScript() {
     return filled(kLoadbalancerPodsLua,
-                  {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}});
+                  {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
+           std::string(kLoadbalancerOutliersLua);
 }
 
 }  // namespace plan

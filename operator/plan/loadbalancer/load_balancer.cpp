@@ -22,7 +22,9 @@
 #include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/kept_config.h"
 #include "plan/loadbalancer/maintenance.h"
+#include "plan/loadbalancer/outliers.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_health.h"
@@ -37,7 +39,6 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kContainer = "haproxy";
-constexpr const char* kConfigAnnotation = "scalableapp.dev/haproxy.cfg";
 constexpr const char* kScriptAnnotation = "scalableapp.dev/web-pods.lua";
 constexpr const char* kRetryAnnotation = "scalableapp.dev/retry.lua";
 constexpr const char* kCanaryScriptAnnotation = "scalableapp.dev/canary.lua";
@@ -134,16 +135,17 @@ AddressFrom addressFrom(const ScalableApp& app, const Observed& observed) {
 }
 
 HaproxyCanary canaryPoolOf(const ScalableApp& app) {
-    auto check = healthCheckOf(app);
+    auto check = healthCheckOf(app.candidate());
     return {.pool = {.name = kCanaryBackend,
                      .service = canaryName(app) + "." + app.namespace_,
                      .slots = slotsFor(app.web.mostReplicas() / 2 + 1)},
             .healthPath = std::move(check.path),
-            .healthHeaders = std::move(check.headers)};
+            .healthHeaders = std::move(check.headers),
+            .healthPort = check.port};
 }
 
 std::string configOf(const ScalableApp& app, const ZonesServed& served, const Observed& observed) {
-    auto check = servingHealthCheck(app, observed);
+    auto check = healthCheckOf(app);
     const auto exposure = app.loadBalancer.exposure;
     HaproxyModel model{.app = app.name,
                        .pools = {},
@@ -160,7 +162,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, const Ob
                        .ownHealthPath = app.loadBalancer.healthPath,
                        .behindController =
                            exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
-                       .reportsLoad = app.scalesByRequests()};
+                       .reportsLoad = app.scalesByRequests(),
+                       .outlierDetection = app.loadBalancer.outlierDetection};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,
@@ -202,7 +205,7 @@ Json containerOf(const ScalableApp& app) {
 }
 
 Json configVolume(const ScalableApp& app) {
-    std::vector<std::pair<const char*, const char*>> files{{kConfigFile, kConfigAnnotation},
+    std::vector<std::pair<const char*, const char*>> files{{kConfigFile, kBalancerConfigAnnotation},
                                                            {"web-pods.lua", kScriptAnnotation},
                                                            {"web-pods", kPodsAnnotation}};
     if (waitsToRetry(app.resilience)) {
@@ -243,7 +246,8 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
     }
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kConfigAnnotation] = configOf(app, served, observed);
+        (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] =
+            configOf(app, served, observed);
         (*done)["metadata"]["annotations"][kScriptAnnotation] = podsScript();
         if (app.web.canary) {
             (*done)["metadata"]["annotations"][kCanaryScriptAnnotation] = canaryScript();
@@ -274,6 +278,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
+    keepBalancerConfig(app, observed, out);
     return out;
 }
 
@@ -311,7 +316,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     if (app.web.canary) {
         out.objects.push_back(podsService(app, canaryName(app), selectorFor(app, kCanaryTier)));
     }
-    out.objects.push_back(budgetOf(app));
+    Json budget = budgetOf(app);
+    replaceOutliers(app, observed, budget, out);
+    out.objects.push_back(std::move(budget));
     closeBalancers(app, observed, out);
     out.objects.push_back(std::move(*deployment));
     out.scales.push_back({.apiVersion = "apps/v1",
@@ -319,7 +326,8 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                           .namespace_ = app.namespace_,
                           .name = balancerName(app),
                           .replicas = app.loadBalancer.replicas});
-    annotatePods(observed, kBalancerTier, kPodsAnnotation, podsText(observed), out);
+    annotatePods(observed, kBalancerTier, kPodsAnnotation,
+                 podsText(observed) + (holdsOutliers(app, observed) ? kHoldOutliers : ""), out);
     return out;
 }
 
@@ -331,6 +339,7 @@ bool balancersServe(const ScalableApp& app, const Observed& observed) {
 std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& observed) {
     auto out = circuitPolls(app, observed);
     std::ranges::move(errorPolls(observed, hasOwnBucket(app)), std::back_inserter(out));
+    std::ranges::move(outlierPolls(app, observed), std::back_inserter(out));
     return out;
 }
 
@@ -412,6 +421,11 @@ Tier loadBalancerTier() {
                               "not known"}},
         .remedies = {
             {"ErrorsAfterRelease", "go back: kubectl scalableapp release rollback $APP -n $NS"},
+            {"ErrorsFromPod",
+             "read the log of the pod in the message, then replace it: kubectl -n $NS delete pod "
+             "NAME"},
+            {"ErrorsFromDependency",
+             "repair the tier in the message first: kubectl scalableapp status $APP -n $NS"},
             {"ServerErrors",
              "see why: kubectl scalableapp logs $APP -n $NS; if a release is the cause: kubectl "
              "scalableapp release rollback $APP -n $NS"},

@@ -14,7 +14,9 @@ local function read_file()
         return came, going
     end
     local now = core.now().sec
+    local held = false
     for line in file:lines() do
+        held = held or line == "hold"
         local pool, ip, port, since = line:match("^(%S+) (%S+) (%d+) (%-?%d+)$")
         if pool ~= nil then
             local address = ip .. ":" .. port
@@ -30,11 +32,11 @@ local function read_file()
     for address in pairs(going) do
         came[address] = nil
     end
-    return came, going
+    return came, going, held
 end
 
 local function is_up(server)
-    return server:get_stats().status:sub(1, 2) == "UP"
+    return server:get_weight() > 0 and server:get_stats().status:sub(1, 2) == "UP"
 end
 
 -- Somebody who stays: nothing is taken from the last ones.
@@ -136,12 +138,41 @@ local function follow()
     forget_names_of_others(came)
 end
 
-core.register_task(function()
-    while true do
-        local done, problem = pcall(follow)
-        if not done then
-            core.Warning("web pods: " .. tostring(problem))
+local function repeat_task(name, milliseconds, step)
+    core.register_task(function()
+        while true do
+            local done, problem = pcall(step)
+            if not done then
+                core.Warning(name .. ": " .. tostring(problem))
+            end
+            core.msleep(milliseconds)
         end
-        core.msleep(200)
+    end)
+end
+
+repeat_task("web pods", 200, follow)
+
+local function each_web_server(visit)
+    for backend_name, backend in pairs(core.backends) do
+        if backend_name == "web" or backend_name:find("^zone%-") then
+            for name, server in pairs(backend.servers) do
+                local address = server:get_addr()
+                if address ~= "127.0.0.1:1" and not address:find("<", 1, true) then
+                    visit(backend_name, name, server, address)
+                end
+            end
+        end
     end
+end
+
+-- HAProxy counts a server as up before its first check. A 4xx keeps a pod in service, but does not show that the path is right.
+core.register_fetches("passed_checks", function()
+    local passed = 0
+    each_web_server(function(_, _, server)
+        local stats = server:get_stats()
+        if (stats.check_status or ""):find("L[47]OK") and (stats.check_code or 0) < 400 then
+            passed = passed + 1
+        end
+    end)
+    return passed
 end)

@@ -18,7 +18,7 @@ local function load_of(server, failed)
         return nil
     end
     local stats = server:get_stats()
-    if stats.sid == failed or stats.status:sub(1, 2) ~= "UP" then
+    if stats.sid == failed or stats.weight == 0 or stats.status:sub(1, 2) ~= "UP" then
         return nil
     end
     return stats.scur

@@ -6,7 +6,9 @@
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/kept_config.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/loadbalancer/outliers.h"
 #include "plan/routing.h"
 
 namespace plan {
@@ -113,6 +115,8 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
         out.conditions.push_back(std::move(*state));
     }
     reportErrors(app, observed, out);
+    reportOutliers(app, observed, out);
+    reportKeptBalancerConfig(app, observed, out);
     return out;
 }
 

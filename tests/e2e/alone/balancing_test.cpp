@@ -147,6 +147,26 @@ TEST_F(Balancing, RequestsAreSpreadAndASlowPodIsSpared) {
     EXPECT_LT(p99["LeastConnections"], p99["RoundRobin"]);
 }
 
+TEST_F(Balancing, AFailingPodIsNamedAndReplaced) {
+    apply(appYaml("shop", troublesome("replicas: 3")) +
+          "  loadBalancer: {algorithm: RoundRobin}\n");
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    ASSERT_TRUE(allKnownByName(3));
+    troubleAll("delay=100");
+    const auto bad = pods().at(0);
+    trouble(bad, "errors=100&delay=100");
+    const support::Crowd visitors{.to = {service("shop")}, .clients = 8, .requests = 160};
+    ASSERT_TRUE(eventually(120s, "the pod is deleted", [&] {
+        crowd(visitors);
+        return !exists("pod", bad.name);
+    }));
+    EXPECT_EQ(crowd(visitors).failed, 0);
+    EXPECT_TRUE(eventually(90s, "it is named, and has a successor", [&] {
+        return pods().size() == 3 &&
+               field("scalableapp", "shop", "/status/warnings").find(bad.name) != std::string::npos;
+    }));
+}
+
 TEST_F(Balancing, ClientsKeepTheirPodAndFewMoveWhenOneComesOrGoes) {
     constexpr int kClients = 120;
     apply(appYaml("shop", troublesome("replicas: 8")) +

@@ -84,6 +84,27 @@ TEST_F(Traffic, TheLoadBalancerComesAndGoesAndFailsNobody) {
     expectNobodyFailed("load balancer removed");
 }
 
+TEST_F(Traffic, AWrongHealthPathStallsAndANewPathAndPortFailNobody) {
+    // The shop has /counts only with ALLOW_TROUBLE, so the last release answers it with 404.
+    apply(appYaml(
+              "shop",
+              "replicas: 2, health: {path: /counts}, env: [{name: ALLOW_TROUBLE, value: 'true'}]") +
+          "  loadBalancer: {algorithm: RoundRobin}\n");
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    sendVisitors({.requestsPerSecond = 50});
+    change(R"({"spec":{"web":{"health":{"path":"/wrong"}}}})");
+    const auto stalls = [&] {
+        return field("deployment", "shop-lb", "/status/updatedReplicas") == "1" &&
+               field("deployment", "shop-lb", "/status/replicas") == "3";
+    };
+    ASSERT_TRUE(eventually(60s, "a new balancer starts", stalls));
+    EXPECT_TRUE(throughout(20s, "it replaces no old one", stalls));
+    expectNobodyFailed("wrong health path");
+    becomes(R"({"spec":{"web":{"port":3000,"health":{"path":"/healthz"},
+                               "env":[{"name":"PORT","value":"3000"}]}}})");
+    expectNobodyFailed("new health path and port");
+}
+
 TEST_F(Traffic, ZonesComeAreDrainedAndGoAndFailNobody) {
     apply(appYaml("shop", "replicas: 3"));
     ASSERT_TRUE(becomesReady("shop"));

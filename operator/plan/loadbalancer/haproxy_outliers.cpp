@@ -1,0 +1,47 @@
+#include "plan/loadbalancer/haproxy_outliers.h"
+
+namespace plan {
+namespace {
+
+// A trial would move clients off their pod, and without one a hot client looks like a bad pod.
+bool runsOutlierTrials(const HaproxyModel& model) {
+    return model.outlierDetection && model.algorithm != api::Algorithm::SourceIPHash;
+}
+
+std::string luaRulesIf(bool wanted, const std::string& rules) {
+    return wanted ? ".if feature(LUA)\n" + rules + ".endif\n" : "";
+}
+
+}  // namespace
+
+std::string outlierMode(const HaproxyModel& model) {
+    if (runsOutlierTrials(model)) {
+        return "    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n";
+    }
+    return model.outlierDetection ? "    setenv OUTLIERS report\n" : "";
+}
+
+std::string outlierTrialRoute(const HaproxyModel& model) {
+    return luaRulesIf(runsOutlierTrials(model),
+                      "    use_backend %[var(txn.trial_backend)] if "
+                      "{ date(0,ms),sub(proc.sample_at) -m int ge 0 } "
+                      "{ lua.draw_sample -m int gt 0 }\n");
+}
+
+std::string outlierTrialRules(const HaproxyModel& model) {
+    return luaRulesIf(
+        runsOutlierTrials(model),
+        "    acl sampled var(txn.sample) -m found\n"
+        "    http-after-response set-var(txn.sample_status) status if sampled\n"
+        "    http-after-response set-var-fmt(txn.sample_retries) %rc if sampled\n"
+        "    http-after-response set-var(txn.sample) lua.end_sample if sampled\n"
+        "    use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }\n");
+}
+
+std::string outlierReportRule(const HaproxyModel& model) {
+    return luaRulesIf(model.outlierDetection,
+                      "    http-request return status 200 content-type text/plain lf-string "
+                      "%[lua.outliers] if { path /outliers }\n");
+}
+
+}  // namespace plan

@@ -1,0 +1,276 @@
+
+-- Finds web pods that serve far worse than their peers. This continues pods.lua, in the same file.
+--
+-- HAProxy's counters only raise a suspicion, because an algorithm can send all requests for a broken URL, or too many
+-- requests, to one pod. A trial decides: the pod gets at most half of its share, drawn at random.
+local outlier_mode = os.getenv("OUTLIERS")  -- "remove", "report" or nil
+
+local warm_up_ms = 120000
+local shortest_window_ms, longest_window_ms = 1900, 60000
+local slow_ms = 2000
+local round_ms, longest_trial_ms = 6000, 120000
+local rest_ms = 30000  -- after a trial that found nothing
+local out_ms = 300000
+local lasting_ms = 10000  -- a shorter state is not reported
+-- A sequential test of "fails 50 times as often as its peers". A pod like its peers loses at most one round in 100,000.
+local worse_by, proven, disproven = 50, math.log(100000), -6
+
+local pods = {}  -- by address: those that pass their check
+local pod_count = 0
+local on_trial = {}  -- a list of pods; replaced as a whole, because requests interrupt the task that builds it
+local samples, first_sample, last_sample = {}, 1, 0  -- by number: sampled requests that wait for a response
+local started_at, window_began, busy_at, reach_changed_at = nil, 0, 0, 0
+local report = ""
+
+local function now_ms()
+    local now = core.now()
+    return now.sec * 1000 + now.usec // 1000
+end
+
+local function put_back(pod, now)
+    if pod.trial or pod.out_until then
+        pod.server:set_weight("1")
+        pod.rests_until = now + rest_ms
+    end
+    pod.trial, pod.out_until, pod.suspected_at = nil, nil, nil
+end
+
+local function count(pod, stats)
+    local good = stats.hrsp_1xx + stats.hrsp_2xx + stats.hrsp_3xx + stats.hrsp_4xx
+    local unanswered = stats.stot - good - stats.hrsp_5xx - stats.hrsp_other
+    -- `scur` alone would include WebSockets and downloads, and `unanswered` the requests that ended without a response.
+    pod.abandoned = math.max(pod.abandoned, unanswered - stats.scur)
+    pod.sent, pod.good = stats.stot, good
+    pod.window = pod.window or { sent = pod.sent, good = good, waited_ms = 0 }
+    pod.window.waited_ms = pod.window.waited_ms + 1000 * math.max(0, unanswered - pod.abandoned)
+end
+
+local function read_pods(now, came)
+    local found, number = {}, 0
+    each_web_server(function(backend, name, server, address)
+        local stats = server:get_stats()
+        local pod = pods[address]
+        local same = pod ~= nil and pod.name == name
+        local withheld = same and (pod.trial or pod.out_until) and stats.status:sub(1, 5) == "DRAIN"
+        if found[address] or not (stats.status:sub(1, 2) == "UP" or withheld) then
+            return
+        end
+        if not same then
+            local since = pod and pod.since or (now - started_at < lasting_ms and 0 or now)
+            pod = { address = address, backend = backend, name = name, server = server, since = since, abandoned = 0, rests_until = 0 }
+        end
+        pod.since = came[address] and came[address].since * 1000 or pod.since
+        count(pod, stats)
+        found[address], number = pod, number + 1
+    end)
+    for address, pod in pairs(pods) do
+        if found[address] ~= pod then
+            put_back(pod, now)
+        end
+    end
+    if (number == 0) ~= (pod_count == 0) then
+        reach_changed_at = now
+    end
+    pods, pod_count = found, number
+end
+
+local function lower_median(values)
+    table.sort(values)
+    return values[(#values + 1) // 2] or 0
+end
+
+-- True if a window has ended: it lasts until the pods have had a few requests each.
+local function update_suspicions(now)
+    local total, shares, waits = 0, {}, {}
+    for _, pod in pairs(pods) do
+        local window, sent = pod.window, pod.sent - pod.window.sent
+        window.failed_share = sent > 0 and math.max(0, 1 - (pod.good - window.good) / sent) or 0
+        window.wait_ms = window.waited_ms / math.max(1, sent)
+        total = total + sent
+        if sent > 0 then
+            table.insert(shares, window.failed_share)
+            table.insert(waits, window.wait_ms)
+        end
+    end
+    local enough = total > 0 and total >= 3 * pod_count
+    if now - window_began < (enough and shortest_window_ms or longest_window_ms) then
+        return false
+    end
+    local failing_from = math.max(0.3, 5 * lower_median(shares))
+    local slow_from = math.max(slow_ms, 10 * lower_median(waits))
+    for _, pod in pairs(pods) do
+        if not pod.trial and not pod.out_until then
+            local slow = pod.window.wait_ms >= slow_from
+            local suspect = enough and now >= pod.rests_until and (slow or pod.window.failed_share >= failing_from)
+            pod.suspected_at = suspect and (pod.suspected_at or now) or nil
+            pod.fault, pod.slow_from = slow and "slow" or "failing", slow_from
+        end
+        pod.window = { sent = pod.sent, good = pod.good, waited_ms = 0 }
+    end
+    window_began, busy_at = now, enough and now or busy_at
+    return true
+end
+
+local function oldest_since()
+    local oldest = math.huge
+    for _, pod in pairs(pods) do
+        oldest = math.min(oldest, pod.since)
+    end
+    return oldest
+end
+
+-- A new pod gets as much time as its peers have had.
+local function warms_up(pod, now)
+    return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
+end
+
+local function begin_round(pod, now, trial_began)
+    pod.trial = { began = trial_began, round_began = now, open = pod.sent - pod.good, evidence = 0, good = 0, failing = 0, slow = 0 }
+end
+
+local function settle(number, outcome)
+    local sample = samples[number]
+    samples[number] = nil
+    if sample == nil then
+        return
+    end
+    local of_peer = math.log((1 + sample.odds) / (1 + worse_by * sample.odds))
+    if sample.trial then
+        sample.trial[outcome] = sample.trial[outcome] + 1
+        sample.trial.evidence = sample.trial.evidence + (outcome == "good" and 0 or of_peer + math.log(worse_by))
+    elseif outcome ~= "good" then
+        for _, pod in ipairs(on_trial) do
+            local trial = pod.trial
+            if trial then
+                trial.evidence = trial.evidence + of_peer
+            end
+        end
+    end
+end
+
+local function settle_overdue(now)
+    for number = first_sample, last_sample do
+        local sample = samples[number]
+        if sample and now >= sample.slow_at then
+            settle(number, "slow")
+        end
+        if number == first_sample and samples[number] == nil then
+            first_sample = number + 1
+        end
+    end
+end
+
+local function judge(pod, now)
+    local trial = pod.trial
+    local bad = trial.failing + trial.slow
+    if trial.evidence <= disproven or trial.good >= 6 + 3 * bad or now - trial.began >= longest_trial_ms then
+        put_back(pod, now)
+    elseif trial.evidence >= proven and now - trial.round_began >= round_ms then
+        -- An overloaded pod is slow until it has worked off its queue, and a pod that paused has caught up by now.
+        if pod.sent - pod.good < trial.open - bad / 4 or trial.good > 3 * bad then
+            begin_round(pod, now, trial.began)
+            return
+        end
+        pod.trial, pod.out_until, pod.fault = nil, now + out_ms, trial.slow > trial.failing and "slow" or "failing"
+        core.Warning(("web pod %s is taken out: it was %s for %d of %d sampled requests"):format(pod.address, pod.fault, bad, bad + trial.good))
+    end
+end
+
+local function run_trials(now, held, window_ended)
+    local room = outlier_mode == "remove" and pod_count // 3 or 0
+    for _, pod in pairs(pods) do
+        if held or (pod.out_until and now >= pod.out_until) or (room == 0 and (pod.trial or pod.out_until)) then
+            put_back(pod, now)
+            pod.rests_until = 0
+        elseif pod.trial then
+            judge(pod, now)
+        end
+        room = room - ((pod.trial or pod.out_until) and 1 or 0)
+    end
+    local tried = {}
+    for _, pod in pairs(pods) do
+        local suspected_again = window_ended and pod.suspected_at and pod.suspected_at < now
+        if room > 0 and suspected_again and not pod.trial and not pod.out_until and not warms_up(pod, now) then
+            begin_round(pod, now, now)
+            pod.server:set_weight("0")
+            room = room - 1
+        end
+        if pod.trial then
+            table.insert(tried, pod)
+        end
+    end
+    on_trial = tried
+end
+
+local function report_of(now)
+    local lines = {}
+    for address, pod in pairs(pods) do
+        if pod.out_until then
+            table.insert(lines, ("out %s %s\n"):format(address, pod.fault))
+        elseif pod.suspected_at and (pod.trial and now or window_began) - pod.suspected_at >= lasting_ms and not warms_up(pod, now) then
+            table.insert(lines, ("suspect %s %s\n"):format(address, pod.fault))
+        end
+    end
+    table.sort(lines)
+    local reach = now - reach_changed_at < lasting_ms and "unknown" or pod_count == 0 and "none" or "some"
+    return ("reaches %s %s\n"):format(reach, now - busy_at < longest_window_ms and "busy" or "idle") .. table.concat(lines)
+end
+
+local function compare()
+    local now = now_ms()
+    if started_at == nil then
+        started_at, window_began, reach_changed_at = now, now, now
+    end
+    local came, _, held = read_file()
+    read_pods(now, came)
+    settle_overdue(now)
+    run_trials(now, held, update_suspicions(now))
+    report = report_of(now)
+end
+
+-- Returns 1 if the request goes to a pod on trial. `proc.sample_at` keeps all but a few requests out of Lua.
+local function draw_sample(txn)
+    local now = now_ms()
+    txn:set_var("proc.sample_at", now + (#on_trial == 0 and 250 or 100 // math.max(1, pod_count)))
+    -- A retry has to reach another pod than the one that failed.
+    if #on_trial == 0 or pod_count < 3 or txn:get_var("txn.until") then
+        return 0
+    end
+    local pod = on_trial[txn.f:rand(2 * pod_count) + 1]
+    if pod and not pod.trial then
+        return 0
+    end
+    last_sample = last_sample + 1
+    samples[last_sample] = {
+        trial = pod and pod.trial,
+        odds = 1 / (2 * pod_count - #on_trial),
+        -- Peers that are nearly as slow speak for the pod.
+        slow_at = now + (pod and pod.slow_from or on_trial[1].slow_from / 2),
+    }
+    txn:set_var("txn.sample", last_sample)
+    if pod == nil then
+        return 0
+    end
+    txn:set_var("txn.trial_backend", pod.backend)
+    txn:set_var("txn.trial_server", pod.name)
+    return 1
+end
+
+local function end_sample(txn)
+    local number = txn:get_var("txn.sample")
+    local sample = samples[number]
+    if sample then
+        local failed = txn:get_var("txn.sample_status") >= 500 or txn:get_var("txn.sample_retries") ~= "0"
+        settle(number, now_ms() >= sample.slow_at and "slow" or failed and "failing" or "good")
+    end
+    return 0
+end
+
+if outlier_mode ~= nil then
+    core.register_fetches("draw_sample", draw_sample)
+    core.register_fetches("end_sample", end_sample)
+    core.register_fetches("outliers", function()
+        return report
+    end)
+    repeat_task("outliers", 1000, compare)
+end
