@@ -70,11 +70,11 @@ void readUploads(Fields& spec, std::optional<Uploads>& out) {
 
 void checkUploads(Fields& spec, const ScalableApp& app) {
     const bool own = app.bucket && app.bucket->isOwn();
-    spec.rule(!own || !hasRegions(app.geo),
-              "`geo.regions` needs `bucket.external`: the operator's bucket is not copied to the "
-              "other region",
+    spec.rule(!own || !app.geo || app.geo->regions.size() < 2,
+              "a second entry in `geo.regions` needs `bucket.external`: the operator's bucket is "
+              "not copied to the other region",
               {"!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || "
-               "!has(self.geo.regions)"});
+               "!has(self.geo.regions) || size(self.geo.regions) < 2"});
     spec.rule(
         !own || !app.cdn || !app.bucket->publicPrefixes.empty() ||
             std::ranges::none_of(

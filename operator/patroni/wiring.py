@@ -11,16 +11,20 @@ from patroni.dcs.kubernetes import Kubernetes, ObjectCache
 from patroni.ha import Ha
 from patroni.postgresql import Postgresql
 from patroni.postgresql.bootstrap import Bootstrap
+from patroni.postgresql.cancellable import CancellableSubprocess
 from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
+from patroni.postgresql.sync import SyncHandler
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               logins, missed_reload, paths, quiet_lock, release, time_zone)
+               logins, missed_reload, paths, primary_watch, quiet_lock, release, time_zone)
 from .backup import restore
+from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
 from .pooler import member as poolers
 from .regions import hooks
 from .regions.member import Member
+from .shards import key_gate
 
 # PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
 LEAST_FREE_BYTES = 32 << 20
@@ -28,15 +32,17 @@ DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
 def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
-                 region: Member | None) -> None:
+                 watch: primary_watch.Watch, region: Member | None) -> None:
     """Patroni's tags reach the operator, which cannot see how full a volume is."""
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
         tags = dict(configured(ha))
         own = contract.Tags(protocol=contract.PROTOCOL, bundle=release.VERSION, unknown_time_zone=unknown_time_zone(),
                             region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
                             disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None)
-        for part in (own, checks.tags(), *own_duties.tags()):
+        for part in (own, checks.tags(), watch.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
+        if checks.replay.stalled:  # its promotion would hang, so Patroni should make another standby synchronous
+            tags["nofailover"] = True
         return tags
 
     patch(Ha, "get_effective_tags", with_ours)
@@ -69,6 +75,10 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
     handover.guard(Ha)
+    limit_shutdown(Ha, Postgresql, Rewind)
+    limit_backlog(Rewind, CancellableSubprocess)
+    limit_silence(Rewind, ConfigHandler)
+    key_gate.install(Ha, Kubernetes, duties.settings_of)
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
     patch(Bootstrap, "_initdb", initdb_with_our_options)
@@ -82,6 +92,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
     checks = agent.install(Ha, RestApiHandler)
+    watch = primary_watch.install(Ha, SyncHandler, checks)
 
     region = None
     if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # with `geo.regions`, its optional Secret is a folder in every region
@@ -94,4 +105,4 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
         hooks.serve_routes(RestApiHandler, region)
         hooks.fence(Postgresql, Ha, region)
         hooks.start(Ha, region)
-    publish_tags(volume, unknown_time_zone, checks, own_duties, region)
+    publish_tags(volume, unknown_time_zone, checks, own_duties, watch, region)
