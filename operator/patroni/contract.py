@@ -184,6 +184,7 @@ class MemberSettings(Settings):
     regions: Regions | None = None
     confirmed_major: int | None = None
     guard: Guard | None = None
+    masking: bool = False  # a copy has its data, and its mask has not succeeded yet
 
 
 @dataclass(frozen=True)
@@ -393,6 +394,22 @@ class GuardTag:
     seconds: int | None = None  # in which the statements were seen
     unenforced: str | None = None
     findings: tuple[GuardFinding, ...] | None = None
+    login_unused: bool | None = None
+    recorder: str | None = None  # identifies the member's statistics, and changes when it loses its volume
+
+
+@dataclass(frozen=True)
+class FaultTag:
+    reason: str
+    held_by: str | None = None  # why the primary does not step down
+
+
+@dataclass(frozen=True)
+class SteppedDownTag:
+    """Also stored in the annotation scalableapp.dev/stepped-down."""
+    member: str
+    reason: str
+    at: int  # seconds since 1970
 
 
 @dataclass(frozen=True)
@@ -405,6 +422,12 @@ class Tags:
     no_data: bool | None = None
     login: str | None = None
     stalled: bool | None = None
+    replay_stalled: bool | None = None
+    replay_lag_seconds: int | None = None
+    unreachable: tuple[str, ...] | None = None  # members that a standby cannot connect to, while the primary is one of them
+    fault: FaultTag | None = None
+    stepped_down: SteppedDownTag | None = None
+    slow_standby: str | None = None
     tls: str | None = None
     archive: ArchiveTag | None = None
     backup_server: bool | None = None
@@ -423,6 +446,7 @@ class Tags:
     diverged_wal: DivergedWalTag | None = None
     disk_full: bool | None = None
     guard: GuardTag | None = None
+    masking: str | None = None
 
 
 # From JSON and to it.

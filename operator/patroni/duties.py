@@ -17,6 +17,7 @@ from psycopg2 import errors
 
 from . import certificates, collation, contract, declared_objects, login_check, logins
 from .backup import archiver, restore
+from .copies.mask import Masking
 from .guard.member import Guard
 from .mover import importer
 from .patching import add_route, after_start
@@ -75,6 +76,7 @@ class Duties:
         self._shard_member = shard_member.Member(data)
         self._shard_load = load.Load()
         self._guard = Guard(os.path.dirname(data))
+        self._masking = Masking()
         self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
@@ -95,7 +97,7 @@ class Duties:
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._coordinator.tag if self._coordinator else None,
-                            shard_load=self._shard_load.tag, guard=self._guard.tag())
+                            shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag)
         return [own, kept.tags(self._data), self._collation.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -171,6 +173,12 @@ class Duties:
 
         if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
             self._guard.follow(settings.guard, is_primary(ha), standbys)
+            if settings.guard and (cluster := ha.cluster):
+                tags = [contract.parse(contract.Tags, member.tags).guard for member in cluster.members]
+                self._guard.recorder.follow_peers({tag.recorder for tag in tags if tag and tag.recorder})
+
+    def follow_mask(self, ha: Any, settings: contract.MemberSettings) -> None:
+        self._masking.follow(settings.masking, is_primary(ha))
 
     def watch_locks(self, _ha: Any, _: contract.MemberSettings) -> None:
         self._guard.watch_locks()
@@ -224,7 +232,7 @@ class Duties:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
-                           (self.keep_collation,), (self.guard_migration,), (self.watch_locks,)):
+                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)

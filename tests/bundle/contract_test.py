@@ -34,6 +34,10 @@ TAGS = {
         MEMBER, login="Checking", waiting="waiting for leader to bootstrap", no_data=True, stalled=True, disk_full=True,
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
+    "gray": dataclasses.replace(
+        MEMBER, replay_stalled=True, replay_lag_seconds=60, unreachable=("shop-pg-0",), slow_standby="shop-pg-2",
+        fault=contract.FaultTag("CommitsStalled", "RateLimit"),
+        stepped_down=contract.SteppedDownTag("shop-pg-1", "PrimaryIsolated", 1801387000)),
     "import": dataclasses.replace(MEMBER, import_=contract.ImportTag(
         copies=2, request="Cutover 1", refusal="the copy does not follow the source yet", source_lost=True, step="Copying",
         problem="cannot connect to the source", warning="the source lost its replication slot", slot="scalableapp_0123456789ab",
@@ -47,7 +51,8 @@ TAGS = {
             id="c41e8a07", routed=4, held="shop-migrate-1a2b3c", problem="no pooler answers yet",
             move=contract.RunningMove(name="shard_2", to=1, step="Copying"),
             last=contract.FinishedMove(name="shard_1", cluster=1, seconds=14, pause_milliseconds=180))),
-    "guard": dataclasses.replace(MEMBER, guard=contract.GuardTag(
+    "guard": dataclasses.replace(MEMBER, masking="Off", guard=contract.GuardTag(
+        login_unused=True, recorder="5c1e9a04",
         id="7d1f0b52c3", step="Waiting", waits_for="a transaction of app in app, open since 09:30:00Z", statements=212, unchecked=4,
         seconds=10800, unenforced="the statements that were sent to a standby are not checked, because it did not list them",
         findings=(contract.GuardFinding(database="app", reason="MigrationBreaksRelease", accepted=True,

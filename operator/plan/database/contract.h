@@ -287,6 +287,7 @@ struct Member {
     std::optional<int64_t> cluster = {};
     std::optional<int64_t> protocol = {};
     std::optional<Guard> guard = {};
+    std::optional<bool> masking = {};  // a copy has its data, and its mask has not succeeded yet
 
     static void keys(auto& self, auto& key) {
         key("archive", self.archive);
@@ -302,6 +303,7 @@ struct Member {
         key("cluster", self.cluster);
         key("protocol", self.protocol);
         key("guard", self.guard);
+        key("masking", self.masking);
     }
 };
 
@@ -646,6 +648,7 @@ struct GuardTag {
     int64_t seconds = 0;  // in which the statements were seen
     std::string unenforced = {};
     std::vector<GuardFinding> findings = {};
+    bool loginUnused = false;
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -655,7 +658,32 @@ struct GuardTag {
         key("unchecked", self.unchecked);
         key("seconds", self.seconds);
         key("unenforced", self.unenforced);
+        key("loginUnused", self.loginUnused);
         key("findings", self.findings);
+    }
+};
+
+// Of a primary that clients cannot use.
+struct FaultTag {
+    std::string reason = {};  // "CommitsStalled", "ConnectionsHang" or "PrimaryIsolated"
+    std::string heldBy = {};  // "Asynchronous", "NoSafeStandby", "RateLimit"; empty: it steps down
+
+    static void keys(auto& self, auto& key) {
+        key("reason", self.reason);
+        key("heldBy", self.heldBy);
+    }
+};
+
+// The primary publishes it for ten minutes after a member has stepped down for a fault.
+struct SteppedDownTag {
+    std::string member = {};
+    std::string reason = {};
+    int64_t at = 0;  // seconds since 1970
+
+    static void keys(auto& self, auto& key) {
+        key("member", self.member);
+        key("reason", self.reason);
+        key("at", self.at);
     }
 };
 
@@ -684,6 +712,14 @@ struct Tags {
     ShardLoadTag shardLoad = {};
     std::optional<RegionTag> region = {};
     std::optional<GuardTag> guard = {};  // empty: its bundle cannot guard a migration
+    // Of a copy: "Starting", "On" or "Off". Empty: its bundle does not know that setting.
+    std::string masking = {};
+    bool replayStalled = false;
+    int64_t replayLagSeconds = 0;               // 0 below a minute, then in steps of four
+    std::vector<std::string> unreachable = {};  // from a standby that has lost the primary
+    std::optional<FaultTag> fault = {};
+    std::optional<SteppedDownTag> steppedDown = {};
+    std::string slowStandby = {};
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -693,6 +729,12 @@ struct Tags {
         key("divergedWal", self.divergedWal);
         key("login", self.login);
         key("stalled", self.stalled);
+        key("replayStalled", self.replayStalled);
+        key("replayLagSeconds", self.replayLagSeconds);
+        key("unreachable", self.unreachable);
+        key("fault", self.fault);
+        key("steppedDown", self.steppedDown);
+        key("slowStandby", self.slowStandby);
         key("noData", self.noData);
         key("waiting", self.waiting);
         key("tls", self.tls);
@@ -709,6 +751,7 @@ struct Tags {
         key("shardLoad", self.shardLoad);
         key("region", self.region);
         key("guard", self.guard);
+        key("masking", self.masking);
     }
 };
 

@@ -104,7 +104,7 @@ TEST(Contract, TheBundlePublishesEveryTagThatTheOperatorReads) {
 TEST(Contract, EveryTagIsReadWithItsValueInEachRelease) {
     // Members say these only to each other, or to a person who asks Patroni.
     const std::vector<std::string> unread{"/collation", "/backupServer", "/divergedWal/timeline",
-                                          "/divergedWal/forkLsn"};
+                                          "/divergedWal/forkLsn", "/guard/recorder"};
     for (const std::string release : {"current", "0.3", "0.2"}) {
         const auto fixtures = fixturesIn(release + "/tags");
         ASSERT_FALSE(fixtures.empty());
@@ -230,6 +230,9 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
           R"({"migration": {"command": ["migrate"], "guard": {}}})");
     app_.remembered.canary = {{"step", "Starting"}};
     written_["member-guard"] = member();
+
+    start(R"("tls": {"required": false})", R"({"copy": {"mask": ["bin/mask"]}})");
+    written_["member-masking"] = member();
 
     tags_ = {{"major", 17}, {"keptMajor", 15}};
     start(R"("import": {"secretName": "source"})");
