@@ -173,9 +173,10 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
           "ParameterOverridden",  "Reindexing",           "ReservedName",
           "UntestedVersion",      "VolumeNotResized",     "WhenStalledNotInForce",
           "PartiallyEnforced",    "WorkerNotStopped",     "BucketNotServed",
-          "EarlierFiles",         "NoFilesRestored",      "PodNotAnswering",
-          "PoolerHung",           "PoolerCutOff",         "PooledSessionState",
-          "UploadsNotSynced",     "VolumeAlmostFull"}) {
+          "EarlierFiles",         "NoFilesRestored",      "ManyFiles",
+          "RestoreUnfinished",    "PodNotAnswering",      "PoolerHung",
+          "PoolerCutOff",         "PooledSessionState",   "UploadsNotSynced",
+          "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {

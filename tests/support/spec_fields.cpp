@@ -100,6 +100,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"web.autoscaling.schedules[].minReplicas", {3, 4}},
         {"web.autoscaling.schedules[].timeZone", {"UTC", "Europe/Berlin"}},
         {"web.autoscaling.targetConcurrentRequests", {5, 6}},
+        {"bucket.publicPrefixes", {Json::array({"a/"}), Json::array({"b/"})}},
         {"bucket.path", {"/uploads", "/files"}},
         {"copy.expiresAt", {"2099-01-01T00:00:00Z", "2099-01-02T00:00:00Z"}},
         {"web.env",
@@ -196,6 +197,7 @@ const std::map<std::string, Json>& companions() {
         {"loadBalancer.overrides", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.replicas", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.resources", {{"algorithm", "RoundRobin"}}},
+        {"loadBalancer.externalTLS", {{"exposure", "Ingress"}, {"host", "a"}}},
         {"loadBalancer.tlsSecretName", {{"exposure", "Ingress"}, {"host", "a"}}},
         {"web.env[].name", {{"value", "v"}}},
         {"web.envFrom[].prefix", {{"secretRef", {{"name", "a"}}}}},
@@ -420,6 +422,7 @@ bool isOfRunningJob(const SpecField& field) {
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
            !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
+           field.path != "loadBalancer.externalTLS" &&  // without a bucket, only in the status
            !field.path.starts_with("cdn.providers") && !field.path.starts_with("web.canary.");
 }
 

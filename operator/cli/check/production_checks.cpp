@@ -71,10 +71,9 @@ class Checklist {
              "web pods have no memory limit", "set `web.resources.limits.memory`");
         const auto exposure = app_.loadBalancer.exposure;
         if (exposure != api::Exposure::ClusterIP) {
-            item(!app_.loadBalancer.tlsSecretName.empty(), "visitors get HTTPS",
-                 "no certificate is set",
-                 "unless the platform provides one, set `loadBalancer.tlsSecretName` with "
-                 "`exposure` Ingress or Gateway");
+            item(app_.loadBalancer.servesHttps(), "visitors get HTTPS", "no certificate is set",
+                 "set `loadBalancer.tlsSecretName` with "
+                 "`exposure` Ingress or Gateway, or `externalTLS` if the platform has one");
         }
     }
 
