@@ -67,4 +67,13 @@ void protectUnfinishedImport(Fields& root) {
          "!has(oldSelf.status.database.__import__.slot)"});
 }
 
+void protectUnfinishedRestore(Fields& root) {
+    root.serverRule(
+        "`database.restore` may not be removed during the restore: wait for `DatabaseReady`",
+        {"!has(self.spec.database) || has(self.spec.database.restore) || "
+         "!has(oldSelf.spec.database) || !has(oldSelf.spec.database.restore) || "
+         "!has(oldSelf.status) || !has(oldSelf.status.operations) || "
+         "!oldSelf.status.operations.exists(one, has(one.step) && one.step == 'Restoring')"});
+}
+
 }  // namespace api

@@ -30,7 +30,8 @@ struct Import {
 void readExternal(Fields& database, std::optional<ExternalDatabase>& out);
 void readImport(Fields& database, std::optional<Import>& out);
 
-// A rule of the whole resource, because it depends on the status.
+// Rules of the whole resource, because they depend on the status.
 void protectUnfinishedImport(Fields& root);
+void protectUnfinishedRestore(Fields& root);
 
 }  // namespace api

@@ -289,6 +289,7 @@ void readRoot(Fields& root, ScalableApp& out) {
     root.object("spec", "Desired state of the application.",
                 [&](Fields& spec) { readSpec(spec, out); });
     protectUnfinishedImport(root);
+    protectUnfinishedRestore(root);
     protectShards(root);
     protectRegions(root);
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
