@@ -20,4 +20,14 @@ std::string oneLine(std::string_view text) {
     return out;
 }
 
+std::string cutUtf8(std::string_view text, size_t bytes) {
+    constexpr unsigned kKindOfByte = 0xc0;
+    constexpr unsigned kContinuation = 0x80;
+    while (bytes > 0 && bytes < text.size() &&
+           (static_cast<unsigned char>(text[bytes]) & kKindOfByte) == kContinuation) {
+        --bytes;
+    }
+    return std::string(text.substr(0, bytes));
+}
+
 }  // namespace base

@@ -15,4 +15,7 @@ namespace base {
 // cursor of a terminal.
 std::string oneLine(std::string_view text);
 
+// The first `bytes` of the text, or fewer if that would split a UTF-8 sequence.
+std::string cutUtf8(std::string_view text, size_t bytes);
+
 }  // namespace base

@@ -5,6 +5,8 @@
 #include <cstdio>
 #include <functional>
 
+#include "base/text.h"
+
 namespace runtime {
 namespace {
 
@@ -16,17 +18,6 @@ constexpr size_t kMaxNote = 1024;
 constexpr size_t kMaxField = 128;
 constexpr size_t kMaxObjectName = 230;
 constexpr size_t kMaxSeries = 4096;
-
-// At most `limit` bytes, never half a character.
-std::string cut(const std::string& text, size_t limit) {
-    if (text.size() <= limit) {
-        return text;
-    }
-    while (limit > 0 && (static_cast<unsigned char>(text[limit]) & 0xC0U) == 0x80U) {
-        --limit;
-    }
-    return text.substr(0, limit);
-}
 
 base::Json seriesJson(int64_t count, base::WallTime last) {
     return {{"count", count}, {"lastObservedTime", base::formatMicroTime(last)}};
@@ -40,7 +31,7 @@ std::string EventSeries::newName(const std::string& object, base::WallTime wall)
     lastStamp_ = std::max<int64_t>(stamp, lastStamp_ + 1);
     std::array<char, 24> hex{};
     std::snprintf(hex.data(), hex.size(), ".%llx", static_cast<unsigned long long>(lastStamp_));
-    return cut(object, kMaxObjectName) + hex.data();
+    return base::cutUtf8(object, kMaxObjectName) + hex.data();
 }
 
 std::optional<EventSeries::Request> EventSeries::add(const Event& event, base::SteadyTime now,
@@ -60,7 +51,7 @@ std::optional<EventSeries::Request> EventSeries::add(const Event& event, base::S
     // Cluster-scoped objects have their events in "default".
     series.key.namespace_ = regarding.key.namespace_.empty() ? "default" : regarding.key.namespace_;
     series.key.name = newName(regarding.key.name, wall);
-    series.note = cut(event.note, kMaxNote);
+    series.note = base::cutUtf8(event.note, kMaxNote);
     series.firstWall = series.lastWall = wall;
     series.lastSeen = series.lastSent = now;
     Request request = whole(kind, series);
@@ -87,9 +78,9 @@ EventSeries::Request EventSeries::whole(const Kind& kind, const Series& series) 
                  {"metadata", {{"namespace", series.key.namespace_}, {"name", series.key.name}}},
                  {"eventTime", base::formatMicroTime(series.firstWall)},
                  {"reportingController", controller_},
-                 {"reportingInstance", cut(instance_, kMaxField)},
-                 {"action", cut(action, kMaxField)},
-                 {"reason", cut(reason, kMaxField)},
+                 {"reportingInstance", base::cutUtf8(instance_, kMaxField)},
+                 {"action", base::cutUtf8(action, kMaxField)},
+                 {"reason", base::cutUtf8(reason, kMaxField)},
                  {"type", type == EventType::Warning ? "Warning" : "Normal"},
                  {"note", series.note},
                  {"regarding", std::move(reference)}}};

@@ -83,11 +83,7 @@ std::string truncated(const std::string& line) {
     if (line.size() <= kMaxLineBytes) {
         return line;
     }
-    size_t end = kMaxLineBytes - 3;
-    while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xC0U) == 0x80U) {
-        --end;  // not inside a UTF-8 sequence
-    }
-    return line.substr(0, end) + "...";
+    return base::cutUtf8(line, kMaxLineBytes - 3) + "...";
 }
 
 }  // namespace
