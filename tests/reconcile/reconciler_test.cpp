@@ -309,4 +309,21 @@ TEST(Reconciler, AStatusThatOthersSpoilIsWrittenAgain) {
     EXPECT_EQ(after["conditions"].size(), before["conditions"].size());
 }
 
+TEST(Reconciler, NeverLetsZeroReplicasFallBackToOne) {
+    test::World world;
+    world.put(test::app({{"replicas", 0}}));
+    world.settle();
+    world.editApp([](base::Json& app) { app["spec"]["web"]["image"] = "shop:2"; });
+    world.settle();
+    int applies = 0;
+    for (const auto& request : world.server->requests()) {
+        const auto body = base::parseJson(request.body);
+        if (body && base::viewAt(*body, "/kind") == "Deployment") {
+            EXPECT_EQ(base::intAt(*body, "/spec/replicas"), 0);
+            ++applies;
+        }
+    }
+    EXPECT_GT(applies, 0);
+}
+
 }  // namespace

@@ -83,6 +83,18 @@ bool waitFor(const base::Json& intent, Applied& applied) {
     return true;
 }
 
+// Without `replicas`, the API server would start one pod before the count is patched. Later applies
+// must repeat the zero, because a field that is no longer applied returns to its default.
+base::Json withZeroReplicasIfPlanned(base::Json intent, const plan::Plan& plan) {
+    if (std::ranges::any_of(plan.scales, [&](const plan::Scale& scale) {
+            return scale.replicas == 0 && scale.kind == base::viewAt(intent, "/kind") &&
+                   scale.name == base::viewAt(intent, "/metadata/name");
+        })) {
+        intent["spec"]["replicas"] = 0;
+    }
+    return intent;
+}
+
 }  // namespace
 
 bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,
@@ -105,7 +117,8 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         current = got ? *got : nullptr;
     }
     if (current == nullptr) {
-        return write(app, *type, intent, nullptr, context, applied);
+        return write(app, *type, withZeroReplicasIfPlanned(intent, plan), nullptr, context,
+                     applied);
     }
     switch (ownershipOf(current->meta(), app)) {
         case Ownership::Foreign:
@@ -123,7 +136,8 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         uphold(intent, current->meta().uid, false, applied);
         return true;
     }
-    return write(app, *type, intent, current.get(), context, applied);
+    return write(app, *type, withZeroReplicasIfPlanned(intent, plan), current.get(), context,
+                 applied);
 }
 
 // One apply makes it the app's and leads it to the app's pods: there is no half of it. The Service
