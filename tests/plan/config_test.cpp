@@ -34,6 +34,13 @@ struct ConfiguredCluster {
         }
         return plan;
     }
+    plan::Plan lookAndWait() {
+        const auto first = look();
+        EXPECT_THAT(first.patches, IsEmpty()) << "a release may follow";
+        EXPECT_THAT(first.requeueAfter, testing::Optional(testing::Le(std::chrono::seconds(6))));
+        seen.now += std::chrono::seconds(5);
+        return look();
+    }
     std::string noted() {
         return (*find(seen, "Deployment"))["metadata"]["annotations"].value(plan::kConfigAnnotation,
                                                                             "");
@@ -50,7 +57,7 @@ TEST(Config, OfTheWholeApplicationIsFollowedToo) {
     cluster.seen.environment.configVersions = {{"ConfigMap/all", "1"}};
     EXPECT_THAT(cluster.look().patches, IsEmpty());
     cluster.seen.environment.configVersions = {{"ConfigMap/all", "2"}};
-    EXPECT_EQ(cluster.look().patches.size(), 1U);
+    EXPECT_EQ(cluster.look().patches.size(), 1U) << "at once, because the template changes anyway";
 }
 
 TEST(Config, WhatWasNeverLookedAtStartsNothing) {
@@ -73,7 +80,7 @@ TEST(Config, AChangeReachesThePodsOnce) {
     cluster.seen.environment.configVersions = {{"ConfigMap/shop", "1"}};
     cluster.look();
     cluster.seen.environment.configVersions["ConfigMap/shop"] = "2";
-    auto plan = cluster.look();
+    auto plan = cluster.lookAndWait();
     ASSERT_EQ(plan.patches.size(), 1U);
     auto& deployment = *find(cluster.seen, "Deployment");
     EXPECT_EQ(plan.patches[0].name, "shop-web");
@@ -83,7 +90,7 @@ TEST(Config, AChangeReachesThePodsOnce) {
     EXPECT_THAT(cluster.look().patches, IsEmpty());
     // A second time beside other annotations.
     cluster.seen.environment.configVersions["ConfigMap/shop"] = "3";
-    deployment.patch_inplace(cluster.look().patches.at(0).operations);
+    deployment.patch_inplace(cluster.lookAndWait().patches.at(0).operations);
     EXPECT_EQ(cluster.noted(), "ConfigMap/shop=3");
 }
 

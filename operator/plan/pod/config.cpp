@@ -1,18 +1,26 @@
 #include "plan/pod/config.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <sstream>
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/patches.h"
+#include "plan/common/requeue.h"
+#include "plan/diff.h"
 
 namespace plan {
 namespace {
 
 using base::Json;
 using Versions = std::map<std::string, std::string>;
+
+// On a Deployment: when a changed ConfigMap or Secret was first seen.
+constexpr const char* kConfigChangedAnnotation = "scalableapp.dev/config-changed-at";
+// One `kubectl apply` or `helm upgrade` writes a ConfigMap before the release that it is meant for.
+constexpr std::chrono::seconds kWaitForRelease{5};
 
 void add(const char* kind, const std::string& name, std::set<std::string>& out) {
     if (!name.empty()) {
@@ -77,6 +85,32 @@ Patch rolloutOf(const Json& deployment, const std::string& versions) {
                    {note, podAnnotationOperation(deployment, kConfigAnnotation, versions)});
 }
 
+bool getsNewTemplate(const Json& deployment, const TierIntents& planned) {
+    return std::ranges::any_of(planned.objects, [&](const Json& object) {
+        return base::viewAt(object, "/kind") == "Deployment" &&
+               base::viewAt(object, "/metadata/name") ==
+                   base::viewAt(deployment, "/metadata/name") &&
+               differs(object.at("spec").at("template"), deployment.at("spec").at("template"));
+    });
+}
+
+// Starts the wait if it has not begun. The note names the pods' versions, so a rollout outdates it.
+bool hasWaitedForRelease(const Json& deployment, base::WallTime now, TierIntents& out) {
+    const auto prefix = intentHash(annotationOf(deployment, kConfigAnnotation)) + " ";
+    const auto noted = annotationOf(deployment, kConfigChangedAnnotation);
+    base::WallTime since;
+    if (!noted.starts_with(prefix) || !base::parseTime(noted.substr(prefix.size()), since)) {
+        since = now;
+        out.annotations.push_back(
+            annotationPatch(deployment, kConfigChangedAnnotation, prefix + base::formatTime(now)));
+    }
+    if (now >= since + kWaitForRelease) {
+        return true;
+    }
+    sooner(out.requeueAfter, untilAfter(since + kWaitForRelease, now));
+    return false;
+}
+
 }  // namespace
 
 std::set<std::string> configOf(const std::vector<api::EnvVar>& env, const api::PodParts& parts) {
@@ -127,7 +161,9 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
     }
     if (!hasChanged(versionsIn(before), now)) {
         out.annotations.push_back(annotationPatch(*deployment, kConfigAnnotation, text));
-    } else if (!observed.refusedPatches.contains(tierOf(*deployment))) {
+    } else if (!observed.refusedPatches.contains(tierOf(*deployment)) &&
+               (getsNewTemplate(*deployment, out) ||
+                hasWaitedForRelease(*deployment, observed.now, out))) {
         out.patches.push_back(rolloutOf(*deployment, text));
     }
 }

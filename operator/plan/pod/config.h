@@ -25,7 +25,8 @@ std::set<std::string> configOf(const std::vector<api::EnvVar>& env, const api::P
 // Of all Deployments that follow it.
 std::set<std::string> configOf(const api::ScalableApp& app);
 
-// Follows what `spec.env` and `spec.envFrom` refer to, beside `uses`.
+// Follows what `spec.env` and `spec.envFrom` refer to, beside `uses`. Call it after adding the
+// Deployment's intent to `out`.
 void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses,
                   const base::Json* deployment, const Observed& observed, TierIntents& out);
 
