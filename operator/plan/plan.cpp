@@ -4,8 +4,6 @@
 #include <iterator>
 #include <set>
 
-#include "plan/bucket/address.h"
-#include "plan/cache/sets.h"
 #include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
@@ -14,19 +12,16 @@
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
-#include "plan/database/names.h"
 #include "plan/diff.h"
-#include "plan/jobs/jobs.h"
-#include "plan/pooler/binding.h"
+#include "plan/release/releases.h"
+#include "plan/release/unrecorded.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
 #include "plan/stateful/volumes.h"
 #include "plan/status.h"
 #include "plan/tier.h"
 #include "plan/unreachable.h"
-#include "plan/workers/workers.h"
 
 namespace plan {
 namespace {
@@ -139,24 +134,13 @@ Removal removalOf(const Json& child) {
             .uid = textAt(child, "/metadata/uid")};
 }
 
-ScalableApp asPlanned(const ScalableApp& app, const Observed& observed) {
-    auto out = app;
-    for (const auto& tier : tiers()) {
-        if (tier.recover != nullptr) {
-            tier.recover(app, observed, out.remembered);
-        }
-    }
-    limitToGate(gateOf(app, observed), out);
-    auto limited = limitedToRegion(out);
-    return limited ? std::move(*limited) : std::move(out);
-}
-
 class Planner {
   public:
-    Planner(const ScalableApp& app, const Observed& observed, CopyGate gate)
-        : app_(app), observed_(observed), gate_(gate) {}
+    Planner(const Releases& releases, const Observed& observed, CopyGate gate)
+        : releases_(releases), app_(releases.serving()), observed_(observed), gate_(gate) {}
 
     Plan plan() {
+        storeReleases();
         std::vector<TierReport> reports;
         for (const auto& tier : tiers()) {
             if (!gateAdmits(gate_, tier)) {
@@ -168,7 +152,6 @@ class Planner {
                 stay(tier.lingering(app_, observed_));
             }
         }
-        keepForPreviousRelease();
         findRemovals();
         const auto readiness = readinessPatches(app_, observed_);
         plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
@@ -193,13 +176,17 @@ class Planner {
 
   private:
     TierReport planTier(const Tier& tier) {
-        TierReport report{.tier = &tier, .state = tier.state(app_, observed_)};
+        const auto& app = releases_.plannedBy(tier);
+        TierReport report{.tier = &tier, .state = tier.state(app, observed_)};
         allowForStart(report.state, observed_.now);
         warnOfStuckResizes(tier.name, observed_, report.state);
         if (report.state.pollEvery) {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
         }
-        auto wanted = tier.intents(app_, observed_);
+        auto wanted = tier.intents(app, observed_);
+        if (releases_.lacksServingRelease()) {
+            leaveWorkloadsUnchanged(tier, observed_, wanted);
+        }
         // Pods of other tiers mount the Secrets, so a tier that is refused makes them too.
         plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
         if (wanted.problem) {
@@ -294,35 +281,17 @@ class Planner {
         }
     }
 
-    // A held release may have dropped a worker, a job or a server from the spec.
-    void keepForPreviousRelease() {
-        if (gate_ != CopyGate::Open || !previousReleaseServes(app_, observed_)) {
+    // The store is applied first, so that no pod runs a newer release than the stored one.
+    void storeReleases() {
+        if (gate_ != CopyGate::Open) {
             return;
         }
-        TierIntents dropped;
-        keepDroppedWorkers(app_, observed_, dropped);
-        keepDroppedJobs(app_, observed_, dropped);
-        stay(dropped.staying);
-        plan_.scales.insert(plan_.scales.end(), dropped.scales.begin(), dropped.scales.end());
-        for (auto& patch : dropped.patches) {
-            plan_.patches.emplace_back(std::move(patch)).tier = kJobsTier;
+        if (app_.hold.unrecorded) {
+            keep_ = tiersOfUnrecordedRelease(app_);
         }
-        for (const auto& tier : tiers()) {
-            if (tier.bindings != nullptr && !tier.wanted(app_)) {
-                keep_.emplace_back(tier.name);
-            }
-        }
-        if (!app_.database) {
-            keep_.insert(keep_.end(), {kPoolerTier, kBackupTier});
-        }
-        // These can lose a server and stay in the spec: one of two Redis sets, the embedded bucket.
-        for (const char* tier : {kCacheTier, kBucketTier}) {
-            if (std::ranges::any_of(childrenOf(observed_, tier), [&](const Json* child) {
-                    return hasPods(*child) && ownedByApp(*child, app_) && !named(*child) &&
-                           !staying_.contains(child);
-                })) {
-                keep_.emplace_back(tier);
-            }
+        keep_.emplace_back(kReleaseStoreTier);
+        if (auto store = releases_.store()) {
+            plan_.intents.push_back({hashed(std::move(*store))});
         }
     }
 
@@ -338,6 +307,7 @@ class Planner {
         }
     }
 
+    const Releases& releases_;
     const ScalableApp& app_;
     const Observed& observed_;
     CopyGate gate_;
@@ -350,10 +320,11 @@ class Planner {
 }  // namespace
 
 std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observed) {
-    const auto app = asPlanned(whole, observed);
+    const Releases releases(whole, observed);
     const auto gate = gateOf(whole, observed);
-    auto out = reachabilityPolls(app, observed);
+    auto out = reachabilityPolls(releases.serving(), observed);
     for (const auto& tier : tiers()) {
+        const auto& app = releases.plannedBy(tier);
         if (tier.polls == nullptr || !gateAdmits(gate, tier) || !tier.wanted(app)) {
             continue;
         }
@@ -366,8 +337,8 @@ std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observ
 }
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
-    const auto planned = asPlanned(app, observed);
-    return Planner(planned, observed, gateOf(app, observed)).plan();
+    const Releases releases(app, observed);
+    return Planner(releases, observed, gateOf(app, observed)).plan();
 }
 
 Objects objectsOf(const ScalableApp& whole) {

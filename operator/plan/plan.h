@@ -26,6 +26,10 @@ namespace plan {
 
 inline constexpr const char* kGatewayGroup = "gateway.networking.k8s.io";
 
+// The kind and the tier label of the object that stores an application's releases.
+inline constexpr const char* kReleaseStoreKind = "ControllerRevision";
+inline constexpr const char* kReleaseStoreTier = "release";
+
 enum class Presence { Unknown, There, Missing };
 
 // What the cluster's Gateway controller expects.

@@ -3,8 +3,8 @@
 //   auto record = plan::recordedReleases(webDeployments);
 //   plan::changedSettings(record.front().settings, plan::releaseSettings(app));   // "web.env.DEBUG"
 //
-// Values of variables do not belong in the status, so the record is an annotation of the web
-// Deployments, whose pod template shows such values anyway. Thread safety: pure functions.
+// Values of variables do not belong in the status, so the record is an annotation of the object
+// in stored.h. Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -50,7 +50,7 @@ std::vector<std::string> differingSettings(const base::Json& before, const base:
 // The same for people, with the name of each variable in place of `env`. Never values.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
-// The newest record among these Deployments, the oldest release first.
+// The newest record among these objects, the oldest release first.
 std::vector<RecordedRelease> recordedReleases(const std::vector<const base::Json*>& deployments);
 
 // The annotation's value. It leaves out the oldest releases beyond ten, or beyond its size limit;

@@ -185,6 +185,8 @@ struct Tier {
     std::optional<TierDiagram> diagram = {};  // unset: the live page does not show it
     const char* field = nullptr;              // its path in the spec, if that is not `name`
     std::vector<const char*> alsoSets = {};   // further conditions that it may have
+    // While a release is held, its functions get that release instead of the one that serves.
+    bool plansCandidate = false;
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
     TierState (*state)(const api::ScalableApp& app, const Observed& observed);

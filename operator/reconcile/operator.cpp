@@ -112,7 +112,7 @@ void Operator::watchChildren(runtime::Manager& manager, const kube::ResourceType
     // Scoped by our own label: what others run costs no memory here.
     auto& informer = manager.informer({.type = type,
                                        .namespace_ = namespace_,
-                                       .labelSelector = api::kAppLabel,
+                                       .labelSelector = childSelector(type, api::kAppLabel),
                                        .fieldSelector = ""});
     observer_.watch(type, namespace_, informer.store());
     if (type.kind == "Pod") {

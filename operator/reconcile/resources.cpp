@@ -1,5 +1,6 @@
 #include "reconcile/resources.h"
 
+#include "api/labels.h"
 #include "base/json.h"
 #include "plan/plan.h"
 
@@ -22,6 +23,7 @@ const std::vector<kube::ResourceType>& childTypes() {
         {"apps", "v1", "deployments", "Deployment", true},
         {"apps", "v1", "replicasets", "ReplicaSet", true},
         {"apps", "v1", "statefulsets", "StatefulSet", true},
+        {"apps", "v1", "controllerrevisions", plan::kReleaseStoreKind, true},
         {"batch", "v1", "cronjobs", "CronJob", true},
         {"batch", "v1", "jobs", "Job", true},
         {"", "v1", "pods", "Pod", true},
@@ -44,6 +46,13 @@ const std::vector<kube::ResourceType>& optionalTypes() {
         {plan::kGatewayGroup, "v1", "httproutes", "HTTPRoute", true},
     };
     return kTypes;
+}
+
+std::string childSelector(const kube::ResourceType& type, const std::string& ofApps) {
+    // The revisions of StatefulSets have the application's label too, and they are large.
+    return type.kind == plan::kReleaseStoreKind
+               ? ofApps + "," + api::kTierLabel + "=" + plan::kReleaseStoreTier
+               : ofApps;
 }
 
 const kube::ResourceType* childType(const std::string& apiVersion, const std::string& kind) {

@@ -30,4 +30,7 @@ const std::vector<kube::ResourceType>& optionalTypes();
 // Null: no kind that the operator knows.
 const kube::ResourceType* childType(const std::string& apiVersion, const std::string& kind);
 
+// The label selector for children of this type, given that for their applications.
+std::string childSelector(const kube::ResourceType& type, const std::string& ofApps);
+
 }  // namespace reconcile

@@ -62,6 +62,7 @@ const std::map<std::string, std::string>& kinds() {
         {"jobs", "Job"},
         {"cronjobs", "CronJob"},
         {"deployments", "Deployment"},
+        {"controllerrevisions", "ControllerRevision"},
         {"replicasets", "ReplicaSet"},
         {"horizontalpodautoscalers", "HorizontalPodAutoscaler"},
         {"poddisruptionbudgets", "PodDisruptionBudget"},

@@ -7,6 +7,7 @@
 
 #include "cli/stub_cluster.h"
 #include "plan/common/maintenance.h"
+#include "plan/release/stored.h"
 #include "plan/release_record.h"
 
 namespace release_verbs_test {
@@ -35,6 +36,21 @@ class ReleaseVerbs : public testing::Test {
                          {"annotations", {{plan::kReleasesAnnotation, record}}}}}};
         cluster_.answer("/apis/apps/v1/namespaces/ns/deployments",
                         {{200, {{"metadata", {{"resourceVersion", "1"}}}, {"items", {web}}}}});
+    }
+
+    void holdRelease() {
+        shop_["spec"]["web"]["canary"] = Json::object();
+        const Json notes{
+            {plan::kHeldByAnnotation, "Canary"},
+            {plan::kServingAnnotation,
+             R"({"metadata":{"name":"shop"},"spec":{"web":{"image":"shop:serving"}}})"},
+            {plan::kReleasesAnnotation, R"([{"number":1,"set":{"web.image":"shop:serving"}}])"}};
+        const Json store{
+            {"apiVersion", "apps/v1"},
+            {"kind", "ControllerRevision"},
+            {"metadata", {{"name", "shop-release"}, {"namespace", "ns"}, {"annotations", notes}}}};
+        cluster_.answer("/apis/apps/v1/namespaces/ns/controllerrevisions/shop-release",
+                        {{200, store}});
     }
 
     e2e::RunResult run(const std::vector<std::string>& args) {
@@ -170,6 +186,20 @@ TEST_F(ReleaseVerbs, APausedApplicationIsRefusedMaintenance) {
     shop_["spec"]["management"] = "Observe";
     EXPECT_THAT(run({"maintenance", "on", "shop"}).err, HasSubstr("resume it first"));
     EXPECT_THAT(patches(), IsEmpty());
+}
+
+TEST_F(ReleaseVerbs, RollbackReadsTheStore) {
+    holdRelease();
+    EXPECT_THAT(run({"release", "rollback", "shop", "--dry-run"}).out,
+                HasSubstr("shop:2 -> shop:serving"));
+}
+
+TEST_F(ReleaseVerbs, CopyUsesTheServingReleaseUnlessAnImageIsGiven) {
+    holdRelease();
+    const auto serving = run({"copy", "shop", "staging"});
+    EXPECT_THAT(serving.out, AllOf(HasSubstr("shop:serving"), Not(HasSubstr("TOKEN"))))
+        << serving.err;
+    EXPECT_THAT(run({"copy", "shop", "staging", "--image", "shop:3"}).out, HasSubstr("TOKEN"));
 }
 
 }  // namespace

@@ -1,10 +1,11 @@
-// What the serving release keeps while a migration or a canary holds the next one.
+// A hold that an earlier operator began, and whose serving release cannot be reconstructed.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "plan/common/canary.h"
 #include "plan/common/release.h"
 #include "plan/objects.h"
+#include "plan/release/releases.h"
 #include "plan/release_record.h"
 
 namespace held_release_test {
@@ -112,7 +113,7 @@ TEST_P(HeldRelease, KeepsEveryServer) {
     }
 }
 
-TEST_P(HeldRelease, MaintenanceStopsDroppedProgramsAndStartsThemAgain) {
+TEST_P(HeldRelease, MaintenanceSuspendsDroppedJobsAndKeepsTheCountOfDroppedWorkers) {
     hold(kPrograms, "{}");
     auto& cronJob = child("CronJob", "shop-job-old");
     auto& count = child("Deployment", "shop-worker-old")["spec"]["replicas"];
@@ -125,7 +126,7 @@ TEST_P(HeldRelease, MaintenanceStopsDroppedProgramsAndStartsThemAgain) {
         for (const auto& scale : planned.scales) {
             count = scale.name == "shop-worker-old" ? Json(scale.replicas) : count;
         }
-        EXPECT_EQ(count, enabled ? 0 : 3);
+        EXPECT_EQ(count, 3);
         EXPECT_EQ(cronJob["spec"]["suspend"], enabled);
     }
 }
@@ -141,22 +142,20 @@ TEST_P(HeldRelease, DoesNotSuspendADroppedJobThatIsRunning) {
 }
 
 TEST_P(HeldRelease, BalancersKeepTheServingHealthPath) {
-    hold("{}", "{}");
+    hold("{}", R"({"loadBalancer":{"algorithm":"RoundRobin"}})");
     next_.web.health.path = "/new";
-    EXPECT_EQ(plan::servingHealthCheck(next_, seen_).path, "/healthz");
+    EXPECT_EQ(plan::Releases(next_, seen_).serving().web.health.path, "/healthz");
     endHold();
-    EXPECT_EQ(plan::servingHealthCheck(next_, seen_).path, "/new");
+    EXPECT_EQ(plan::Releases(next_, seen_).serving().web.health.path, "/new");
 }
 
-TEST_P(HeldRelease, ANewZoneGetsTheServingImage) {
+TEST_P(HeldRelease, ANewZoneWaitsAndTheRunningPodsStay) {
     hold("{}", R"({"zones":[{"name":"a"}]})");
-    std::string image;
     for (const auto& intent : plan::planApp(next_, seen_).intents) {
-        if (textAt(intent.object, "/metadata/name") == "shop-web-a") {
-            image += textAt(intent.object, "/spec/template/spec/containers/0/image");
-        }
+        EXPECT_FALSE(intent.object["kind"] == "Deployment" &&
+                     textAt(intent.object, "/metadata/name").starts_with("shop-web"));
     }
-    EXPECT_EQ(image, "shop:1");
+    EXPECT_THAT(removed(), IsEmpty());
 }
 
 TEST_P(HeldRelease, ARegionThatHandsOverStillStopsItsJobs) {

@@ -29,6 +29,10 @@ bool removesKind(const plan::Plan& plan, const std::string& kind) {
                        [&](const plan::Removal& removal) { return removal.kind == kind; });
 }
 
+std::string plannedWebImage(const plan::Plan& plan) {
+    return base::textAt(object(plan, "Deployment"), "/spec/template/spec/containers/0/image");
+}
+
 // The first release runs, and a second one is asked for.
 struct NextRelease {
     api::ScalableApp next = app(R"({"image":"shop:2"})", kMigrates);
@@ -111,7 +115,7 @@ TEST(Migration, HoldsTheReleaseAndNotThePods) {
     NextRelease release;
     release.begin();
     auto during = plan::planApp(release.next, release.seen);
-    EXPECT_TRUE(object(during, "Deployment").is_null());
+    EXPECT_EQ(plannedWebImage(during), "shop:1");
     EXPECT_FALSE(removesKind(during, "Deployment"));
     EXPECT_FALSE(removesKind(during, "Job"));
     endJob(release.seen.children.back(), "Complete");
@@ -129,7 +133,7 @@ TEST(Migration, ThatFailsIsTheCause) {
             "status":{"phase":"Failed","containerStatuses":[
                 {"name":"task","state":{"terminated":{"exitCode":3}}}]}})"));
     auto plan = plan::planApp(release.next, release.seen);
-    EXPECT_TRUE(object(plan, "Deployment").is_null());
+    EXPECT_EQ(plannedWebImage(plan), "shop:1");
     EXPECT_FALSE(removesKind(plan, "Deployment"));
     const auto* ready = condition(plan, "Ready");
     EXPECT_EQ(ready->reason, "MigrationFailed");

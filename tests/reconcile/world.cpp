@@ -229,6 +229,9 @@ std::vector<base::Json> World::children() const {
             if (base::at(object, "/metadata/annotations") != nullptr) {
                 object["metadata"]["annotations"].erase(plan::kReleasesAnnotation);
             }
+            if (type.kind == plan::kReleaseStoreKind) {
+                object["metadata"].erase("annotations");
+            }
             dropEmptied(object);
             // The order of keys, which depends on what was there before, says nothing.
             out.emplace_back(nlohmann::json(object));

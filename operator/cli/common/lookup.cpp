@@ -5,6 +5,7 @@
 
 #include "api/labels.h"
 #include "cli/common/deployers.h"
+#include "plan/plan.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
 #include "runtime/store.h"
@@ -25,12 +26,15 @@ kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const 
     reconcile::Observer observer;
     kube::ListOptions options;
     options.namespace_ = app.key.namespace_;
-    options.labelSelector = std::string(api::kAppLabel) + "=" + app.key.name;
+    const auto ofApp = std::string(api::kAppLabel) + "=" + app.key.name;
     for (const auto* types : {&reconcile::childTypes(), &reconcile::optionalTypes()}) {
         bool optional = types == &reconcile::optionalTypes();
         for (const auto& type : *types) {
+            options.labelSelector = reconcile::childSelector(type, ofApp);
             auto list = client.list(type, options, {});
-            if (!list && optional && isHidden(list.error())) {
+            // A role that was written for an earlier plugin does not include the release store.
+            if (!list && (optional || type.kind == plan::kReleaseStoreKind) &&
+                isHidden(list.error())) {
                 continue;
             }
             if (!list) {

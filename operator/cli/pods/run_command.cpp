@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
+#include "cli/common/stored_release.h"
 #include "cli/common/target.h"
 #include "cli/pods/run_pod.h"
 #include "plan/pooler/binding.h"
@@ -243,7 +244,11 @@ int runCommand(const Globals& globals, const RunFlags& flags) {
         return complain("name the command after --, as in: run " + flags.name + " -- sh");
     }
     return withTarget(globals, flags.name, [&](const Target& target) {
-        return runInPod(withImagesOfServers(target), flags);
+        auto chosen = target;
+        if (!flags.candidate) {
+            chosen.app = releaseServingInstead(target.client, target.app).value_or(target.app);
+        }
+        return runInPod(withImagesOfServers(std::move(chosen)), flags);
     });
 }
 

@@ -14,6 +14,7 @@ struct RunFlags {
     int timeoutSeconds = 86400;
     int startTimeoutSeconds = 300;
     bool direct = false;
+    bool candidate = false;
 };
 
 // Returns the command's exit code.

@@ -30,6 +30,8 @@ void declareRun(CLI::App& app, CommandLine& line) {
     addWords(*command, line, flags->words, "the command and its arguments");
     command->add_flag("--direct", flags->direct,
                       "bypass the pooler, as migration tools need for their locks");
+    command->add_flag("--candidate", flags->candidate,
+                      "use the spec's release even while a migration or a canary holds it");
     addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds until the pod is stopped");
     addSeconds(*command, "--start-timeout", flags->startTimeoutSeconds,
                "seconds to wait for the pod to start");

@@ -5,6 +5,7 @@
 
 #include "api/labels.h"
 #include "cli/common/lookup.h"
+#include "cli/common/stored_release.h"
 #include "cli/common/table.h"
 #include "cli/release/settings_rollback.h"
 #include "reconcile/resources.h"
@@ -27,6 +28,13 @@ std::string changesOfRelease(const Json& release) {
 }
 
 kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& app) {
+    if (const auto found = readReleaseStore(app.client, app.key)) {
+        const auto store = (*found)->json();
+        if (auto releases = plan::recordedReleases({&store}); !releases.empty()) {
+            return releases;
+        }
+    }
+    // Operator 0.3 has no store, and the user's role may not include it.
     kube::ListOptions options;
     options.namespace_ = app.key.namespace_;
     options.labelSelector =

@@ -4,11 +4,11 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
-#include "plan/common/release.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/stored.h"
 
 namespace plan {
 namespace {
@@ -72,7 +72,11 @@ bool runsRequestedRelease(const api::ScalableApp& app, const Json& webDeployment
 
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {
     const auto deployments = liveWebDeployments(observed);
-    return !deployments.empty() && std::ranges::none_of(deployments, [&](const Json* deployment) {
+    if (deployments.empty()) {
+        const auto stored = servingReleaseIn(releaseStoreOf(observed));
+        return stored && canaryReleaseId(*stored) != canaryReleaseId(app);
+    }
+    return std::ranges::none_of(deployments, [&](const Json* deployment) {
         return runsRequestedRelease(app, *deployment);
     });
 }
@@ -86,32 +90,10 @@ bool heldByCanary(const api::ScalableApp& app, const Observed& observed) {
            !canary_step::isAccepted(base::viewAt(recorded, "/step"));
 }
 
-bool mayReplacePods(const api::ScalableApp& app, const Observed& observed) {
-    return mayRollOut(app, observed) && !heldByCanary(app, observed);
-}
-
 bool canaryTakesVisitors(const api::ScalableApp& app) {
     const auto step = base::viewAt(app.remembered.canary, "/step");
     return app.web.canary && (step == canary_step::kStarting || step == canary_step::kTesting ||
                               step == canary_step::kWithdrawing);
-}
-
-HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed) {
-    auto out = healthCheckOf(app);
-    if (out.path.empty() || mayReplacePods(app, observed) || liveWebDeployments(observed).empty()) {
-        return out;
-    }
-    const auto* probe = base::at(*liveWebDeployments(observed).front(),
-                                 "/spec/template/spec/containers/0/readinessProbe/httpGet");
-    if (probe == nullptr || !base::viewAt(*probe, "/path").starts_with('/')) {
-        return out;
-    }
-    out.path = base::textAt(*probe, "/path");
-    out.headers.clear();
-    for (const auto& header : base::arrayAt(*probe, "/httpHeaders")) {
-        out.headers.push_back({base::textAt(header, "/name"), base::textAt(header, "/value")});
-    }
-    return out;
 }
 
 }  // namespace plan

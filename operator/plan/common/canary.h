@@ -1,6 +1,6 @@
-// What other tiers need to know about the test of a release. The test itself is in plan/release.
+// What other tiers need to know about the test of a release.
 //
-//   if (!plan::mayReplacePods(app, observed)) { ... the Deployments stay as they are ... }
+//   if (plan::canaryTakesVisitors(app)) { ... the web tier does not shrink ... }
 //
 // Thread safety: pure functions.
 #pragma once
@@ -12,7 +12,6 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "plan/plan.h"
-#include "plan/pod/web_health.h"
 
 namespace plan {
 
@@ -57,19 +56,13 @@ std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
 
 bool runsRequestedRelease(const api::ScalableApp& app, const base::Json& webDeployment);
 
-// There are web Deployments, and all of them run another release than the spec asks for.
+// All web Deployments run another release than the spec's. Without any, the stored release counts.
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
 
 // The status does not yet record that a new release was accepted.
 bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
 
-// Web pods, workers and jobs may get the spec's release: it is migrated and not held by a canary.
-bool mayReplacePods(const api::ScalableApp& app, const Observed& observed);
-
 // Visitors may return from the canary at any moment, so the web tier must not shrink.
 bool canaryTakesVisitors(const api::ScalableApp& app);
-
-// How to check the pods of the web tier. A release that is held may have changed `web.health`.
-HealthCheck servingHealthCheck(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

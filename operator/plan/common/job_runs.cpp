@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "api/condition.h"
 #include "plan/common/children.h"
 #include "plan/common/log_excerpt.h"
-#include "plan/common/release.h"
 #include "plan/pod_cause.h"
 
 namespace plan {
@@ -65,6 +65,16 @@ std::vector<const Json*> podsOfJob(const Json& job, const Observed& observed) {
         return disrupted != nullptr && textAt(*disrupted, "/status") == "True";
     });
     return out;
+}
+
+const Json* endedAs(const Json& job, const char* how) {
+    for (const auto& condition : base::arrayAt(job, "/status/conditions")) {
+        if (base::textAt(condition, "/type") == how &&
+            base::textAt(condition, "/status") == api::kTrue) {
+            return &condition;
+        }
+    }
+    return nullptr;
 }
 
 bool isFinished(const Json& job) {

@@ -23,6 +23,9 @@ std::vector<const base::Json*> jobsOf(const Observed& observed, const std::strin
 // The newest first, without evicted pods: the Job replaces those.
 std::vector<const base::Json*> podsOfJob(const base::Json& job, const Observed& observed);
 
+// `how`: "Complete" or "Failed". Null: it has not.
+const base::Json* endedAs(const base::Json& job, const char* how);
+
 bool isFinished(const base::Json& job);
 // The pod has not reached the phase Succeeded or Failed.
 bool isActivePod(const base::Json& pod);

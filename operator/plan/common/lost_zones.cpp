@@ -6,6 +6,7 @@
 #include "plan/common/apportion.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/pod_cause.h"
 
 namespace plan {
 namespace {
@@ -30,15 +31,6 @@ struct ZoneSeen {
     bool whole() const { return upToDate && available >= group.least; }
 };
 
-const Json* conditionNamed(const Json& object, const char* type) {
-    for (const auto& condition : base::arrayAt(object, "/status/conditions")) {
-        if (textAt(condition, "/type") == type) {
-            return &condition;
-        }
-    }
-    return nullptr;
-}
-
 ZoneSeen seenOf(const WebGroup& group, const std::vector<const Json*>& children) {
     ZoneSeen out{.group = group};
     for (const auto* child : children) {
@@ -59,7 +51,7 @@ ZoneSeen seenOf(const WebGroup& group, const std::vector<const Json*>& children)
 
 // It had its pods, or its time to get them is over.
 bool hadItsTime(const Json& deployment) {
-    const auto* progressing = conditionNamed(deployment, "Progressing");
+    const auto* progressing = conditionOf(deployment, "Progressing");
     auto reason = progressing == nullptr ? "" : textAt(*progressing, "/reason");
     return reason == "NewReplicaSetAvailable" || reason == "ProgressDeadlineExceeded";
 }
@@ -72,7 +64,7 @@ std::optional<base::WallTime> goneSince(const ZoneSeen& zone,
     }
     std::optional<base::WallTime> out;
     auto consider = [&](const Json& object, const char* type) {
-        const auto* condition = conditionNamed(object, type);
+        const auto* condition = conditionOf(object, type);
         base::WallTime time;
         if (condition != nullptr && textAt(*condition, "/status") != "True" &&
             base::parseTime(textAt(*condition, "/lastTransitionTime"), time)) {

@@ -28,6 +28,8 @@ struct LostZones {
 };
 
 inline constexpr const char* kLostAnnotation = "scalableapp.dev/zone-lost";
+// Its value on a Deployment that could not be applied. No later apply removes it.
+inline constexpr const char* kLostByPatch = "held";
 
 // `groups`: those of a spec of which no zone is lost.
 LostZones lostZones(const api::ScalableApp& app, const std::vector<WebGroup>& groups,

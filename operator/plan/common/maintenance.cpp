@@ -48,15 +48,16 @@ std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& obs
         return "";
     }
     std::string out =
-        visitorsGetThePage(app, observed) ? "" : "the load balancers to send the page";
+        visitorsGetThePage(app.serving(), observed) ? "" : "the load balancers to send the page";
     const auto add = [&](int64_t count, const std::string& what, const char* until) {
         if (count > 0) {
             out += (out.empty() ? "" : ", ") + std::to_string(count) + " " + what +
                    (count == 1 ? " " : "s ") + until;
         }
     };
-    add(std::ranges::count_if(activePodsOfTier(observed, "workers"),
-                              [&](const Json* pod) { return !isScaledByOthers(app, *pod); }),
+    add(std::ranges::count_if(
+            activePodsOfTier(observed, "workers"),
+            [&](const Json* pod) { return !isScaledByOthers(app.serving(), *pod); }),
         "worker pod", "to stop");
     add(std::ranges::count_if(jobsOf(observed, "jobs"),
                               [&](const Json* run) { return isUnderWay(*run, observed); }),

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
-#include "api/condition.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
 #include "plan/diff.h"
-#include "plan/release_record.h"
+#include "plan/release/stored.h"
 
 namespace plan {
 
@@ -37,18 +35,8 @@ bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
 std::string migrationName(const api::ScalableApp& app) {
     constexpr size_t kDigits = 10;
     std::string release =
-        intentHash({{"image", app.web.image}, {"command", app.migration->command}});
+        intentHash({{"image", app.candidate().web.image}, {"command", app.migration->command}});
     return app.name + "-migration-" + release.substr(0, kDigits);
-}
-
-const Json* endedAs(const Json& job, const char* how) {
-    for (const auto& condition : base::arrayAt(job, "/status/conditions")) {
-        if (base::textAt(condition, "/type") == how &&
-            base::textAt(condition, "/status") == api::kTrue) {
-            return &condition;
-        }
-    }
-    return nullptr;
 }
 
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
@@ -73,7 +61,7 @@ bool mayRollOut(const api::ScalableApp& app, const Observed& observed) {
 
 bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed) {
     // A second region learns of a migration only from the primary region's Job.
-    if (!app.migration || (app.geo && !app.geo->regions.empty()) ||
+    if (!app.migration || api::peerOf(app.geo) != nullptr ||
         findChild(observed, "Job", migrationName(app)) != nullptr) {
         return false;
     }
@@ -81,7 +69,7 @@ bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& obser
     const auto isWanted = [&](const RecordedRelease& one) {
         return haveSameMigration(one.settings, wanted);
     };
-    const auto releases = recordedReleases(liveWebDeployments(observed));
+    const auto releases = storedReleases(observed);
     // The mark outlasts the older releases, of which the record keeps only ten.
     if (!releases.empty() && isWanted(releases.back()) &&
         releases.back().settings.contains(release_fact::kReturned)) {
@@ -102,9 +90,8 @@ bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& obser
                        [&](const auto& one) { return isWanted(one) && wasMigrated(app, one); });
 }
 
-bool previousReleaseServes(const api::ScalableApp& app, const Observed& observed) {
-    return !mayReplacePods(app, observed) &&
-           (!liveWebDeployments(observed).empty() || !app.remembered.release.image.empty());
+bool previousReleaseServes(const api::ScalableApp& app) {
+    return app.serving().hold.bound != nullptr || app.serving().hold.unrecorded;
 }
 
 const Json* unfinishedMigration(const Observed& observed, const std::vector<const Json*>& except) {

@@ -1,6 +1,6 @@
-// A release: the image of the web tier, and what has to be done once before its first pod.
+// Whether the database has the migration of the spec's release.
 //
-//   if (!plan::mayRollOut(app, observed)) { ... the Deployments stay as they are ... }
+//   if (!plan::mayRollOut(app, observed)) { ... a migration is due or running ... }
 //
 // Thread safety: pure functions.
 #pragma once
@@ -19,9 +19,6 @@ inline constexpr const char* kMigrationTier = "migration";
 // The Job that migrates for the release that the spec asks for; each release has one of its own.
 std::string migrationName(const api::ScalableApp& app);
 
-// `how`: "Complete" or "Failed". Null: it has not.
-const base::Json* endedAs(const base::Json& job, const char* how);
-
 // The release's Job has completed in this cluster.
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed);
 
@@ -36,7 +33,7 @@ bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed);
 
 // A migration or a canary holds the spec's release, and there is an earlier one that has to keep running.
-bool previousReleaseServes(const api::ScalableApp& app, const Observed& observed);
+bool previousReleaseServes(const api::ScalableApp& app);
 
 // A Job or a pod of a migration that has not ended, other than these Jobs and their pods; null: none.
 const base::Json* unfinishedMigration(const Observed& observed,

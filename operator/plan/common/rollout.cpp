@@ -38,6 +38,17 @@ int64_t countAt(const Json* object, const char* pointer) {
     return object == nullptr ? 0 : base::intAt(*object, pointer).value_or(0);
 }
 
+bool hasOnlyCurrentPods(const Json& deployment) {
+    const auto count = [&](const char* pointer) { return countAt(&deployment, pointer); };
+    return count("/status/observedGeneration") >= count("/metadata/generation") &&
+           count("/status/updatedReplicas") == count("/status/replicas");
+}
+
+bool hasRolledOutTo(const Json& deployment, int64_t pods) {
+    return hasOnlyCurrentPods(deployment) && countAt(&deployment, "/status/replicas") >= pods &&
+           countAt(&deployment, "/status/availableReplicas") >= pods;
+}
+
 std::string countOf(int64_t ready, int64_t wanted) {
     std::string text = std::to_string(std::min(ready, wanted)) + " of " + std::to_string(wanted) +
                        (wanted == 1 ? " pod ready" : " pods ready");

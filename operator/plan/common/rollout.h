@@ -18,6 +18,12 @@ namespace plan {
 // 0 where there is no object or no such count.
 int64_t countAt(const base::Json* object, const char* pointer);
 
+// Its controller has seen the present spec, and no pod has an older template.
+bool hasOnlyCurrentPods(const base::Json& deployment);
+
+// The same, and at least `pods` are available.
+bool hasRolledOutTo(const base::Json& deployment, int64_t pods);
+
 // "2 of 3 pods ready"; while pods move: "3 of 3 pods ready, 1 more for now".
 std::string countOf(int64_t ready, int64_t wanted);
 

@@ -4,7 +4,6 @@
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/log_excerpt.h"
@@ -12,8 +11,6 @@
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
-#include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
@@ -82,11 +79,6 @@ std::vector<const Json*> droppedCronJobs(const ScalableApp& app, const Observed&
     return out;
 }
 
-// A region that gives up its writes stops the jobs of every release.
-bool droppedJobsStillRun(const ScalableApp& app, const Observed& observed) {
-    return writesHere(app) && !isDraining(app) && previousReleaseServes(app, observed);
-}
-
 // CronJobs that the spec no longer has, but whose deletion would kill a run.
 std::vector<const Json*> finishing(const ScalableApp& app, const Observed& observed) {
     auto out = droppedCronJobs(app, observed);
@@ -106,8 +98,7 @@ Json suspended(const ScalableApp& app, const Json& cronJob) {
     return out;
 }
 
-// A patch, because the CronJob of a held release is not applied. The annotation tells this from a
-// suspension by a person, which outlasts the maintenance.
+// The annotation tells this from a suspension by a person, which outlasts the maintenance.
 void suspendForMaintenance(const ScalableApp& app, const Json& cronJob, TierIntents& out) {
     const bool ours = !annotationOf(cronJob, "scalableapp.dev/maintenance").empty();
     const bool isSuspended = base::boolAt(cronJob, "/spec/suspend") == true;
@@ -143,23 +134,13 @@ void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& 
 
 TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    // A new program may need what the migration has not done yet.
-    bool held = !mayReplacePods(app, observed);
     for (const auto* cronJob : finishing(app, observed)) {
-        if (!droppedJobsStillRun(app, observed)) {
-            out.objects.push_back(suspended(app, *cronJob));
-        }
+        out.objects.push_back(suspended(app, *cronJob));
     }
     for (const auto& job : app.jobs) {
         endOverdueRuns(job, observed, out);
         if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
             suspendForMaintenance(app, *present, out);
-        }
-        if (held) {
-            if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
-                out.staying.push_back(present);
-            }
-            continue;
         }
         auto pod = taskPod(app, {.tier = kJobsTier,
                                  .role = job.name,
@@ -245,11 +226,9 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// A job that a held release has dropped can start a run after the tier has left the status.
 void recoverJobs(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     out.hadJobs =
-        out.hadJobs || ((hasLostStatus(app, observed) || app.migration || app.web.canary) &&
-                        !finishing(app, observed).empty());
+        out.hadJobs || (hasLostStatus(app, observed) && !finishing(app, observed).empty());
 }
 
 // The tier outlives its last job until that job's run has ended.
@@ -258,16 +237,6 @@ bool jobsWanted(const ScalableApp& app) {
 }
 
 }  // namespace
-
-void keepDroppedJobs(const ScalableApp& app, const Observed& observed, TierIntents& out) {
-    if (!droppedJobsStillRun(app, observed)) {
-        return;
-    }
-    for (const auto* cronJob : droppedCronJobs(app, observed)) {
-        out.staying.push_back(cronJob);
-        suspendForMaintenance(app, *cronJob, out);
-    }
-}
 
 Tier jobsTier() {
     return {.name = kJobsTier,

@@ -9,7 +9,4 @@ namespace plan {
 
 Tier jobsTier();
 
-// Keeps the CronJobs that a held release drops from the spec, and suspends them for maintenance.
-void keepDroppedJobs(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
-
 }  // namespace plan

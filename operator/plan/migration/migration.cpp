@@ -199,6 +199,7 @@ Tier migrationTier() {
     return {.name = kMigrationTier,
             .condition = "Migrated",
             .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
+            .plansCandidate = true,
             .wanted = migrationWanted,
             .intents = migrationIntents,
             .state = stateWithRetryCommand,

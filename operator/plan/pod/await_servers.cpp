@@ -37,16 +37,16 @@ std::optional<ShellImage> shellImageOf(const api::ScalableApp& app) {
 }  // namespace
 
 void awaitServers(const api::ScalableApp& app, Json& pod) {
-    const auto image = shellImageOf(app);
+    const auto image = shellImageOf(app.bound());
     if (!image) {
         return;
     }
     Json command = Json::array({"/bin/sh", "-c", withoutComments(kPodAwaitServersSh), "sh"});
     for (const auto& tier : tiers()) {
-        if (tier.bindings == nullptr || !tier.wanted(app)) {
+        if (tier.bindings == nullptr || !tier.wanted(app.bound())) {
             continue;
         }
-        for (const auto& binding : tier.bindings(app)) {
+        for (const auto& binding : tier.bindings(app.bound())) {
             for (const auto& address : binding.addresses) {
                 command.push_back(address);
             }
@@ -66,7 +66,7 @@ void awaitServers(const api::ScalableApp& app, Json& pod) {
 
 void addServerPullSecrets(const api::ScalableApp& app, api::Overrides& overrides) {
     auto& own = overrides.imagePullSecrets;
-    const auto image = shellImageOf(app).value_or(ShellImage{});
+    const auto image = shellImageOf(app.bound()).value_or(ShellImage{});
     for (const auto& name : image.pullSecrets) {
         if (std::ranges::find(own, name) == own.end()) {
             own.push_back(name);

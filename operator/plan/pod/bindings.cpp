@@ -118,10 +118,10 @@ void bypassPoolers(const api::ScalableApp& app, Json& podTemplate) {
 void bind(const api::ScalableApp& app, Json& podTemplate, bool direct) {
     bool any = false;
     for (const auto& tier : tiers()) {
-        if (tier.bindings == nullptr || !tier.wanted(app)) {
+        if (tier.bindings == nullptr || !tier.wanted(app.bound())) {
             continue;
         }
-        for (const auto& binding : tier.bindings(app)) {
+        for (const auto& binding : tier.bindings(app.bound())) {
             any = true;
             add(binding, direct, podTemplate);
         }

@@ -161,6 +161,7 @@ Tier canaryTier() {
             .pods = TierPods{.role = PodRole::Program, .logsRank = 2, .restartRank = 2},
             .diagram = TierDiagram{.rank = 3, .after = {"loadBalancer"}, .rows = canaryRows},
             .field = "web",
+            .plansCandidate = true,
             .wanted = [](const ScalableApp& app) { return app.web.canary.has_value(); },
             .intents = canaryIntents,
             .state = canaryState,

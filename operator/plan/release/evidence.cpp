@@ -16,20 +16,13 @@ namespace {
 
 using base::Json;
 
-bool hasOnlyCurrentPods(const Json* deployment) {
-    return countAt(deployment, "/status/observedGeneration") >=
-               countAt(deployment, "/metadata/generation") &&
-           countAt(deployment, "/status/updatedReplicas") ==
-               countAt(deployment, "/status/replicas");
-}
-
 void readWebTier(const api::ScalableApp& app, const Observed& observed, CanaryEvidence& out) {
     out.isNew = isNewRelease(app, observed);
     std::set<std::string> releases;
     for (const auto* deployment : liveWebDeployments(observed)) {
         out.readyWebPods += countAt(deployment, "/status/readyReplicas");
         releases.insert(
-            hasOnlyCurrentPods(deployment) ? annotationOf(*deployment, kReleaseIdAnnotation) : "");
+            hasOnlyCurrentPods(*deployment) ? annotationOf(*deployment, kReleaseIdAnnotation) : "");
     }
     out.rolledOutRelease = releases.size() == 1 && out.readyWebPods > 0 ? *releases.begin() : "";
 }
@@ -139,8 +132,8 @@ CanaryEvidence canaryEvidence(const api::ScalableApp& app, const Observed& obser
     CanaryEvidence out;
     out.reports = shareReports(observed);
     out.allReport = !out.reports.empty() && out.reports.size() >= sharePolls(observed).size() &&
-                    innerEntryOf(app, observed) == kBalancerTier && !out.anyIsOutdated() &&
-                    !anyBalancerSendsMaintenancePage(observed);
+                    innerEntryOf(app.serving(), observed) == kBalancerTier &&
+                    !out.anyIsOutdated() && !anyBalancerSendsMaintenancePage(observed);
     out.deployment = findChild(observed, "Deployment", canaryName(app));
     if (out.deployment != nullptr) {
         out.request = applicableRequest(app, *out.deployment);

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "plan/common/release.h"
 #include "plan/release/draws.h"
 #include "plan/release/verdict.h"
+#include "plan/web/history.h"
 
 namespace plan {
 namespace {
@@ -37,6 +39,8 @@ class CanarySteps {
         }
         if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.step))) {
             reset(seen_.isNew ? kWaiting : kIdle);
+        } else if (record_.isWithdrawn() && isUnlistedRelease(app_, observed_)) {
+            startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
         if (!followRequest()) {
             advance();
@@ -73,7 +77,7 @@ class CanarySteps {
         constexpr size_t kLongest = 1024;  // that the CRD takes
         enter(step);
         record_.reason = reason;
-        record_.message = message.substr(0, kLongest);
+        record_.message = base::cutUtf8(message, kLongest);
     }
 
     void reset(const char* step) {

@@ -10,6 +10,7 @@
 #include "plan/common/region.h"
 #include "plan/common/release.h"
 #include "plan/common/rollout.h"
+#include "plan/release/stored.h"
 #include "plan/release_record.h"
 
 namespace plan {
@@ -28,7 +29,7 @@ int64_t numberOfRelease(const Json& entry) {
 
 struct ReleaseRecord {
     std::vector<RecordedRelease> releases;  // the last one is the spec's
-    bool stored = false;                    // a Deployment has it already
+    bool stored = false;                    // the cluster has it already
 };
 
 bool isSameRelease(const Json& one, const Json& other) {
@@ -50,7 +51,7 @@ Json settingsWithFacts(const ScalableApp& app, const Observed& observed) {
 }
 
 ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
-    auto releases = recordedReleases(liveWebDeployments(observed));
+    auto releases = storedReleases(observed);
     auto settings = settingsWithFacts(app, observed);
     if (!releases.empty() && isSameRelease(releases.back().settings, settings)) {
         // This also completes a record of operator 0.3 under its number.
@@ -66,15 +67,10 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
     return {.releases = std::move(releases)};
 }
 
-// True of any other kind of child.
-bool hasOnlyCurrentPods(const Json* deployment) {
-    if (base::viewAt(*deployment, "/kind") != "Deployment") {
-        return true;
-    }
-    return countAt(deployment, "/status/observedGeneration") >=
-               countAt(deployment, "/metadata/generation") &&
-           countAt(deployment, "/status/updatedReplicas") ==
-               countAt(deployment, "/status/replicas");
+bool workersAreRolledOut(const Observed& observed) {
+    return std::ranges::all_of(childrenOf(observed, "workers"), [](const Json* child) {
+        return base::viewAt(*child, "/kind") != "Deployment" || hasOnlyCurrentPods(*child);
+    });
 }
 
 bool hasEnded(const Json& entry) {
@@ -108,9 +104,7 @@ std::string releaseOutcome(const ScalableApp& app, const Observed& observed, boo
                    ? "Withdrawn"
                    : "RollingOut";
     }
-    return rolledOut && std::ranges::all_of(childrenOf(observed, "workers"), hasOnlyCurrentPods)
-               ? "Released"
-               : "RollingOut";
+    return rolledOut && workersAreRolledOut(observed) ? "Released" : "RollingOut";
 }
 
 // The entry of the spec's release, without what becomes of it.
@@ -157,7 +151,7 @@ bool changesSetting(const Json& entry, const char* path) {
     return std::ranges::count(base::arrayAt(entry, "/changes"), path) > 0;
 }
 
-// A new image has its events in releases.cpp.
+// A new image has its events in web/releases.cpp.
 void tellOfSettings(const Json& entry, const char* reason, const char* verb, TierState& out) {
     std::string changes;
     for (const auto& change : base::arrayAt(entry, "/changes")) {
@@ -172,6 +166,16 @@ void tellOfSettings(const Json& entry, const char* reason, const char* verb, Tie
 }
 
 }  // namespace
+
+std::vector<RecordedRelease> releasesUpTo(const ScalableApp& app, const Observed& observed) {
+    return currentRecord(app, observed).releases;
+}
+
+bool isUnlistedRelease(const ScalableApp& app, const Observed& observed) {
+    const auto& listed = app.remembered.release.history;
+    return !listed.empty() &&
+           releasesUpTo(app, observed).back().number > numberOfRelease(listed.back());
+}
 
 void recordReleases(const ScalableApp& app, const Observed& observed, TierIntents& out) {
     const auto deployments = liveWebDeployments(observed);

@@ -7,11 +7,21 @@
 // migration or its canary then stops it. Thread safety: pure functions.
 #pragma once
 
+#include <vector>
+
 #include "api/scalable_app.h"
+#include "plan/release_record.h"
 #include "plan/tier.h"
 
 namespace plan {
 
+// The stored releases, ending with that of `app`.
+std::vector<RecordedRelease> releasesUpTo(const api::ScalableApp& app, const Observed& observed);
+
+// The spec has a newer release than the last status lists.
+bool isUnlistedRelease(const api::ScalableApp& app, const Observed& observed);
+
+// Copies the record to the web Deployments, where the plugin of version 0.3 reads it.
 void recordReleases(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 void reportHistory(const api::ScalableApp& app, const Observed& observed, TierState& out);

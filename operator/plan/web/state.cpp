@@ -369,7 +369,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
                    {"selector", selectorText(app)},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
     reportRelease(app, imageOfDeployments(observed), out);
-    reportHistory(app, observed, out);
+    reportHistory(app.candidate(), observed, out);
     putZones(app, web, out);
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);

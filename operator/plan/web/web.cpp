@@ -11,7 +11,6 @@
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/config.h"
@@ -166,10 +165,13 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
             followFallingFloor(bounds, *floor, observed, out);
         }
         // Zero switches an autoscaler off, whatever its least is: it is woken, and then let be.
-        if (!group.atZero) {
+        if (!group.atZero && !app.hold.staysAtZero) {
             return;
         }
         scale.replicas = group.least;
+    }
+    if (app.hold.staysAtZero) {
+        scale.replicas = 0;
     }
     out.scales.push_back(std::move(scale));
 }
@@ -183,53 +185,11 @@ void putDeployment(const ScalableApp& app, Json wanted, const std::vector<const 
     sooner(out.requeueAfter, resize.requeueAfter);
 }
 
-// A zone that is added while the release is held gets the pods of the other zones.
-std::optional<Json> copyOfRunningRelease(const ScalableApp& app, const WebGroup& group,
-                                         const Observed& observed) {
-    auto out = deploymentOf(app, group);
-    if (!out || liveWebDeployments(observed).empty()) {
-        return std::nullopt;
-    }
-    const auto& running = *liveWebDeployments(observed).front();
-    auto& pod = (*out)["spec"]["template"];
-    auto spec = running.at("spec").at("template").at("spec");
-    for (const char* placement : {"affinity", "topologySpreadConstraints"}) {
-        spec.erase(placement);
-        if (pod["spec"].contains(placement)) {
-            spec[placement] = pod["spec"][placement];
-        }
-    }
-    pod["spec"] = std::move(spec);
-    if (app.web.canary) {
-        (*out)["metadata"]["annotations"][kReleaseIdAnnotation] =
-            annotationOf(running, kReleaseIdAnnotation);
-    }
-    return std::move(*out);
-}
-
-// A held Deployment is not applied, so the mark of a lost zone is set and cleared by a patch.
-void markLostZone(const WebGroup& group, bool held, const Observed& observed, TierIntents& out) {
-    constexpr const char* kPatched = "held";
+void clearPatchedLostMark(const WebGroup& group, const Observed& observed, TierIntents& out) {
     const auto* present = findChild(observed, "Deployment", group.name);
-    if (present == nullptr) {
-        return;
-    }
-    const auto mark = annotationOf(*present, kLostAnnotation);
-    if (group.lost ? held && mark.empty() : mark == kPatched || (held && !mark.empty())) {
-        out.annotations.push_back(
-            annotationPatch(*present, kLostAnnotation, group.lost ? kPatched : ""));
-    }
-}
-
-// Its pods stay those of the release before; how many there are is no matter of a release.
-void keepGroup(const ScalableApp& app, const WebGroup& group, const Handover& handover,
-               const std::optional<WebFloor>& floor, const Observed& observed, TierIntents& out) {
-    if (const auto* present = findChild(observed, "Deployment", group.name)) {
-        out.staying.push_back(present);
-        putCount(app, group, handover, floor, observed, out);
-    } else if (auto copy = copyOfRunningRelease(app, group, observed)) {
-        out.objects.push_back(std::move(*copy));
-        putCount(app, group, handover, floor, observed, out);
+    if (present != nullptr && !group.lost &&
+        annotationOf(*present, kLostAnnotation) == kLostByPatch) {
+        out.annotations.push_back(annotationPatch(*present, kLostAnnotation, ""));
     }
 }
 
@@ -262,24 +222,16 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         sooner(out.requeueAfter, untilAfter(*until, observed.now));
     }
     out.objects.push_back(publicService(app, observed));
-    if (const auto* ports = findChild(observed, "Service", app.name + "-ports");
-        ports != nullptr && previousReleaseServes(app, observed)) {
-        out.staying.push_back(ports);
-    } else if (!app.web.ports.empty()) {
+    if (!app.web.ports.empty()) {
         out.objects.push_back(portsService(app));
     }
     putBudgets(app, handover, out);
-    recordReleases(app, observed, out);
+    recordReleases(app.candidate(), observed, out);
     const auto floor = floorOf(app, observed);
     out.problemOfPart = floor ? floor->problem : std::nullopt;
-    bool held = !mayReplacePods(app, observed);
     auto config = configOf(app.web.env, app.web.parts);
     for (const auto& group : handover.groups) {
-        markLostZone(group, held, observed, out);
-        if (held) {
-            keepGroup(app, group, handover, floor, observed, out);
-            continue;
-        }
+        clearPatchedLostMark(group, observed, out);
         auto deployment = deploymentOf(app, group);
         if (!deployment) {
             out.problem = invalidPatch(deployment.error().message);

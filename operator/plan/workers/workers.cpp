@@ -4,14 +4,11 @@
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/load_count.h"
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
-#include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/pod/config.h"
 #include "plan/pod/environment.h"
@@ -19,7 +16,6 @@
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
 #include "plan/queue/backlog.h"
-#include "plan/release_record.h"
 #include "plan/workers/backlog.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
@@ -221,44 +217,17 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
 
 TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
-    bool held = !mayReplacePods(app, observed);
     for (const auto& worker : app.workers) {
         const auto* present = findChild(observed, "Deployment", workerName(app, worker));
-        if (held && present == nullptr) {
-            continue;
-        }
         auto pod = podOf(app, worker);
         if (!pod) {
             refusePart(invalidPatch(pod.error().message, worker.name), out);
             continue;
         }
-        if (held) {
-            out.staying.push_back(present);
-        } else {
-            out.objects.push_back(deploymentOf(app, worker, std::move(*pod)));
-            followConfig(app, configOf(worker.env, worker.parts), present, observed, out);
-        }
+        out.objects.push_back(deploymentOf(app, worker, std::move(*pod)));
+        followConfig(app, configOf(worker.env, worker.parts), present, observed, out);
         if (!worker.scaling.external) {
             putCount(app, worker, observed, out);
-        }
-    }
-    return out;
-}
-
-// The count for a dropped worker that has no pod. Its backlog is no longer read, so it needs at least
-// one. 0: the record does not know the worker, or another autoscaler decides.
-int64_t recordedWorkerCount(const Json& deployment, const Observed& observed) {
-    const auto prefix =
-        "/workers." + deployment.at("metadata").at("labels").value(api::kRoleLabel, "") + ".";
-    int64_t out = 0;
-    for (const auto& release : recordedReleases(liveWebDeployments(observed))) {
-        const auto& settings = release.settings;
-        if (hasAllSettings(settings) && base::at(settings, prefix + "name") != nullptr) {
-            const auto least = base::intAt(settings, prefix + "scaling/minReplicas").value_or(0);
-            out = base::viewAt(settings, prefix + "scaling/mode") == "External"
-                      ? 0
-                      : base::intAt(settings, prefix + "replicas")
-                            .value_or(std::max<int64_t>(least, 1));
         }
     }
     return out;
@@ -305,34 +274,6 @@ std::vector<TierRow> workersRows(const base::Json& app) {
 
 std::string workerName(const ScalableApp& app, const api::Worker& worker) {
     return app.name + "-worker-" + worker.name;
-}
-
-void keepDroppedWorkers(const ScalableApp& app, const Observed& observed, TierIntents& out) {
-    if (!writesHere(app) || !previousReleaseServes(app, observed)) {
-        return;
-    }
-    for (const auto* child : childrenOf(observed, kWorkersTier)) {
-        const auto name = textAt(*child, "/metadata/name");
-        if (base::viewAt(*child, "/kind") != "Deployment" ||
-            base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
-            std::ranges::any_of(app.workers,
-                                [&](const auto& one) { return workerName(app, one) == name; })) {
-            continue;
-        }
-        out.staying.push_back(child);
-        // In maintenance, the migration waits until every worker has stopped.
-        const int64_t present = base::intAt(*child, "/spec/replicas").value_or(0);
-        const int64_t count = app.maintenance.enabled ? 0
-                              : present > 0           ? present
-                                                      : recordedWorkerCount(*child, observed);
-        if (count != present) {
-            out.scales.push_back({.apiVersion = "apps/v1",
-                                  .kind = "Deployment",
-                                  .namespace_ = app.namespace_,
-                                  .name = name,
-                                  .replicas = count});
-        }
-    }
 }
 
 Tier workersTier() {

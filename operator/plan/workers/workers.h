@@ -20,9 +20,4 @@ inline constexpr const char* kWorkersTier = "workers";
 
 Tier workersTier();
 
-// Keeps the workers that a held release drops from the spec, and stops them for maintenance.
-void keepDroppedWorkers(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
-
-std::string workerName(const api::ScalableApp& app, const api::Worker& worker);
-
 }  // namespace plan

@@ -42,6 +42,9 @@ class CanaryCluster : public testing::Test {
     }
 
     void release(const std::string& image) {
+        auto spec = *cluster_.app.rawSpec;
+        spec["web"]["image"] = image;
+        cluster_.app.rawSpec = std::make_shared<const Json>(spec);
         cluster_.app.web.image = image;
         ++cluster_.app.generation;
     }

@@ -1,0 +1,128 @@
+#include "plan/release/releases.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "plan/common/canary.h"
+#include "plan/common/copy_gate.h"
+#include "plan/common/names.h"
+#include "plan/common/region.h"
+#include "plan/common/release.h"
+#include "plan/pod/web_pods.h"
+#include "plan/release/serving.h"
+#include "plan/release/stored.h"
+#include "plan/release/unrecorded.h"
+#include "plan/web/history.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// With what a lost status had, and without what a copy or a standby region does not run.
+ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Observed& observed) {
+    auto out = app;
+    for (const auto& tier : tiers()) {
+        if (tier.recover != nullptr) {
+            tier.recover(tier.plansCandidate ? spec : app, observed, out.remembered);
+        }
+    }
+    limitToGate(gateOf(app, observed), out);
+    auto limited = limitedToRegion(out);
+    return limited ? std::move(*limited) : std::move(out);
+}
+
+HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) {
+    if (!mayRollOut(candidate, observed)) {
+        return HeldBy::Migration;
+    }
+    return heldByCanary(candidate, observed) ? HeldBy::Canary : HeldBy::Nothing;
+}
+
+// The store is outdated if it could not be written, or if an older operator has run since then.
+bool matchesRunningImage(const ScalableApp& recorded, const Observed& observed) {
+    const auto pod = webTemplate(recorded, "");
+    const auto deployments = liveWebDeployments(observed);
+    return pod && (deployments.empty() || std::ranges::any_of(deployments, [&](const Json* one) {
+                       return base::viewAt(*one, "/spec/template/spec/containers/0/image") ==
+                              base::viewAt(*pod, "/spec/containers/0/image");
+                   }));
+}
+
+bool webTierIsAtZero(const Observed& observed) {
+    const auto deployments = liveWebDeployments(observed);
+    return !deployments.empty() && std::ranges::all_of(deployments, [](const Json* one) {
+        return base::intAt(*one, "/spec/replicas") == 0;
+    });
+}
+
+}  // namespace
+
+Releases::Releases(const ScalableApp& spec, const Observed& observed)
+    : observed_(observed),
+      candidate_(asPlanned(spec, spec, observed)),
+      heldBy_(whatHoldsRelease(candidate_, observed)) {
+    if (heldBy_ != HeldBy::Nothing) {
+        findServingRelease(spec);
+    }
+}
+
+void Releases::findServingRelease(const ScalableApp& spec) {
+    if (const auto stored = servingReleaseIn(releaseStoreOf(observed_));
+        stored && matchesRunningImage(*stored, observed_)) {
+        serveRecorded(spec, withPresentDatabase(*stored, spec));
+        return;
+    }
+    for (const auto& guess : guessServingReleases(spec, observed_)) {
+        serveRecorded(spec, guess);
+        if (plansExistingWorkloads(serving_, observed_)) {
+            return;
+        }
+    }
+    recorded_.reset();
+    serve(spec, withExistingWorkloads(spec, observed_));
+    serving_.hold.unrecorded =
+        !liveWebDeployments(observed_).empty() || !spec.remembered.release.image.empty();
+}
+
+void Releases::serve(const ScalableApp& spec, ScalableApp app) {
+    // A changed ConfigMap or Secret may be meant for the candidate.
+    app.web.restartOnConfigChange = false;
+    app.hold.candidate = &candidate_;
+    // The canary's step follows the end of the migration one plan later.
+    app.hold.staysAtZero = webTierIsAtZero(observed_) &&
+                           (heldBy_ == HeldBy::Migration ||
+                            base::viewAt(app.remembered.canary, "/step") == canary_step::kWaiting);
+    serving_ = asPlanned(app, spec, observed_);
+    candidate_.hold.serving = &serving_;
+}
+
+void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorded) {
+    serve(spec, withServingRelease(spec, recorded));
+    bound_ = withBoundTiersOnly(serving_, recorded);
+    serving_.hold.bound = &bound_;
+    recorded_ = recorded;
+}
+
+std::optional<Json> Releases::store() const {
+    if (lacksServingRelease() || observed_.assumeServing ||
+        (releaseStoreOf(observed_) == nullptr && liveWebDeployments(observed_).empty())) {
+        return std::nullopt;
+    }
+    Json out = childOf(candidate_, "apps/v1", kReleaseStoreKind, releaseStoreName(candidate_.name),
+                       kReleaseStoreTier);
+    out["revision"] = 1;
+    out["data"] = {{"format", 1}};
+    auto& notes = out["metadata"]["annotations"];
+    notes[kReleasesAnnotation] = releasesText(releasesUpTo(candidate_, observed_));
+    if (auto text = servingReleaseText(recorded_ ? *recorded_ : candidate_); !text.empty()) {
+        notes[kServingAnnotation] = std::move(text);
+    }
+    if (heldBy() != HeldBy::Nothing) {
+        notes[kHeldByAnnotation] = heldBy() == HeldBy::Migration ? "Migration" : "Canary";
+    }
+    return out;
+}
+
+}  // namespace plan

@@ -1,0 +1,55 @@
+// Which release serves, which is the candidate, and what holds it. It is computed once in a plan.
+//
+//   const plan::Releases releases(app, observed);
+//   tier.intents(releases.plannedBy(tier), observed);
+//
+// Without a hold both are the spec, and storing it as the serving release is the promotion.
+// Thread safety: immutable. It refers to `observed`, which must outlive it.
+#pragma once
+
+#include <optional>
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+enum class HeldBy { Nothing, Migration, Canary };
+
+class Releases {
+  public:
+    Releases(const api::ScalableApp& spec, const Observed& observed);
+    // The applications point to each other.
+    Releases(const Releases&) = delete;
+    Releases& operator=(const Releases&) = delete;
+
+    const api::ScalableApp& serving() const { return candidate_.serving(); }
+    const api::ScalableApp& candidate() const { return candidate_; }
+    HeldBy heldBy() const { return heldBy_; }
+
+    const api::ScalableApp& plannedBy(const Tier& tier) const {
+        return tier.plansCandidate ? candidate() : serving();
+    }
+
+    // The candidate is held, and no other release can be planned in its place (unrecorded.h).
+    bool lacksServingRelease() const { return heldBy_ != HeldBy::Nothing && !recorded_; }
+
+    // The object of stored.h. Empty before the first web Deployment.
+    std::optional<base::Json> store() const;
+
+  private:
+    void findServingRelease(const api::ScalableApp& spec);
+    void serve(const api::ScalableApp& spec, api::ScalableApp app);
+    void serveRecorded(const api::ScalableApp& spec, const api::ScalableApp& recorded);
+
+    const Observed& observed_;
+    api::ScalableApp candidate_;
+    HeldBy heldBy_;
+    // The rest is used only during a hold.
+    api::ScalableApp serving_;
+    api::ScalableApp bound_;
+    std::optional<api::ScalableApp> recorded_;
+};
+
+}  // namespace plan

@@ -1,0 +1,100 @@
+#include "plan/release/stored.h"
+
+#include <utility>
+
+#include "plan/common/annotations.h"
+#include "plan/common/canary.h"
+#include "plan/common/children.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// With the history's 96 kB, this stays below the 256 kB that Kubernetes allows for annotations.
+constexpr size_t kLongestServingRelease = 150 << 10;
+
+// The spec lacks the operator's default images, and a dropped server must keep the one that it has.
+template <class App, class Visit>
+void visitServerImages(App& app, const Visit& visit) {
+    if (app.database) {
+        visit("database", app.database->image);
+    }
+    if (app.cache) {
+        visit("cache", app.cache->image);
+        visit("cacheProxy", app.cache->proxyImage);
+    }
+    if (app.queue) {
+        visit("queue", app.queue->image);
+    }
+}
+
+Json storedFormOf(const ScalableApp& app, const Json& spec) {
+    Json out{{"metadata", {{"name", app.name}}}, {"spec", spec}};
+    visitServerImages(
+        app, [&](const char* server, const std::string& image) { out["images"][server] = image; });
+    return out;
+}
+
+std::optional<ScalableApp> parseStoredForm(const Json& stored) {
+    auto out = api::parseScalableApp(stored, api::UnknownFields::Ignore);
+    if (!out) {
+        return std::nullopt;
+    }
+    visitServerImages(*out, [&](const char* server, std::string& image) {
+        image = base::textAt(stored, std::string("/images/") + server, image);
+    });
+    return std::move(*out);
+}
+
+}  // namespace
+
+std::string releaseStoreName(const std::string& app) {
+    return app + "-release";
+}
+
+const Json* releaseStoreOf(const Observed& observed) {
+    for (const auto& child : observed.children) {
+        if (base::viewAt(child, "/kind") == kReleaseStoreKind &&
+            tierOf(child) == kReleaseStoreTier) {
+            return &child;
+        }
+    }
+    return nullptr;
+}
+
+std::string servingReleaseText(const ScalableApp& serving) {
+    if (!serving.rawSpec) {
+        return "";
+    }
+    auto stored = storedFormOf(serving, *serving.rawSpec);
+    // These always come from the present spec, and a change of them should cost no write.
+    stored["spec"].erase("maintenance");
+    stored["spec"].erase("management");
+    stored["spec"]["web"].erase("replicas");
+    auto text = base::dumpJson(stored);
+    return text.size() <= kLongestServingRelease ? text : "";
+}
+
+std::optional<ScalableApp> servingReleaseIn(const Json* store) {
+    if (store == nullptr) {
+        return std::nullopt;
+    }
+    const auto stored = base::parseJson(annotationOf(*store, kServingAnnotation));
+    return stored ? parseStoredForm(*stored) : std::nullopt;
+}
+
+std::optional<ScalableApp> withOtherSpec(const ScalableApp& like, const Json& spec) {
+    return parseStoredForm(storedFormOf(like, spec));
+}
+
+std::vector<RecordedRelease> storedReleases(const Observed& observed) {
+    auto holders = liveWebDeployments(observed);
+    if (const auto* store = releaseStoreOf(observed)) {
+        holders.push_back(store);
+    }
+    return recordedReleases(holders);
+}
+
+}  // namespace plan
