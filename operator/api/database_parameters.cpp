@@ -64,6 +64,7 @@ const std::vector<DatabaseParameter>& databaseParameters() {
         {"max_wal_size", Number, 32, kInt, "MB"},
         {"max_worker_processes", Number, 2, kProcesses},
         {"min_wal_size", Number, 32, kInt, "MB"},
+        {"pg_stat_statements.max", Number, 100, 100000},  // its entries take shared memory
         {"random_page_cost", Number, 0, kInt},
         {"seq_page_cost", Number, 0, kInt},
         {"shared_buffers", Number, 16, kInt / 2, "8kB"},

@@ -20,7 +20,8 @@ def read_state() -> None:
         state = json.load(file)
     ha.patroni = SimpleNamespace(config=SimpleNamespace(dynamic_configuration={"scalableapp": json.dumps(state["settings"])}))
     ha.state_handler = SimpleNamespace(name="own", state="running", role=state["role"], bootstrapping=False)
-    ha.cluster = SimpleNamespace(members=[SimpleNamespace(name=host, api_url=f"http://{host}:8008/patroni") for host in state["others"]])
+    ha.cluster = SimpleNamespace(members=[SimpleNamespace(name=host, api_url=f"http://{host}:8008/patroni", tags=state.get("tags", {}))
+                                          for host in state["others"]])
 
 
 read_state()

@@ -161,6 +161,13 @@ class Statements(WithUsers):
             self.succeed(MIGRATION, "ALTER TABLE users DROP COLUMN email")
         self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBreaksRelease", True)])
 
+    def test_a_login_that_nobody_used_is_reported(self) -> None:
+        for url, is_unused in ((APPLICATION, True), (MIGRATION, None), (APPLICATION, True)):
+            with self.guarded():
+                self.succeed(url, "UPDATE users SET name = 'b'")
+                self.succeed(APPLICATION, "CREATE TEMPORARY TABLE scratch AS TABLE users")
+            self.assertEqual(self.primary.tag().login_unused, is_unused, url)
+
     def test_no_code_of_the_application_runs_as_a_superuser(self) -> None:
         """The constant of an array of a domain is checked when its statement is prepared."""
         self.succeed(APPLICATION, """
@@ -247,6 +254,26 @@ class Members(WithUsers):
         standby.start_postgres(*self.settings)
         standby.start_agent()
         self.assertIn("emptied a member's statistics", self.arm().unenforced or "")
+
+    def test_statistics_that_went_with_a_volume_are_reported_until_the_next_release(self) -> None:
+        standby = self.add_standby()
+
+        def warning() -> str:
+            tag = eventually("the standby records", lambda: (own := standby.tag()).recorder and own)
+            self.primary.tell(tags=contract.Tags(guard=tag))
+            eventually("the primary knows", lambda: tag.recorder in self.primary.read("statement-counts.json"))
+            with self.guarded():
+                return self.basis.unenforced or ""
+
+        self.assertEqual(warning(), "")
+        self.primary.tell(tags={})
+        self.restart(standby)
+        self.assertEqual(warning(), "")
+        os.remove(standby.path("statement-counts.json"))
+        self.restart(standby)
+        self.assertIn("has lost its volume", warning())
+        self.roll_out()
+        self.assertEqual(warning(), "")
 
     def restart(self, member: Member, *settings: str) -> None:
         self.end(member.agent)

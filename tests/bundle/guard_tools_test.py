@@ -75,6 +75,7 @@ class ToolLab(GuardLab):
             with self.guarded() as findings:
                 done = migrate()
             self.assertEqual((done.returncode, findings, self.primary.tag().unenforced), (0, [], None), done.stderr)
+            self.assertIsNone(self.primary.tag().login_unused)
             self.roll_out()
             serve()
         self.succeed(APPLICATION, "SELECT note FROM users")

@@ -55,7 +55,7 @@ def installed(database: str, run: str) -> Basis | None:
 
 
 def was_bypassed(database: str) -> bool:
-    """Whether the schema has changed although the guarded login has committed no change. PostgreSQL does not count a role's logins."""
+    """Whether the schema has changed although the guarded login has committed no change."""
     with connect(database) as cursor:
         before = run_row(cursor).get("fingerprint")
         if before is None or sql.rows(cursor, f"SELECT FROM {SCHEMA}.commits LIMIT 1"):

@@ -13,7 +13,7 @@ import psycopg2
 
 from .. import contract, http_api, logins, sql
 from ..mover import Problem
-from . import BREAKS, commit_check, group_of, locks, statements
+from . import BREAKS, commit_check, group_of, locks, login_count, statements
 from .commit_check import Basis
 from .databases import guarded_databases
 
@@ -38,7 +38,7 @@ def prepare_login(cursor: Any, run: str) -> None:
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", logins.MIGRATION):
         sql.run(cursor, "CREATE ROLE {} IN ROLE {}", logins.MIGRATION, logins.OWNER)
     is_counted = sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track'")
-    logins.copy_settings(cursor, logins.MIGRATION, further=["pg_stat_statements.track=none"] if is_counted else [])
+    logins.copy_settings(cursor, logins.MIGRATION, further=[login_count.SETTING, *(["pg_stat_statements.track=none"] if is_counted else [])])
     cursor.execute(f'ALTER ROLE "{logins.MIGRATION}" NOLOGIN PASSWORD NULL; COMMENT ON ROLE "{logins.MIGRATION}" IS %s', (run,))
 
 
@@ -60,13 +60,14 @@ class Guard:
         self._watched: contract.GuardedRun | None = None  # stays until all is removed
         self._accept: bool | None = None  # as the databases have it
         self._deadline = 0.0
+        self._logins: login_count.Reading | None = None  # from when this process prepared the login
 
     def tag(self) -> contract.GuardTag:
         """Every member has one, which tells the operator that this bundle can guard."""
         with self._lock:
             # The canary and the rollback depend on a breaking change that was accepted, so that is never the one that is left out.
             first = sorted(self._findings.values(), key=lambda one: (not (one.accepted and one.reason == BREAKS), one.accepted))
-            return dataclasses.replace(self._tag, findings=tuple(first[:MOST_FINDINGS]) or None)
+            return dataclasses.replace(self._tag, findings=tuple(first[:MOST_FINDINGS]) or None, recorder=self.recorder.identity())
 
     def _note(self, finding: contract.GuardFinding | None) -> None:
         if finding:
@@ -76,6 +77,7 @@ class Guard:
     def _begin(self, run: str | None) -> None:
         with self._lock:
             self._tag, self._findings = contract.GuardTag(id=run, step=STARTING), {}
+        self._logins = None
         self._accept, self._deadline = None, time.monotonic() + LONGEST_WAIT_SECONDS
 
     def follow(self, wanted: contract.Guard | None, is_primary: bool, standbys: Callable[[], list[str]]) -> None:
@@ -98,6 +100,7 @@ class Guard:
         with sql.superuser() as cursor:
             if armed_run(cursor) != run.id:
                 prepare_login(cursor, run.id)
+                self._logins = login_count.read(cursor)
             databases, has_login = guarded_databases(cursor), can_log_in(cursor)
         if self._tag.step == STARTING:
             self._tag = self._install(run, databases, standbys)
@@ -162,11 +165,14 @@ class Guard:
                 if self._tag.id != run:
                     self._begin(run)
                 sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", logins.MIGRATION)
+                if self._logins and self._logins == login_count.read(cursor):
+                    self._tag = dataclasses.replace(self._tag, login_unused=True)
                 for database in guarded_databases(cursor):
                     self._note(commit_check.refusal(database))
                     self._note(commit_check.accepted(database))
                     if commit_check.was_bypassed(database):
-                        self._tag = dataclasses.replace(self._tag, unenforced=joined([BYPASSED, *(self._tag.unenforced or "").split("; ")]))
+                        causes = joined([BYPASSED, *(self._tag.unenforced or "").split("; ")])
+                        self._tag = dataclasses.replace(self._tag, unenforced=causes, login_unused=None)  # one cause is enough
                     commit_check.remove(database)
                 logins.hand_over_objects(cursor, logins.MIGRATION)
                 sql.run(cursor, "COMMENT ON ROLE {} IS NULL", logins.MIGRATION)

@@ -4,6 +4,7 @@ import contextlib
 import dataclasses
 import json
 import os
+import time
 from collections.abc import Mapping
 from typing import Any
 
@@ -21,13 +22,16 @@ class Seen:
     left_out: int = 0  # statements whose text was too long or is lost
     evicted: bool = False  # PostgreSQL has dropped entries to make room
     lost: bool = False  # the period is shorter than the release has run
+    peer_lost: bool = False  # the statistics of another member are gone
 
     def gaps(self) -> list[str]:
         return [text for applies, text in (
             (self.lost, "a crash or a reset has emptied a member's statistics, so earlier statements are not checked: let the release "
                         "run its jobs again before a migration"),
-            (self.evicted, "PostgreSQL has evicted rare statements from pg_stat_statements, so they are not checked: send fewer "
-                           "distinct ones, such as `= ANY($1)` for IN lists"),
+            (self.peer_lost, "a member is down, was removed or has lost its volume, so the statements that it got are not checked: let "
+                             "the release run its jobs again before a migration"),
+            (self.evicted, "PostgreSQL has evicted rare statements from pg_stat_statements, so they are not checked: raise "
+                           "`pg_stat_statements.max` in `database.parameters`"),
             (self.left_out, "the longest statements are not checked, because their texts are too large or lost: send smaller batches"),
         ) if applies]
 
@@ -39,7 +43,13 @@ def merged(parts: list[Seen]) -> Seen:
             calls[group].update(counts)
     # A standby that was added later has a short period too, but has lost nothing.
     seconds = min((part.seconds for part in parts if part.lost), default=max(part.seconds for part in parts))
-    return Seen(seconds, calls, sum(part.left_out for part in parts), any(part.evicted for part in parts), any(part.lost for part in parts))
+    return Seen(seconds, calls, sum(part.left_out for part in parts), any(part.evicted for part in parts), any(part.lost for part in parts),
+                any(part.peer_lost for part in parts))
+
+
+def loss_matters(noted: Mapping[str, Any], lost_at: float, now: float) -> bool:
+    """Until the statistics cover a day, and more time than was lost."""
+    return bool("at" in noted and noted["release"] and now - lost_at < max(DAY, lost_at - noted["at"]))
 
 
 def extension_schema(cursor: Any) -> str | None:
@@ -111,7 +121,20 @@ class Recorder:
                     noted["ignored"] = {key: counts[key] for key in counts.keys() - set(known)}
         self._store(noted)
 
+    def identity(self) -> str | None:
+        return (self._noted or {}).get("identity")
+
+    def follow_peers(self, present: set[str]) -> None:
+        """A member with a new volume cannot know that it had another, so the others note since when an identity is missing."""
+        if self._noted is None:
+            return
+        before = self._noted.get("peers", {})
+        peers = {peer: None if peer in present else before[peer] or time.time() for peer in {*before, *present} - {self.identity()}}
+        if peers != before or not self.identity():
+            self._store({**self._noted, "peers": peers})
+
     def _store(self, noted: dict[str, Any]) -> None:
+        noted["identity"] = self.identity() or os.urandom(4).hex()
         with open(self._path + ".new", "w", encoding="utf-8") as file:
             json.dump(noted, file)
         os.replace(self._path + ".new", self._path)
@@ -125,9 +148,9 @@ class Recorder:
             reset, now, evictions = reset_now_and_evictions(cursor, schema)
             noted, lost = self._noted or {}, False
             ignored = noted.get("ignored", {})
+            peer_lost = any(gone is not None and loss_matters(noted, gone, now) for gone in noted.get("peers", {}).values())
             if noted.get("reset") != reset:
-                # The loss stops mattering when the statistics cover a day, and more time than was lost.
-                lost = "reset" in noted and bool(noted["release"]) and now - reset < max(DAY, reset - noted["at"])
+                lost = loss_matters(noted, reset, now)
                 noted = {"at": reset, "calls": {}, "evictions": 0}
             # A count that has fallen is that of an entry which was evicted and has come back.
             rows = sql.rows(cursor, f"""
@@ -140,6 +163,6 @@ class Recorder:
                       WHERE toplevel AND NOT rolsuper AND shobj_description(r.oid, 'pg_authid') IS DISTINCT FROM %s) grown
                 WHERE calls > 0""", MOST_CHARACTERS, json.dumps({**noted["calls"], **ignored}), logins.MOVER)
         # The bundle of 0.3 has not noted the evictions, so any of them may be recent.
-        period = Seen(max(int(now - noted["at"]), 0), {}, evicted=evictions > noted.get("evictions", 0), lost=lost)
+        period = Seen(max(int(now - noted["at"]), 0), {}, evicted=evictions > noted.get("evictions", 0), lost=lost, peer_lost=peer_lost)
         return merged([period, *(Seen(0, {group: {text: calls}}) if text else Seen(0, {}, 1)
                                  for database, calls, text in rows if (group := group_of(database)))])

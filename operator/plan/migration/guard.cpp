@@ -195,6 +195,19 @@ void followDisarming(const ScalableApp& app, const Observed& observed, const Pri
         record.breaksPrevious =
             record.breaksPrevious || (record.job == migrationName(app) && isAccepted(app));
     }
+    // A Job that failed may not have got as far as its login, and a Job need not use every cluster.
+    const bool hasCompleted = std::ranges::any_of(jobs, [&](const Json* job) {
+        return guardRunOf(*job) == record.run && endedAs(*job, "Complete") != nullptr;
+    });
+    if (hasCompleted && std::ranges::all_of(primaries, [&](const auto& one) {
+            const auto* tag = tagOfRun(one.second, record.run);
+            return tag != nullptr && tag->loginUnused;
+        })) {
+        addUnenforced(
+            record,
+            "the migration never logged in as app-migration, so nothing was guarded: take "
+            "its host, user and password from DATABASE_URL or the database's Secret");
+    }
     enterStep(record, GuardStep::Done, observed.now);
 }
 

@@ -327,6 +327,29 @@ TEST_F(Guard, ACauseThatAPrimaryFindsAtTheEndIsAdded) {
     EXPECT_THAT(warnings(), AllOf(HasSubstr("PartiallyEnforced"), HasSubstr("another login")));
 }
 
+TEST_F(Guard, AJobThatCompletedWithoutItsLoginIsReported) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    fail(job());
+    answer("Disarmed", {{"loginUnused", true}});
+    EXPECT_EQ(recorded("unenforced"), "");
+
+    objects_.erase(job());
+    settle();
+    answer("Ready");
+    endJob(job(), "Complete");
+    answer("Disarmed", {{"loginUnused", true}});
+    EXPECT_EQ(migrated("status"), "True");
+    EXPECT_THAT(warnings(), AllOf(HasSubstr("PartiallyEnforced"), HasSubstr("never logged in")));
+}
+
+TEST_F(Guard, TheSpecCanMakeRoomForMoreStatements) {
+    run(R"({"replicas": 0, "parameters": [{"name": "pg_stat_statements.max", "value": "20000"}]})");
+    EXPECT_THAT(reconcile().refusals, testing::IsEmpty());
+    EXPECT_EQ(textAt(plan::firstSettings(plan::clusterOf(app_)),
+                     "/postgresql/parameters/pg_stat_statements.max"),
+              "20000");
+}
+
 TEST_F(Guard, ALoginFromThePoolersSecretIsGuardedAndWebKeepsThePooler) {
     run(kAlone);  // the pooler comes with the release
     run(R"({"replicas": 0, "pooler": {}})", R"({"migration": {"command": ["migrate"], "guard": {}},
