@@ -1,5 +1,5 @@
 """Checks the manifests and fragments of README.md and docs/.
-    manifests.py plan PLUGIN      gives each ScalableApp to `PLUGIN plan`
+    manifests.py plan PLUGIN      gives each ScalableApp to `PLUGIN plan`, which must not warn
     manifests.py server           installs the chart on the empty API server of tests/cluster/api-server, and dry-runs every kind
 """
 import pathlib
@@ -15,12 +15,15 @@ from install import TREE, attempt, check_policies_deny, run  # noqa: E402
 
 def refusal(command: list[str], manifest: Object) -> str:
     done = attempt(*command, "-f", "-", text=yaml.safe_dump(manifest))
-    return f"exit code {done.returncode}: {done.stderr.strip()}" if done.returncode else ""
+    return f"exit code {done.returncode}: {done.stderr.strip()}" if done.returncode or done.stderr.startswith("warning: ") else ""
 
 
 def check(command: list[str], only_kind: str = "") -> int:
     said = refusal(command, completed({"web": {"misspelled": 1}}, {}))
     assert "misspelled" in said, f"{command[0]} does not refuse an unknown field: {said}"
+    if only_kind:
+        said = refusal(command, completed({"env": [{"name": "A", "value": "$(MISSING)"}]}, {}))
+        assert "exit code 0: warning: " in said, f"{command[0]} does not warn of an undefined variable: {said}"
 
     pages = [TREE / "README.md", *sorted(TREE.glob("docs/**/*.md"))]
     found = read_pages({str(page.relative_to(TREE)): page.read_text(encoding="utf-8") for page in pages})

@@ -21,6 +21,7 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
+#include "plan/wiring.h"
 #include "reconcile/environment.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
@@ -337,6 +338,15 @@ void tellOfTinyMemory(const std::vector<Manifest>& apps) {
     }
 }
 
+void warnOfWiring(const std::vector<Manifest>& apps) {
+    for (const auto& manifest : apps) {
+        for (const auto& mistake : plan::wiringMistakes(manifest.app)) {
+            std::cerr << "warning: " << manifest.app.name << ": " << mistake.warning.message
+                      << "\n";
+        }
+    }
+}
+
 }  // namespace
 
 int planCommand(const Globals& globals, const PlanFlags& flags) {
@@ -358,6 +368,7 @@ int planCommand(const Globals& globals, const PlanFlags& flags) {
     }
     tellOfObserve(manifests.apps);
     tellOfTinyMemory(manifests.apps);
+    warnOfWiring(manifests.apps);
     if (flags.diff) {
         return printDifferences(globals, manifests.apps);
     }

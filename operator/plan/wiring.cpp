@@ -1,0 +1,335 @@
+#include "plan/wiring.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+
+namespace plan {
+namespace {
+
+using VariableNames = std::set<std::string>;
+
+struct VariableUse {
+    std::string name;
+    char bracket;  // '(', '{', or 0 for $NAME
+};
+
+// Only upper-case names count, because `$(date)` and `$host` are meant for other programs.
+std::vector<VariableUse> variableUsesIn(const std::string& text) {
+    constexpr size_t kLongestVariable = 100;
+    std::vector<VariableUse> out;
+    for (size_t at = text.find('$'); at != std::string::npos; at = text.find('$', at + 2)) {
+        const char bracket = text[at + 1] == '(' || text[at + 1] == '{' ? text[at + 1] : '\0';
+        const size_t begin = at + (bracket == 0 ? 1 : 2);
+        const size_t end = std::min(
+            text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789", begin), text.size());
+        const bool isClosed =
+            bracket == '(' ? text[end] == ')' : text[end] < 'a' || text[end] > 'z';
+        if (end > begin && end - begin <= kLongestVariable && text[begin] > '9' && isClosed) {
+            out.push_back({text.substr(begin, end - begin), bracket});
+        }
+    }
+    return out;
+}
+
+bool hasSeveralWords(const std::string& text) {
+    return text.find_first_of(" \t\n") != std::string::npos;
+}
+
+bool isShellName(const std::string& word) {
+    const auto name = word.substr(word.rfind('/') + 1);
+    return name == "sh" || name == "bash" || name == "ash" || name == "dash" || name == "zsh";
+}
+
+// The variables that a container has at some point of its `env`.
+struct VariableScope {
+    VariableNames names = {};
+    std::vector<std::string> prefixes = {"KUBERNETES_"};  // of those that it may have
+    std::string patches = {};
+
+    void addSources(const std::vector<api::EnvSource>& sources) {
+        for (const auto& source : sources) {
+            prefixes.push_back(source.prefix);
+        }
+    }
+
+    bool maySupply(const std::string& name) const {
+        return patches.find(name) != std::string::npos ||
+               patches.find("envFrom") != std::string::npos ||
+               std::ranges::any_of(prefixes,
+                                   [&](const std::string& one) { return name.starts_with(one); });
+    }
+
+    bool lacks(const std::string& name) const { return !names.contains(name) && !maySupply(name); }
+};
+
+class WiringCheck {
+  public:
+    explicit WiringCheck(const api::ScalableApp& app) : app_(app) {
+        for (const auto& tier : tiers()) {
+            if (!tier.wanted(app)) {
+                continue;
+            }
+            tierOfSecret_[app.name + "-" + tier.name] = &tier;
+            if (tier.bindings != nullptr) {
+                noteBindings(tier);
+            }
+        }
+    }
+
+    std::vector<WiringMistake> run() {
+        VariableScope shared{.names = bound_};
+        shared.addSources(app_.envFrom);
+        // The variables of shards depend on where the shards are.
+        if (app_.database && app_.database->sharding) {
+            shared.prefixes.insert(shared.prefixes.end(), {"DATABASE_SHARD", "DATABASE_DIRECT_"});
+        }
+        checkShared(shared);
+        const auto web = checkProcess("web", app_.web, shared);
+        tier_ = "workers";
+        for (const auto& worker : app_.workers) {
+            checkProcess("workers[" + worker.name + "]", worker, shared);
+            checkLists(worker);
+        }
+        tier_ = "migration";
+        if (app_.migration) {
+            checkTask("migration", app_.migration->command, app_.migration->settings, web);
+        }
+        tier_ = "jobs";
+        for (const auto& job : app_.jobs) {
+            checkTask("jobs[" + job.name + "]", job.command, job.settings, web);
+        }
+        return std::move(found_);
+    }
+
+  private:
+    void noteBindings(const Tier& tier) {
+        bound_.insert("SERVICE_BINDING_ROOT");
+        for (const auto& binding : tier.bindings(app_)) {
+            tierOfSecret_.try_emplace(binding.secret, &tier);
+            for (const auto* list :
+                 {&binding.environment, &binding.values, &binding.directEnvironment}) {
+                for (const auto& variable : *list) {
+                    bound_.insert(variable.first);
+                }
+            }
+        }
+    }
+
+    void warn(const std::string& field, const std::string& problem) {
+        constexpr size_t kLongestMistake = 1000;
+        auto message = base::cutUtf8(base::oneLine("`" + field + "` " + problem), kLongestMistake);
+        if (found_.empty() || found_.back().warning.message != message) {
+            found_.push_back({tier_, {.reason = "InvalidWiring", .message = std::move(message)}});
+        }
+    }
+
+    std::string remedyForMissing(const std::string& name) const {
+        if (name == "PORT") {
+            return "write the number of `web.port`, or set PORT in `env`";
+        }
+        if (app_.cache && (name == "SESSION_URL" || name == "CACHE_URL")) {
+            return "set `cache.purpose` to `CacheAndSession`, or use " +
+                   std::string(name == "CACHE_URL" ? "$(SESSION_URL)" : "$(CACHE_URL)");
+        }
+        std::string out = "define it earlier in `env`, with `secretKeyRef` for a part of a login";
+        const char* separator = "; the operator sets ";
+        for (const auto& one : bound_) {
+            if (one.starts_with(name.substr(0, name.find('_')) + "_")) {
+                out.append(std::exchange(separator, ", ")).append(one);
+            }
+        }
+        return out;
+    }
+
+    void warnOfMissing(const std::string& field, const std::string& name) {
+        warn(field,
+             "refers to $(" + name +
+                 "), which is not defined before it and stays as text: " + remedyForMissing(name));
+    }
+
+    void warnOfShellSyntax(const std::string& field, const VariableUse& use,
+                           const VariableScope& scope) {
+        const auto written = use.bracket == 0 ? "$" + use.name : "${" + use.name + "}";
+        warn(field, "has " + written + ", which Kubernetes does not expand: write $(" + use.name +
+                        ")" + (scope.lacks(use.name) ? ", and define it earlier in `env`" : ""));
+    }
+
+    void checkKey(const std::string& field, const api::KeyReference& reference) {
+        const auto owner = tierOfSecret_.find(reference.name);
+        if (owner == tierOfSecret_.end()) {
+            return;
+        }
+        const auto [secrets, isNew] = secretsOfTier_.try_emplace(owner->second);
+        if (isNew) {
+            secrets->second =
+                owner->second->intents(app_, {.children = {}, .now = {}, .assumeServing = true})
+                    .secrets;
+        }
+        for (const auto& secret : secrets->second) {
+            const auto* values = base::at(secret.object, "/stringData");
+            if (base::viewAt(secret.object, "/metadata/name") != reference.name ||
+                values == nullptr || values->contains(reference.key)) {
+                continue;
+            }
+            std::string keys;
+            for (const auto& item : values->items()) {
+                keys.append(keys.empty() ? "" : ", ").append(item.key());
+            }
+            warn(field, "needs the key \"" + reference.key +
+                            "\", which the operator does not put " + "into the Secret " +
+                            reference.name + ": use one of " + keys);
+        }
+    }
+
+    void checkValue(const std::string& field, const api::EnvVar& variable,
+                    const VariableScope& scope) {
+        const auto value = variable.value.value_or("");
+        // These frameworks expand ${NAME} themselves, and several words may be a script or a template.
+        const bool isTemplate = variable.name.starts_with("SPRING_") ||
+                                variable.name.starts_with("QUARKUS_") || hasSeveralWords(value);
+        for (const auto& use : variableUsesIn(value)) {
+            if (use.bracket == '(' && scope.lacks(use.name)) {
+                warnOfMissing(field, use.name);
+            } else if (use.bracket != '(' && !isTemplate &&
+                       (scope.names.contains(use.name) ||
+                        (use.bracket == '{' && scope.lacks(use.name)))) {
+                warnOfShellSyntax(field, use, scope);
+            }
+        }
+    }
+
+    // Adds them to the scope, in the order of pod/environment.h.
+    void checkVariables(const std::string& list, const std::vector<api::EnvVar>& variables,
+                        VariableScope& scope) {
+        for (const auto& variable : variables) {
+            if (variable.value.value_or("").find("$(") != std::string::npos) {
+                scope.names.erase(variable.name);
+            }
+        }
+        for (const auto& variable : variables) {
+            const auto field = list + "[" + variable.name + "]";
+            checkValue(field, variable, scope);
+            if (variable.secretKeyRef) {
+                checkKey(field, *variable.secretKeyRef);
+            }
+            scope.names.insert(variable.name);
+        }
+    }
+
+    // A shared variable may be meant for the one process whose `envFrom` completes it.
+    void checkShared(VariableScope& shared) {
+        auto widest = shared;
+        widest.addSources(app_.web.parts.envFrom);
+        widest.patches = app_.web.overrides.podTemplatePatch;
+        for (const auto& worker : app_.workers) {
+            widest.addSources(worker.parts.envFrom);
+            widest.patches += worker.overrides.podTemplatePatch;
+        }
+        checkVariables("env", app_.env, widest);
+        shared.names = std::move(widest.names);
+    }
+
+    void checkWord(const std::string& field, const std::string& word, bool isScript,
+                   const VariableScope& scope) {
+        for (const auto& use : variableUsesIn(word)) {
+            const bool isPort = use.name == "PORT";
+            if (use.bracket == '(') {
+                // In a script, $(NF) may belong to awk.
+                if (scope.lacks(use.name) &&
+                    (!isScript || isPort || use.name.find('_') != std::string::npos)) {
+                    warnOfMissing(field, use.name);
+                }
+            } else if (!isScript) {
+                warnOfShellSyntax(field, use, scope);
+            } else if (isPort && scope.lacks(use.name) && word.find("PORT=") == std::string::npos &&
+                       word.find("{PORT:") == std::string::npos) {
+                warn(field,
+                     "uses $PORT, which the operator does not set: " + remedyForMissing(use.name));
+            }
+        }
+    }
+
+    void checkCommand(const std::string& owner, const std::vector<std::string>& command,
+                      const std::vector<std::string>& args, const VariableScope& scope) {
+        if (!command.empty() && hasSeveralWords(command.front())) {
+            warn(owner + ".command",
+                 "has spaces in its first item, which is taken as the name of one program: write "
+                 "an item for each word, as in [bundle, exec, puma]");
+        }
+        bool hasShell = false;
+        for (const auto* words : {&command, &args}) {
+            for (const auto& word : *words) {
+                checkWord(owner + (words == &command ? ".command" : ".args"), word,
+                          hasShell || hasSeveralWords(word), scope);
+                hasShell = hasShell || isShellName(word);
+            }
+        }
+    }
+
+    // Its own variables come before those that it shares with the application (pod/pod_parts.h).
+    void checkContainer(const std::string& field, const api::Container& container,
+                        const VariableScope& application) {
+        VariableScope scope{.patches = application.patches};
+        if (container.image.empty()) {
+            scope.prefixes = application.prefixes;
+        }
+        scope.addSources(container.envFrom);
+        checkVariables(field + ".env", container.env, scope);
+        if (container.image.empty()) {
+            scope.names.insert(application.names.begin(), application.names.end());
+        }
+        checkCommand(field, container.command, container.args, scope);
+    }
+
+    template <class Process>
+    VariableScope checkProcess(const std::string& field, const Process& process,
+                               VariableScope scope) {
+        scope.addSources(process.parts.envFrom);
+        scope.patches += process.overrides.podTemplatePatch;
+        checkVariables(field + ".env", process.env, scope);
+        checkCommand(field, process.command, process.args, scope);
+        for (const auto& container : process.parts.initContainers) {
+            checkContainer(field + ".initContainers[" + container.name + "]", container, scope);
+        }
+        for (const auto& container : process.parts.sidecars) {
+            checkContainer(field + ".sidecars[" + container.name + "]", container, scope);
+        }
+        return scope;
+    }
+
+    void checkTask(const std::string& field, const std::vector<std::string>& command,
+                   const api::TaskSettings& settings, VariableScope scope) {
+        scope.patches = settings.overrides.podTemplatePatch;
+        checkVariables(field + ".env", settings.env, scope);
+        checkCommand(field, command, {}, scope);
+    }
+
+    void checkLists(const api::Worker& worker) {
+        const auto& cache = app_.cache;
+        if (!worker.redisLists.empty() && cache && cache->purpose == api::CachePurpose::Cache &&
+            (cache->evictionPolicy.empty() || cache->evictionPolicy.starts_with("AllKeys"))) {
+            warn("workers[" + worker.name + "].redis.lists",
+                 "are in a cache that evicts jobs when it is full: set `cache.purpose` to "
+                 "`Session` or `CacheAndSession`, and send the jobs to $(SESSION_URL)");
+        }
+    }
+
+    const api::ScalableApp& app_;
+    std::string tier_ = "web";
+    VariableNames bound_;
+    std::map<std::string, const Tier*> tierOfSecret_;  // which may generate it
+    std::map<const Tier*, std::vector<SecretIntent>> secretsOfTier_;
+    std::vector<WiringMistake> found_;
+};
+
+}  // namespace
+
+std::vector<WiringMistake> wiringMistakes(const api::ScalableApp& app) {
+    return WiringCheck(app).run();
+}
+
+}  // namespace plan
