@@ -187,6 +187,76 @@ TEST(CopyDraft, LeadsItsVariablesToItsOwnServersAndHost) {
               R"([{"name":"auth-url","value":"https://login.example"}])");
 }
 
+TEST(CopyDraft, RewritesOnlyAddressesAndNamesEveryVariable) {
+    // The name, the source's value and the copy's. "=": the same. "": it is left out.
+    const std::vector<std::vector<std::string>> cases{
+        {"SETTINGS_MODULE", "shop.prod", "="},
+        {"SERVICE_NAME", "shop-pg", "="},
+        {"IMAGE", "shop:2", "="},
+        {"BROKER_VHOST", "shop", "="},
+        {"SENDER", "shop@www.example.com", "="},
+        {"FILES_URL", "s3://shop/shop-pg-rw", "="},
+        {"OTHER_URL", "https://shop.prod.other.example/shop", "="},
+        {"STRIPE_KEY", "literal", "="},
+        {"SITE", "https://shop.prod.example.com/a", "https://pr.example/a"},
+        {"COOKIE_DOMAIN", ".www.example.com", ".pr.example"},
+        {"API", "http://shop/api", "http://pr-12/api"},
+        {"API_HOSTS", "shop,shop.prod", "pr-12,pr-12.review"},
+        {"WRITER", "shop-pg-rw", "pr-12-pg-rw"},
+        {"MEMBER", "shop-pg-0.shop-pg.prod.svc:5432", "pr-12-pg-0.pr-12-pg.review.svc:5432"},
+        {"LOGIN", "pg://shop:$(P)@shop-pg-ro/shop", "pg://shop:$(P)@pr-12-pg-ro/shop"},
+        {"PAIRS", "Host=shop-pg;User=shop;Password=$(P)", "Host=pr-12-pg;User=shop;Password=$(P)"},
+        {"ORDERS", "Host=orders.example;Password=literal", ""},
+        {"JDBC", "jdbc:postgresql://orders.example/app?password=literal", ""},
+        {"BROKERS", "amqp://a.example/,amqp://$(USER):literal@b.example/", ""}};
+    std::string spec = R"yaml(
+  web: {image: "shop:1", args: [serve, shop.prod, --db-host, shop-pg]}
+  database: {backup: {}}
+  loadBalancer: {exposure: Ingress, host: shop.prod.example.com, hosts: [www.example.com]}
+  env:
+)yaml";
+    for (const auto& one : cases) {
+        spec += "    - {name: " + one[0] + ", value: \"" + one[1] + "\"}\n";
+    }
+    const auto copy = draft(spec, {.namespace_ = "review", .host = "pr.example"});
+    for (const auto& one : cases) {
+        EXPECT_EQ(textAt(variableIn(copy, one[0]), "/value"), one[2] == "=" ? one[1] : one[2]);
+        EXPECT_THAT(one[2].empty() ? copy.leftOut : copy.notes, Contains(HasSubstr(one[0])));
+    }
+    EXPECT_THAT(copy.notes, Not(Contains(HasSubstr("literal"))));
+    EXPECT_EQ(base::dumpJson(base::arrayAt(copy.manifest, "/spec/web/args")),
+              R"(["serve","shop.prod","--db-host","pr-12-pg"])");
+}
+
+TEST(CopyDraft, KeepsASignInOrSaysThatItIsOpen) {
+    const auto copy = draft(R"yaml(
+  web: {image: "shop:1"}
+  loadBalancer:
+    exposure: Ingress
+    host: shop.example
+    annotations:
+      - {name: auth-url, value: "https://shop.example/oauth2/auth"}
+      - {name: auth-signin, value: "https://login.shop.example"}
+      - {name: gate, value: "https://shop.example"}
+      - {name: further-names, value: "shop.example,api.shop.example"}
+)yaml",
+                            {.host = "pr.shop.example"});
+    EXPECT_EQ(base::dumpJson(base::arrayAt(copy.manifest, "/spec/loadBalancer/annotations")),
+              R"([{"name":"auth-url","value":"https://pr.shop.example/oauth2/auth"},)"
+              R"({"name":"auth-signin","value":"https://login.shop.example"},)"
+              R"({"name":"gate","value":"https://pr.shop.example"}])");
+    EXPECT_THAT(copy.leftOut, Contains(HasSubstr("further-names")));
+
+    const auto ofService = draft(R"yaml(
+  web: {image: "shop:1"}
+  loadBalancer:
+    exposure: LoadBalancer
+    annotations: [{name: load-balancer-source-ranges, value: 192.0.2.0/24}]
+)yaml",
+                                 {.host = "pr.example"});
+    EXPECT_THAT(ofService.leftOut, Contains(HasSubstr("open to all")));
+}
+
 TEST(CopyDraft, RestoresFromABucketOnlyWithOtherKeys) {
     EXPECT_THAT(refusal(kInBucket, {}), HasSubstr("read-only keys in the namespace prod"));
     EXPECT_THAT(refusal(kInBucket, {.secret = "s3-keys"}), HasSubstr("can delete them"));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "cli/copy/addresses.h"
 #include "cli/copy/processes.h"
 
 namespace cli::copying {
@@ -22,26 +23,63 @@ std::vector<std::string> hostsIn(const Json& balancer) {
     return out;
 }
 
-// The others stay, because they may be what asks visitors to sign in.
-void dropClaimingAnnotations(const std::vector<std::string>& hosts, Json& owner, Draft& out) {
-    static const std::regex kClaims(
-        "external-dns|static-ip|load-?balancer-?(name|ip)|pip-name|eip-|canary|/neg$",
+// By its name, an annotation that may ask visitors to sign in, or admit only some of them.
+bool mayRestrictAccess(const std::string& annotation) {
+    static const std::regex kRestricts(
+        "auth|oidc|jwt|sign-?in|snippet|middleware|plugins|(allow|white)-?list|allowed|"
+        "source-range|cidrs|security-group|internal|load-balancer-(scheme|type)",
         std::regex::icase);
-    removeItems(owner, "annotations", [&](const Json& one) {
+    return std::regex_search(annotation, kRestricts);
+}
+
+// The source's host names become the copy's. What could still take the source's visitors goes.
+void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Json& owner,
+                         Draft& out) {
+    static const std::regex kClaims(
+        "external-dns|static-ip|load-?balancer-?(name|ip)|pip-name|eip-|canary|server-alias|/neg$",
+        std::regex::icase);
+    auto hosts = source.loadBalancer.hosts;
+    hosts.push_back(source.loadBalancer.host);
+    removeItems(owner, "annotations", [&](Json& one) {
         const auto name = textAt(one, "/name");
-        const bool claims = std::regex_search(name, kClaims) ||
-                            std::ranges::any_of(hosts, [&](const std::string& host) {
-                                return textAt(one, "/value").find(host) != std::string::npos;
-                            });
-        if (claims) {
+        const auto value = textAt(one, "/value");
+        const auto own = Addresses(source, flags).rewritten(value);
+        // The copy's host may be a subdomain of the source's.
+        const auto others = Addresses(source, Flags{.host = "-"}).rewritten(value);
+        const bool namesSource = std::ranges::any_of(hosts, [&](const std::string& host) {
+            return !host.empty() && (own == value ? value : others).find(host) != std::string::npos;
+        });
+        if (std::regex_search(name, kClaims) || (namesSource && !mayRestrictAccess(name))) {
             out.leaveOut("the annotation " + name +
                          ", which names an address of the source: add your own to the manifest");
+            return true;
         }
-        return claims;
+        if (own != value) {
+            one["value"] = own;
+            out.note("the annotation " + name + " names the copy's host in place of the source's");
+        }
+        if (namesSource) {
+            out.note("the annotation " + name + " stays, and names a domain of the source");
+        }
+        return false;
     });
 }
 
-base::Status setHost(const Flags& flags, Json& balancer, Draft& out) {
+// The source has only a Service, whose annotations mean nothing to the copy's Ingress.
+void leaveOutServiceAnnotations(const Json& balancer, Draft& out) {
+    for (const char* list : {"/annotations", "/service/annotations"}) {
+        for (const auto& one : base::arrayAt(balancer, list)) {
+            const auto name = textAt(one, "/name");
+            out.leaveOut("the annotation " + name + " of the source's Service" +
+                         (mayRestrictAccess(name)
+                              ? ", which may restrict access: the copy's Ingress is open to all"
+                              : ""));
+        }
+    }
+}
+
+base::Status setHost(const api::ScalableApp& source, const Flags& flags, Json& balancer,
+                     Draft& out) {
     const auto hosts = hostsIn(balancer);
     if (std::ranges::find(hosts, flags.host) != hosts.end()) {
         return base::fail("--host " + flags.host +
@@ -51,6 +89,9 @@ base::Status setHost(const Flags& flags, Json& balancer, Draft& out) {
     const bool hadCertificate = balancer.contains("tlsSecretName");
     for (const char* field : {"host", "hosts", "tlsSecretName", "exposure"}) {
         balancer.erase(field);
+    }
+    if (!flags.host.empty() && hosts.empty()) {
+        leaveOutServiceAnnotations(balancer, out);
     }
     if (flags.host.empty() || hosts.empty()) {
         balancer.erase("annotations");
@@ -64,14 +105,16 @@ base::Status setHost(const Flags& flags, Json& balancer, Draft& out) {
     }
     balancer["exposure"] = hosts.empty() ? "Ingress" : exposure;
     balancer["host"] = flags.host;
+    out.note("it is served at " + flags.host +
+             " without any sign-in that is set up outside the source's manifest");
     if (!flags.tlsSecret.empty()) {
         balancer["tlsSecretName"] = flags.tlsSecret;
     } else if (hadCertificate) {
         out.leaveOut("the certificate, so it serves plain HTTP: --tls-secret");
     }
-    dropClaimingAnnotations(hosts, balancer, out);
+    separateAnnotations(source, flags, balancer, out);
     if (balancer.contains("service")) {
-        dropClaimingAnnotations(hosts, balancer["service"], out);
+        separateAnnotations(source, flags, balancer["service"], out);
     }
     return {};
 }
@@ -135,7 +178,7 @@ base::Status setRegions(const api::ScalableApp& source, const Flags& flags, Json
     geo["primary"] = {{"region", source.geo->region}};
     if (geo.contains("service")) {
         geo["service"].erase("nodePort");
-        dropClaimingAnnotations({}, geo["service"], out);
+        separateAnnotations(source, flags, geo["service"], out);
     }
     return {};
 }
@@ -146,7 +189,7 @@ base::Status separateEntrance(const api::ScalableApp& source, const Flags& flags
                               Draft& out) {
     Json balancer = spec.value("loadBalancer", Json::object());
     shrinkBalancer(source, flags, balancer);
-    if (auto set = setHost(flags, balancer, out); !set) {
+    if (auto set = setHost(source, flags, balancer, out); !set) {
         return set;
     }
     if (balancer.empty()) {

@@ -1,10 +1,9 @@
 #include "cli/copy/processes.h"
 
 #include <algorithm>
-#include <cctype>
 #include <map>
-#include <string_view>
 
+#include "cli/copy/addresses.h"
 #include "plan/database/names.h"
 #include "plan/tier.h"
 
@@ -13,35 +12,6 @@ namespace {
 
 using base::Json;
 using base::textAt;
-
-// Where it is a whole name: `joiners` are the characters that would make it part of a longer one.
-void replaceName(std::string& text, const std::string& from, const std::string& to,
-                 std::string_view joiners) {
-    const auto joins = [&](size_t at) {
-        return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 ||
-                                    joiners.find(text[at]) != std::string_view::npos);
-    };
-    for (size_t at = text.find(from); at != std::string::npos; at = text.find(from, at)) {
-        if ((at > 0 && joins(at - 1)) || joins(at + from.size())) {
-            ++at;
-        } else {
-            text.replace(at, from.size(), to);
-            at += to.size();
-        }
-    }
-}
-
-// As in postgresql://app:secret@host.
-bool hasPasswordInUrl(const std::string& value) {
-    const auto scheme = value.find("://");
-    if (scheme == std::string::npos) {
-        return false;
-    }
-    const auto authority = value.substr(scheme + 3, value.find('/', scheme + 3) - scheme - 3);
-    const auto login = authority.substr(0, authority.rfind('@'));
-    return login != authority && login.find(':') != std::string::npos &&
-           login.find("$(") == std::string::npos;
-}
 
 std::set<std::string> secretsWithKeys(const api::ScalableApp& app, const Flags& flags) {
     std::set<std::string> out{plan::backupName(app.name), plan::regionsSecretName(app)};
@@ -114,8 +84,9 @@ class Separation {
         }
         for (size_t i = 0; i < base::arrayAt(spec, "/web/health/headers").size(); ++i) {
             auto& header = spec["web"]["health"]["headers"][i];
-            header["value"] = ofCopy(textAt(header, "/value"));
+            header["value"] = ofCopy(textAt(header, "/value"), textAt(header, "/name"));
         }
+        noteKeptVariables();
         return addGiven(spec);
     }
 
@@ -151,19 +122,34 @@ class Separation {
         return flags_.name + child.substr(source_.name.size());
     }
 
-    std::string ofCopy(std::string value) const {
-        for (const auto& service : services_) {
-            // The public Service has the application's name, which may mean anything else too.
-            const auto qualified = renamed(service) + "." + namespaceOfCopy(source_, flags_);
-            replaceName(value, service + "." + source_.namespace_, qualified, "-");
-            if (service != source_.name) {
-                replaceName(value, service, renamed(service), "-");
+    std::string ofCopy(const std::string& value, const std::string& variable = "") const {
+        return Addresses(source_, flags_, services_).rewritten(value, variable);
+    }
+
+    void ofWords(Json& process, const std::string& field) {
+        std::string previous;  // such as --host
+        for (size_t i = 0; i < base::arrayAt(process, "/" + field).size(); ++i) {
+            const auto word = textAt(process[field][i], "");
+            if (const auto own = ofCopy(word, previous.starts_with('-') ? previous : "");
+                own != word) {
+                process[field][i] = own;
+                out_.note("a container's `" + field + "` names the copy in place of the source");
             }
+            if (containsPassword(word)) {
+                out_.note("a container's `" + field + "` seems to have a password, which stays");
+            }
+            previous = word;
         }
-        if (!flags_.host.empty() && !source_.loadBalancer.host.empty()) {
-            replaceName(value, source_.loadBalancer.host, flags_.host, "-.@");
+    }
+
+    void noteKeptVariables() {
+        std::string names;
+        for (const auto& name : kept_) {
+            names.append(names.empty() ? "" : ", ").append(name);
         }
-        return value;
+        if (!names.empty()) {
+            out_.note("these variables have the source's values, which --env replaces: " + names);
+        }
     }
 
     // Changes the name of a generated Secret to that of the copy's.
@@ -187,15 +173,17 @@ class Separation {
 
     bool admitsValue(const std::string& name, Json& variable) {
         const auto value = textAt(variable, "/value");
-        if (hasPasswordInUrl(value) && !flags_.asksFor("secrets")) {
+        if (containsPassword(value) && !flags_.asksFor("secrets")) {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
-        if (const auto own = ofCopy(value); own != value) {
+        if (const auto own = ofCopy(value, name); own != value) {
             variable["value"] = own;
             out_.note("the variable " + name + " names the copy in place of the source");
         } else if (value.find("://") != std::string::npos) {
             out_.note("the variable " + name + " has the same address as in the source: --env");
+        } else if (!value.empty()) {
+            kept_.insert(name);
         }
         return true;
     }
@@ -268,6 +256,8 @@ class Separation {
             return from.contains("secretRef") && !admitsSecret(from["secretRef"]["name"]);
         });
         ofVolumes(process);
+        ofWords(process, "command");
+        ofWords(process, "args");
         if (process.contains("overrides")) {
             ofOverrides(process["overrides"]);
         }
@@ -301,6 +291,7 @@ class Separation {
     std::set<std::string> services_;
     std::vector<std::string> refusals_;
     std::set<std::string> bound_;  // the variables of the bindings
+    std::set<std::string> kept_;   // literal variables that no other note names
     std::map<std::string, std::string> given_;
 };
 
