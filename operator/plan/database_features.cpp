@@ -1,4 +1,5 @@
 #include "plan/backup/repository.h"
+#include "plan/copy/copy.h"
 #include "plan/database/feature.h"
 #include "plan/database/regions/settings.h"
 #include "plan/database/sharding/mover.h"
@@ -9,8 +10,9 @@ namespace plan {
 
 // Their mounts are in this order in the pod template, so a new feature goes last.
 const std::vector<DatabaseFeature>& databaseFeatures() {
-    static const std::vector<DatabaseFeature> kFeatures{
-        backupFeature(), poolerFeature(), shardingFeature(), regionsFeature(), guardFeature()};
+    static const std::vector<DatabaseFeature> kFeatures{backupFeature(),   poolerFeature(),
+                                                        shardingFeature(), regionsFeature(),
+                                                        guardFeature(),    maskFeature()};
     return kFeatures;
 }
 

@@ -156,6 +156,34 @@ class Locks(Lab):
         self.assertEqual(copy.sql("SELECT count(*), to_regnamespace('scalableapp_locks') FROM pg_event_trigger"), "0|")
 
 
+class Mask(Lab):
+    def test_hidden_rows_fail_it_and_committed_changes_are_counted(self) -> None:
+        copy = new_copy(self)
+        copy.environment["SCALABLEAPP_COPY"] = "true"
+        copy.sql("CREATE ROLE auditor", "CREATE TABLE of_superuser AS SELECT 1 AS n", "CREATE DATABASE scratch")
+        copy.sql(SCHEMA, "CREATE VIEW everyone AS TABLE users; CREATE MATERIALIZED VIEW emails AS SELECT email FROM everyone LIMIT 3",
+                 *(f"CREATE TABLE {name} AS SELECT 1 AS n" for name in ("emptied", "dropped", '"100%"')), user="app")
+
+        def follow(wanted: bool) -> Any:
+            return copy.evaluate("from scalableapp.copies import mask\nown = mask.Masking()\nown.follow(values[0], True)\n"
+                                 "result = own.tag", wanted)
+
+        self.assertEqual(follow(True), "On")
+        with self.assertRaisesRegex(AssertionError, "row-level security"):
+            copy.sql("UPDATE private SET n = 0", user="app")
+        copy.sql("ALTER TABLE private NO FORCE ROW LEVEL SECURITY; UPDATE private SET n = 0; ALTER TABLE private FORCE ROW LEVEL SECURITY",
+                 *["UPDATE users SET email = NULL WHERE id <= 10"] * 2, "DELETE FROM orders", "TRUNCATE emptied", "DROP TABLE dropped",
+                 "REFRESH MATERIALIZED VIEW total", "VACUUM FULL users", 'BEGIN; UPDATE "100%" SET n = 2', user="app")
+        self.assertEqual([follow(True), follow(False)], ["On", "Off"])  # the agent has restarted meanwhile
+        self.assertEqual(copy.sql("SELECT count(*) FROM private", user="app"), "0")
+
+        answer = answer_of(copy.run(self.python, "-I", "-m", "scalableapp.copies.mask").stderr.encode())
+        self.assertEqual({one["table"]: (one["changed"], one["rows"]) for one in answer["tables"]},
+                         {"users": (10, 30000), "private": (2, 2), '"Odd one".orders': (1, 1), "emptied": (1, 1), "dropped": (1, 1),
+                          "total": (1, 1), "emails": (0, 3), '"100%"': (0, 1)})
+        self.assertRegex("\n".join(answer["warnings"]), r"^.*database scratch.*\n.*public.of_superuser.*\n.*view public.emails.*$")
+
+
 class FromBackups(VolumeBackups):
     def source_pod(self, name: str, time: str) -> tuple[Pod, "subprocess.Popen[bytes]"]:
         pod = self.pod(name)

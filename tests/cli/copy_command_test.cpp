@@ -33,6 +33,8 @@ case "$*" in
         echo '{"done": true, "sizeMiB": 7, "leftOut": ["the event trigger audit in app"]}' >&2 ;;
     *"copies.locks app") echo watching >&2; cat
         echo '{"done": true, "gaps": [], "locks": [{"database": "app", "table": "orders", "mode": "ShareLock", "blocks": "writes", "milliseconds": 2500}]}' >&2 ;;
+    *copies.mask) [ "$CHANGED" != unknown ] &&
+        echo '{"done": true, "warnings": [], "tables": [{"database": "app", "table": "users", "rows": 100, "changed": '"${CHANGED:-98}}]}" >&2 ;;
     *) exit 1 ;;
 esac
 )sh";
@@ -169,6 +171,8 @@ TEST_F(CopyVerb, StreamsTheDataAndReportsTheMigration) {
     EXPECT_EQ(result.exitCode, 0) << result.err;
     EXPECT_THAT(result.out, HasSubstr("the event trigger audit in app"));
     EXPECT_THAT(result.out, HasSubstr("the backup 20270115F, 7 MiB, masked."));
+    EXPECT_THAT(result.out, testing::ContainsRegex("users +98 +100"));
+    EXPECT_THAT(result.err, Not(HasSubstr("warning")));
     EXPECT_THAT(result.out, HasSubstr("succeeded after 4 s"));
     EXPECT_THAT(result.out, HasSubstr("orders  ShareLock  2.5 s  writes"));
     EXPECT_THAT(result.out, HasSubstr("review/pr is Ready after"));
@@ -179,6 +183,22 @@ TEST_F(CopyVerb, StreamsTheDataAndReportsTheMigration) {
     EXPECT_THAT(base::dumpJson(bodyOf(2)), Not(HasSubstr("Loaded")));
     EXPECT_THAT(base::dumpJson(bodyOf(4)), HasSubstr(R"("scalableapp.dev/copy":"Loaded")"));
     EXPECT_THAT(base::dumpJson(bodyOf(5)), HasSubstr(R"("scalableapp.dev/copy-hold":null)"));
+}
+
+TEST_F(CopyVerb, WarnsOfAMaskThatChangedNothing) {
+    cluster_.answer(kApps + "/pr",
+                    {{404}, copyAt("WaitingForData"), copyAt("Releasing"), readyCopy()});
+    hasClaimFor(3);
+    EXPECT_THAT(copy({"--mask", "bin/mask", "--apply"}, "CHANGED=0").err,
+                HasSubstr("warning: the mask changed no row"));
+}
+
+TEST_F(CopyVerb, WarnsIfTheMaskedRowsWereNotCounted) {
+    cluster_.answer(kApps + "/pr",
+                    {{404}, copyAt("WaitingForData"), copyAt("Releasing"), readyCopy()});
+    hasClaimFor(3);
+    EXPECT_THAT(copy({"--mask", "bin/mask", "--apply"}, "CHANGED=unknown").err,
+                HasSubstr("were not counted"));
 }
 
 TEST_F(CopyVerb, FailsForALongLockAndKeepsTheCopy) {

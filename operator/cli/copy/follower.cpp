@@ -209,6 +209,26 @@ void Follower::showLog(const std::string& job) const {
     }
 }
 
+void Follower::reportMask() {
+    const auto where = primary();
+    const auto counted = where ? maskedRows(*where) : base::fail(where.error().message);
+    Json mask = counted.valueOr(Json::object());
+    if (!counted) {
+        mask["warnings"].push_back("the rows that the mask changed were not counted: " +
+                                   counted.error().message);
+    } else if (std::ranges::none_of(base::arrayAt(mask, "/tables"), [](const Json& table) {
+                   return base::intAt(table, "/changed") > 0;
+               })) {
+        mask["warnings"].push_back(
+            "the mask changed no row: check that it uses DATABASE_URL, commits, and fails on an "
+            "error (psql -v ON_ERROR_STOP=1)");
+    }
+    for (const auto& warning : base::arrayAt(mask, "/warnings")) {
+        std::cerr << "warning: " << base::oneLine(textAt(warning, "")) << "\n";
+    }
+    report_["mask"] = std::move(mask);
+}
+
 base::Status Follower::migrate() {
     Json result{{"image", copy_.app.web.image}, {"succeeded", false}};
     std::optional<LockWatch> watch;
@@ -260,6 +280,9 @@ base::Status Follower::finish() {
                           (code ? " with exit code " + std::to_string(*code) : "") +
                           ", and no other pod got the data: correct the command, which runs in " +
                           copy_.app.web.image + " before the migration");
+    }
+    if (done && !copy_.app.copy->mask.empty()) {
+        reportMask();
     }
     if (done && copy_.app.migration) {
         done = migrate();

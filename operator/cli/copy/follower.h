@@ -43,6 +43,7 @@ class Follower {
     void renewHold();
     base::Result<Container> primary() const;
     Words databases() const;
+    void reportMask();
     base::Status migrate();
     std::optional<base::Json> podOfJob(const std::string& job) const;
     void showLog(const std::string& job) const;

@@ -105,6 +105,12 @@ base::Result<Json> streamData(const Container& from, const Container& to, const 
                              : "the data cannot be loaded: " + loaded.error().message);
 }
 
+base::Result<Json> maskedRows(const Container& primary) {
+    Program program(primary, "scalableapp.copies.mask", {}, {});
+    program.awaitEnd(steady_clock::now() + kAnswerWithin);
+    return program.answer();
+}
+
 LockWatch::LockWatch(const Container& primary, const Words& databases)
     : program_(primary, "copies.locks", databases, {.input = input_.readEnd()}) {}
 

@@ -26,6 +26,9 @@ struct Container {
 base::Result<base::Json> streamData(const Container& from, const Container& to,
                                     const Words& databases, base::SteadyTime deadline);
 
+// `tables` and `warnings`, as the primary has counted them after the mask.
+base::Result<base::Json> maskedRows(const Container& primary);
+
 class Pipe {
   public:
     Pipe();

@@ -61,6 +61,21 @@ std::string migrationText(const Json& migration) {
     return out + listUnder("Not measured:", base::arrayAt(migration, "/gaps"), "");
 }
 
+std::string maskText(const Json& tables) {
+    std::vector<std::vector<std::string>> rows{{"TABLE", "CHANGED", "OF"}};
+    for (const auto& table : tables) {
+        if (const auto changed = base::intAt(table, "/changed").value_or(0); changed > 0) {
+            rows.push_back({tableOf(table), std::to_string(changed),
+                            std::to_string(base::intAt(table, "/rows").value_or(0))});
+        }
+    }
+    if (rows.size() == 1) {
+        return "The mask changed no row.\n";
+    }
+    return "The mask changed or removed rows in " + std::to_string(rows.size() - 1) + " of " +
+           std::to_string(tables.size()) + " tables with data:\n" + alignedTable(rows);
+}
+
 std::string dataText(const Json& report) {
     std::string out;
     if (const auto backup = base::stringAt(report, "/data/backup")) {
@@ -96,6 +111,9 @@ std::string commentsOn(const Draft& draft, const api::ScalableApp& source, const
 std::string reportText(const Json& report) {
     std::string out = listUnder("Left out:", base::arrayAt(report, "/leftOut"), "") +
                       listUnder("Note:", base::arrayAt(report, "/notes"), "") + dataText(report);
+    if (const auto* tables = base::at(report, "/mask/tables")) {
+        out += maskText(*tables);
+    }
     if (const auto* migration = base::at(report, "/migration")) {
         out += migrationText(*migration);
     }

@@ -1,8 +1,8 @@
 // What `copy` prints.
 //
 // The report is also its output for programs: name, namespace, ready, seconds, masked, expiresAt,
-// leftOut, notes, error, `data` {backup, lastTransactionAt, sizeMiB} and `migration` {image,
-// succeeded, seconds, locks, gaps}. Thread safety: pure functions.
+// leftOut, notes, error, `data` {backup, lastTransactionAt, sizeMiB}, `mask` {tables, warnings} and
+// `migration` {image, succeeded, seconds, locks, gaps}. Thread safety: pure functions.
 #pragma once
 
 #include <string>

@@ -33,6 +33,7 @@ struct CopyProgress {
     std::string step;
     std::string job = {};  // of the mask
     const Json* present = nullptr;
+    bool awaitsPrimary = false;  // before or after the mask
 };
 
 // With the PVC's UID, so that a Job never vouches for other data than it has seen.
@@ -46,6 +47,34 @@ std::string maskJobName(const ScalableApp& app, const std::vector<const Json*>& 
     return app.name + "-mask-" + intentHash(inputs).substr(0, kDigits);
 }
 
+bool awaitsStream(const ScalableApp& app, const std::vector<const Json*>& claims) {
+    return app.copy->streamed && std::ranges::all_of(claims, [](const Json* one) {
+               return annotationOf(*one, kCopyAnnotation).empty();
+           });
+}
+
+void addMaskSettings(const SettingsInput& given, DynamicSettings& out) {
+    const auto& app = given.db.app;
+    if (given.observed == nullptr || !app.copy || app.copy->mask.empty() ||
+        gateOf(app, *given.observed) != CopyGate::Closed) {
+        return;
+    }
+    const auto claims = volumesOf(*given.observed, kDatabaseTier);
+    if (claims.empty() || awaitsStream(app, claims)) {
+        return;
+    }
+    const auto* job = findChild(*given.observed, "Job", maskJobName(app, claims));
+    if (job == nullptr || endedAs(*job, "Complete") == nullptr) {
+        out.member.masking = true;
+    }
+}
+
+// A member with the bundle of 0.3 has no such tag, and is not waited for.
+bool primaryHasMasking(const ScalableApp& app, const Observed& observed, const char* state) {
+    const auto tags = primaryTags(clusterOf(app), observed);
+    return tags && (tags->masking.empty() || tags->masking == state);
+}
+
 CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     const auto claims = volumesOf(observed, kDatabaseTier);
     if (claims.empty()) {
@@ -56,15 +85,17 @@ CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
         out.job = maskJobName(app, claims);
         out.present = findChild(observed, "Job", out.job);
     }
-    const bool lacksData = app.copy->streamed && std::ranges::all_of(claims, [](const Json* one) {
-                               return annotationOf(*one, kCopyAnnotation).empty();
-                           });
+    const bool lacksData = awaitsStream(app, claims);
     if (out.present != nullptr && !lacksData) {
-        out.step = endedAs(*out.present, "Complete") != nullptr ? kReleasing
-                   : isFinished(*out.present)                   ? kMaskFailed
-                                                                : kMasking;
+        if (endedAs(*out.present, "Complete") != nullptr) {
+            out.awaitsPrimary = !primaryHasMasking(app, observed, "Off");
+            out.step = out.awaitsPrimary ? kMasking : kReleasing;
+        } else {
+            out.step = isFinished(*out.present) ? kMaskFailed : kMasking;
+        }
     } else if (serversAreReady(app, observed)) {
         out.step = lacksData ? kWaitingForData : out.job.empty() ? kReleasing : kMasking;
+        out.awaitsPrimary = out.step == kMasking && !primaryHasMasking(app, observed, "On");
     }
     return out;
 }
@@ -108,7 +139,9 @@ void prepareData(const ScalableApp& app, const Observed& observed, TierIntents& 
     const bool maskRuns = std::ranges::any_of(childrenOf(observed, kCopyTier), [](const Json* one) {
         return base::viewAt(*one, "/kind") == "Pod" && isActivePod(*one);
     });
-    if (progress.step == kMasking && progress.present == nullptr && !maskRuns) {
+    if (progress.awaitsPrimary) {
+        out.requeueAfter = std::chrono::seconds(1);
+    } else if (progress.step == kMasking && progress.present == nullptr && !maskRuns) {
         if (auto job = maskJob(app, progress.job)) {
             out.objects.push_back(std::move(*job));
         } else {
@@ -162,6 +195,8 @@ void tellOfPreparation(const ScalableApp& app, const Observed& observed, TierSta
                        " --to-namespace " + app.namespace_ + " --load";
     } else if (progress.step == kReleasing) {
         out.progress = "its data is about to be released";
+    } else if (progress.awaitsPrimary) {
+        out.progress = "the database counts its rows for `copy.mask`";
     } else if (progress.step == kMasking) {
         out.progress = "`copy.mask` runs";
         out.cause =
@@ -218,6 +253,10 @@ bool isCopy(const ScalableApp& app) {
 }
 
 }  // namespace
+
+DatabaseFeature maskFeature() {
+    return {.settings = addMaskSettings};
+}
 
 Tier copyTier() {
     return {.name = kCopyTier,

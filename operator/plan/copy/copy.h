@@ -4,6 +4,7 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include "plan/database/bundle.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -15,5 +16,8 @@ inline constexpr const char* kReleasing = "Releasing";
 inline constexpr const char* kReleased = "Released";
 
 Tier copyTier();
+
+// Tells the primary when the mask may run (operator/patroni/copies/mask.py).
+DatabaseFeature maskFeature();
 
 }  // namespace plan

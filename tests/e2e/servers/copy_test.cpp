@@ -11,10 +11,11 @@ using namespace e2e;
 using testing::HasSubstr;
 using testing::Not;
 
-// It fails if the migration has run before it.
+// It fails if the migration has run before it, or if a policy could hide rows from it.
 constexpr const char* kMask =
     R"sh(python -c "import os, psycopg; c = psycopg.connect(os.environ['DATABASE_URL'], autocommit=True); )sh"
     R"sh(assert len(c.execute('table words_document limit 1').description) == 4; )sh"
+    R"sh(assert c.execute('show row_security').fetchone() == ('off',); )sh"
     R"sh(c.execute('update words_document set text = %s', ['masked'])")sh";
 
 class Copy : public DatabaseTest {
@@ -138,6 +139,8 @@ TEST_F(Copy, IsMaskedAndMigratedInAnotherNamespaceAndAnotherExpires) {
     EXPECT_THAT(made.out, HasSubstr("jobs: --with jobs"));
     EXPECT_THAT(made.out, HasSubstr("the Secret keys: --with secrets"));
     EXPECT_THAT(made.out, HasSubstr("MiB, masked."));
+    EXPECT_THAT(made.out, testing::ContainsRegex("words_document +1 +1"));
+    EXPECT_EQ(askCopy("pr-12", "show row_security"), "on\n");
     EXPECT_THAT(made.out, HasSubstr("The migration of words-django:2 succeeded"));
     EXPECT_THAT(made.out, testing::ContainsRegex("words_document +AccessExclusiveLock"));
     EXPECT_EQ(askCopy("pr-12", "select id, text, title from words_document"), "1|masked|\n");

@@ -7,6 +7,8 @@
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
 #include "plan/database/members.h"
+#include "plan/database/observed.h"
+#include "plan/database/settings.h"
 
 namespace {
 
@@ -134,6 +136,36 @@ TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
     EXPECT_THAT(tiers(), IsSupersetOf({"backup", "exposure", "migration", "pooler"}));
     EXPECT_EQ(admittedToDatabase(), R"({"scalableapp.dev/app":"shop"})");
     EXPECT_THAT(plan().annotations, IsEmpty());
+}
+
+TEST_F(Copy, MasksOnlyWhileThePrimaryHidesNoRows) {
+    const auto primarySays = [&](const std::string& state) {
+        const auto tags = base::dumpJson({{"masking", state}});
+        seen_.answers =
+            database_test::running(app_, {{.role = "leader", .condition = {.tags = tags}}}).answers;
+    };
+    const auto asksForMasking = [&] {
+        const auto db = plan::clusterOf(app_);
+        return plan::wantedSettings(db, seen_, plan::databaseCluster(db, seen_), Json::object())
+                   .dump()
+                   .find("masking") != std::string::npos;
+    };
+    start(kMaskedStream);
+    primarySays("Off");
+    EXPECT_FALSE(asksForMasking()) << "it has no rows to count yet";
+    mark(plan::kCopyLoaded);
+    EXPECT_THAT(database_test::settingsSent(plan()).dump(), HasSubstr("masking"));
+    EXPECT_TRUE(maskJob().is_null());
+
+    primarySays("On");
+    ASSERT_FALSE(maskJob().is_null());
+    endMask("Complete");
+    EXPECT_FALSE(asksForMasking());
+    EXPECT_EQ(step(), "Masking") << "the application needs its policies back";
+    EXPECT_THAT(plan().annotations, IsEmpty());
+    primarySays("Off");
+    applyAnnotations();
+    EXPECT_EQ(step(), "Released");
 }
 
 TEST_F(Copy, DoesNotMaskBeforeItsDatabaseServes) {
