@@ -6,7 +6,7 @@ import threading
 import time
 from typing import Any
 
-from . import contract, login_check, standby, waits
+from . import contract, login_check, network, standby, waits
 from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
@@ -14,6 +14,8 @@ LOGIN_EVERY_SECONDS = 10
 LEADER_ROLES = ("primary", "standby_leader")  # the second is that of a region which follows another
 # A clone that is outrun by the primary's WAL must not be repeated without a pause.
 CLONE_EVERY_SECONDS = 300
+NEW_CONNECTION_SECONDS = 3
+ASK_WHY_STILL_SECONDS = 3
 
 logger = logging.getLogger(__name__)
 
@@ -21,6 +23,10 @@ logger = logging.getLogger(__name__)
 class Agent:
     def __init__(self) -> None:
         self.progress = standby.Progress()
+        self.replay = standby.Replay()
+        self.connections_hang = False
+        self._lacks_stream = False
+        self._unreachable: tuple[str, ...] | None = None
         self._login = CHECKING
         self._last_login: str | None = None
         self._next_login = 0.0
@@ -28,7 +34,9 @@ class Agent:
         self._waiting = contract.Tags()
 
     def tags(self) -> contract.Tags:
-        return dataclasses.replace(self._waiting, login=self._login, stalled=self.progress.stalled or None)
+        return dataclasses.replace(self._waiting, login=self._login, stalled=self.progress.stalled or None,
+                                   replay_stalled=self.replay.stalled or None, replay_lag_seconds=self.replay.coarse_lag(),
+                                   unreachable=self._unreachable if self._lacks_stream else None)
 
     def after_cycle(self, ha: Any, outcome: str) -> None:
         """outcome: Patroni's words for what it has done, or what it waits for."""
@@ -38,16 +46,20 @@ class Agent:
         else:
             self._waiting = contract.Tags()
         if server.state != "running":
+            self.replay, self._lacks_stream = standby.Replay(), False
             if not server.pg_control_exists():
                 self.progress = standby.Progress()  # a new clone has to catch up too
             return
         timeline, position, _, _, replayed = server.timeline_wal_position()  # cached for this cycle
         if timeline or server.role == "standby_leader":
             self.progress.promoted()
+            self.replay, self._lacks_stream = standby.Replay(), False
             return
         leader = None if cluster.is_unlocked() or ha.is_leader() else cluster.leader.member
         runs = leader is not None and leader.state == "running" and leader.data.get("role") in LEADER_ROLES
         self.progress.update(time.monotonic(), position, replayed or 0, leader.lsn if leader and runs else None)
+        self.replay.update(time.monotonic(), position, replayed or position)
+        self._lacks_stream = runs and server.replication_state() != "streaming"
 
     def check_login(self, now: float) -> None:
         """A problem is published when two checks in a row find it: a framework's reset drops its database for a moment."""
@@ -75,9 +87,16 @@ class Agent:
         server = ha.state_handler
         if server.state == "running" and server.role in LEADER_ROLES and not server.bootstrapping:
             self.check_login(now)
+            # A login also times out behind a lock, which is no reason for a failover.
+            self.connections_hang = self._last_login == login_check.TIMED_OUT and not network.postgres_answers(
+                login_check.HOST, login_check.PORT, NEW_CONNECTION_SECONDS)
             return
-        self._login, self._last_login = CHECKING, None
+        self._login, self._last_login, self.connections_hang = CHECKING, None, False
         self._next_login = now
+        cluster, replay = ha.cluster, self.replay
+        self._unreachable = standby.unreachable_members(cluster, server.name) if self._lacks_stream and cluster.leader else None
+        if replay.yields_to_query or replay.still_seconds >= ASK_WHY_STILL_SECONDS:
+            replay.yields_to_query = standby.yields_to_query(server)
         if server.state == "running" and self.progress.stalled:
             self.clone_if_wal_is_gone(ha, now)
 
@@ -107,7 +126,8 @@ def install(ha_class: Any, api_class: Any) -> Agent:
 
     def readiness(request: Any) -> None:
         status = request.get_postgresql_status()
-        ready = status.get("state") == "running" and (status.get("role") == "primary" or agent.progress.serves)
+        is_current = agent.progress.serves and not agent.replay.stalled
+        ready = status.get("state") == "running" and (status.get("role") == "primary" or is_current)
         request._write_status_code_only(200 if ready else 503)
 
     def report_waits(request: Any) -> None:

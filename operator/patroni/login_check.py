@@ -7,13 +7,16 @@ import re
 import psycopg2
 
 BINDING = "/bindings/database"
+HOST, PORT = "127.0.0.1", 5432
+TIMED_OUT = "LoginTimedOut"
 WORKS = "Works"
 NOT_CHECKED = "NotChecked"
 # PostgreSQL's errors at connection time reach libpq's callers only as text.
 PROBLEMS = {"DatabaseMissing": r'database ".*" does not exist',
             "LoginFailed": "password authentication failed|not permitted to log in|permission denied for database"
                            "|not currently accepting connections|pg_hba.conf",
-            "TooManyConnections": "too many clients|too many connections|remaining connection slots"}
+            "TooManyConnections": "too many clients|too many connections|remaining connection slots",
+            TIMED_OUT: "timeout expired"}
 
 
 def classify(error: str) -> str:
@@ -29,7 +32,7 @@ def binding_value(key: str) -> str:
 def check() -> str:
     try:
         login = {"user": binding_value("username"), "password": binding_value("password"), "dbname": binding_value("database")}
-        with contextlib.closing(psycopg2.connect(host="127.0.0.1", connect_timeout=5, application_name="scalableapp-check",
+        with contextlib.closing(psycopg2.connect(host=HOST, port=PORT, connect_timeout=5, application_name="scalableapp-check",
                                                  **login)) as connection:
             connection.autocommit = True
             cursor = connection.cursor()

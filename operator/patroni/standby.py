@@ -1,5 +1,6 @@
 """Decides whether a standby may serve reads, and whether it has to clone the primary again. Both go by WAL positions: a standby
 that cannot follow reconnects several times a second, and looks like a streaming one for a moment each time."""
+import collections
 import contextlib
 import select
 from typing import Any
@@ -7,10 +8,18 @@ from typing import Any
 import psycopg2
 from psycopg2 import errorcodes, extras
 
+from . import network
+from .primary_health import LONGEST_STEP_SECONDS
+
 # Longer than the leader lock's 10 s: a standby that only lacks the last WAL of a dead primary keeps serving.
 STALLED_SECONDS = 12
 # A position in the middle of a record cannot be replayed until the rest of the record is written.
 REPLAY_SLACK_BYTES = 1 << 20
+WAL_PAGE_BYTES = 8192
+REPLAY_STALLED_SECONDS = 15
+LEAST_LAG_SECONDS = 60  # that is published; above the default of max_standby_streaming_delay
+MOST_MARKS = 4000
+PROBE_SECONDS = 2
 
 
 class Progress:
@@ -50,11 +59,65 @@ class Progress:
         self.serves, self.stalled, self._behind_since = True, False, None
 
 
+class Replay:
+    """How long received WAL waits to be replayed. The time of the last replayed commit would also age on an idle database."""
+
+    def __init__(self) -> None:
+        self.stalled = False  # and it stays so until the standby has caught up
+        self.lag_seconds = 0.0
+        self.still_seconds = 0.0
+        self.yields_to_query = False
+        self._replayed = 0
+        self._updated_at = 0.0
+        self._marks: collections.deque[tuple[float, int]] = collections.deque()  # when each position arrived
+
+    def update(self, now: float, received: int, replayed: int) -> None:
+        # The primary splits a record only at the end of a page.
+        complete = received if received % WAL_PAGE_BYTES else received - REPLAY_SLACK_BYTES
+        is_still = bool(self._marks) and replayed == self._replayed and not self.yields_to_query
+        self.still_seconds = self.still_seconds + min(now - self._updated_at, LONGEST_STEP_SECONDS) if is_still else 0.0
+        self._replayed, self._updated_at = replayed, now
+        if not self._marks or (complete > self._marks[-1][1] and len(self._marks) < MOST_MARKS):
+            self._marks.append((now, complete))
+        while self._marks and self._marks[0][1] <= replayed:
+            self._marks.popleft()
+        self.lag_seconds = now - self._marks[0][0] if self._marks else 0.0
+        self.stalled = (self.lag_seconds if self.stalled else self.still_seconds) >= REPLAY_STALLED_SECONDS
+
+    def coarse_lag(self) -> int | None:
+        """In steps, because each change of a tag causes a reconcile."""
+        return max((step for step in (LEAST_LAG_SECONDS * 4 ** power for power in range(6)) if step <= self.lag_seconds), default=None)
+
+
+def replay_waits_for(postgresql: Any) -> str:
+    """The wait event of the process that replays, as TYPE/NAME."""
+    connection = postgresql.connection_pool.get("agent")  # Patroni's own would make its loop wait
+    rows = connection.query("SELECT concat(wait_event_type, '/', wait_event) FROM pg_catalog.pg_stat_activity "
+                            "WHERE backend_type = 'startup'")
+    return str(rows[0][0]) if rows else ""
+
+
 def waits_for_wal(postgresql: Any) -> bool:
     """False while the standby still has WAL of its own to replay."""
-    connection = postgresql.connection_pool.get("agent")  # Patroni's own would make its loop wait
-    rows = connection.query("SELECT wait_event FROM pg_catalog.pg_stat_activity WHERE backend_type = 'startup'")
-    return bool(rows) and rows[0][0] == "RecoveryRetrieveRetryInterval"
+    return replay_waits_for(postgresql).endswith("/RecoveryRetrieveRetryInterval")
+
+
+def yields_to_query(postgresql: Any) -> bool:
+    """PostgreSQL itself ends such a wait after max_standby_streaming_delay."""
+    return replay_waits_for(postgresql).startswith(("Lock/", "BufferPin/", "IPC/RecoveryConflict"))
+
+
+def unreachable_members(cluster: Any, own_name: str) -> tuple[str, ...] | None:
+    """None if the primary answers. Members publish IP addresses, so no name is looked up."""
+    def answers(member: Any) -> bool:
+        address = member.conn_kwargs()
+        return network.postgres_answers(address["host"], int(address["port"]), PROBE_SECONDS)
+
+    leader = cluster.leader.member
+    if not leader.is_running or answers(leader):
+        return None
+    others = [member for member in cluster.members if member.name not in (own_name, leader.name)]
+    return (leader.name, *sorted(member.name for member in others if not member.is_running or not answers(member)))
 
 
 def wal_is_removed(address: dict[str, Any], timeline: int, position: int) -> bool:

@@ -1,29 +1,22 @@
 """The leader lock, with Patroni's own Kubernetes store against the API server in memory."""
 import json
-import os
 import subprocess
 import time
 import unittest
-import urllib.request
 from typing import Any
 
-from lab import Lab, Pod, eventually
+from api_in_memory import ADAPT_CLIENT, ApiLab
+from lab import eventually
 
 UNMIRRORED = "kubectl.kubernetes.io/last-applied-configuration"
 TTL = 4
-# A member that runs one expression for each line of its input. The API server in memory has no strategic merge patch, which for
-# these fields is the same as a merge patch. It also wants `watch=true` in lower case, and sends the events without chunks.
-MEMBER = """
-import json, sys, urllib3
+# A member that runs one expression for each line of its input.
+MEMBER = ADAPT_CLIENT + """
+import json, sys
 from patroni.dcs.kubernetes import Kubernetes, ObjectCache
 from patroni.postgresql.mpp import get_mpp
 
 name, release, ttl = sys.argv[1:]
-request = urllib3.PoolManager.request
-urllib3.PoolManager.request = lambda pool, *words, headers, fields=None, **options: request(
-    pool, *words, headers={key: value.replace("strategic-", "") for key, value in headers.items()},
-    fields=fields and {key: str(value).replace("True", "true") for key, value in fields.items()}, **options)
-urllib3.HTTPResponse.read_chunked = lambda response, **_: iter(response._fp.readline, b"")
 tags = {}
 if release != "0.2":
     from scalableapp import quiet_lock
@@ -58,14 +51,9 @@ class Member:
         return bool(self.ask(f"store.update_leader(cluster, {position}, {{'slot': {position}}})"))
 
 
-class Lock(Lab):
+class Lock(ApiLab):
     def setUp(self) -> None:
         super().setUp()
-        folder = Pod(self, "api")
-        self.kubeconfig = folder.path("kubeconfig")
-        self.start(os.environ["API_SERVER"], "--port-file", folder.path("port"), "--kubeconfig-file", self.kubeconfig)
-        self.url = f"http://127.0.0.1:{eventually('it listens', lambda: folder.read('port').strip())}/api/v1/namespaces/default/"
-        self.context = json.loads(folder.read("kubeconfig"))["current-context"]
         for name in ("pg-0", "pg-1"):
             self.add_pod(name)
         self.first, self.second = Member(self, "pg-0", "0.3"), Member(self, "pg-1", "0.3")
@@ -73,16 +61,6 @@ class Lock(Lab):
         self.assertTrue(self.first.ask("store.attempt_to_acquire_leader()"))
         self.position = 100
         self.assertTrue(self.first.renew(self.position))
-
-    def call(self, path: str, body: Any = None, method: str | None = None) -> Any:
-        kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-        request = urllib.request.Request(self.url + path, body and json.dumps(body).encode(), {"Content-Type": kind}, method=method)
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=10) as answer:
-            return json.load(answer)
-
-    def add_pod(self, name: str) -> None:
-        self.call("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"cluster-name": "pg-rw"}},
-                           "spec": {"containers": [{"name": "postgres", "image": "postgres"}]}})
 
     def mirrored(self) -> Any:
         """What Kubernetes copies to the EndpointSlice."""

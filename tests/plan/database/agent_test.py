@@ -56,6 +56,30 @@ class Standby(unittest.TestCase):
             self.assertEqual(ha.reinitialize.call_count, clones)
 
 
+class Replay(unittest.TestCase):
+    def after(self, *seconds: tuple[int, int], yields: bool = False) -> tuple[bool, int | None]:
+        """Each second: the bytes that the standby has received, and those that it has replayed."""
+        replay = standby.Replay()
+        replay.yields_to_query = yields
+        for now, positions in enumerate(seconds):
+            replay.update(now, *positions)
+        return replay.stalled, replay.coarse_lag()
+
+    def test_one_commit_that_is_not_replayed_is_a_stall_until_the_standby_has_caught_up(self) -> None:
+        stall = [(200, 100)] * 16
+        self.assertEqual(self.after(*stall[1:]), (False, None))
+        self.assertEqual(self.after(*stall, (300, 150)), (True, None))
+        self.assertEqual(self.after(*stall, (300, 200)), (False, None))
+
+    def test_idleness_and_half_a_record_are_no_lag(self) -> None:
+        self.assertEqual(self.after(*[(100, 100)] * 99), (False, None))
+        self.assertEqual(self.after(*[(8192, 8000)] * 99), (False, None))
+
+    def test_a_slow_replay_and_a_wait_for_a_query_are_only_lag(self) -> None:
+        self.assertEqual(self.after(*[(999, second) for second in range(99)]), (False, 60))
+        self.assertEqual(self.after(*[(200, 100)] * 300, yields=True), (False, 240))
+
+
 class Login(unittest.TestCase):
     def test_a_problem_is_published_when_it_lasts(self) -> None:
         ha = SimpleNamespace(state_handler=SimpleNamespace(state="running", role="primary", bootstrapping=False))
@@ -69,6 +93,7 @@ class Login(unittest.TestCase):
 
     def test_an_error_becomes_a_fixed_word(self) -> None:
         self.assertEqual(login_check.classify("FATAL:  sorry, too many clients already"), "TooManyConnections")
+        self.assertEqual(login_check.classify("port 5432 failed: timeout expired"), "LoginTimedOut")
         self.assertEqual(login_check.classify("FATAL:  the database system is shutting down"), "NotChecked")
 
 

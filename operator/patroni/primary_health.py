@@ -1,0 +1,97 @@
+"""Judges a primary and its synchronous standby by what the primary's statistics show. No check writes, so an idle database stays
+idle. primary_watch.py takes the samples and acts on the results."""
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+
+COMMITS_STALLED = "CommitsStalled"
+CONNECTIONS_HANG = "ConnectionsHang"
+ISOLATED = "PrimaryIsolated"
+# How long each sign must last until it is reported, and until the primary steps down. The last two signs appear only after timeouts.
+LIMITS = {COMMITS_STALLED: (8, 15), CONNECTIONS_HANG: (4, 10), ISOLATED: (1, 7)}
+
+# A longer gap between two samples means that this process got no CPU. The server may have got none either.
+LONGEST_STEP_SECONDS = 1.5
+HEARD_SECONDS = 2  # a standby replies every second
+SENDER_TIMEOUT_SECONDS = 5  # wal_sender_timeout
+SLOW_SECONDS = 8
+SLOW_DECAY = 0.25  # a standby that trails for less than a fifth of the time never becomes slow
+AVOID_SECONDS = 60
+
+
+@dataclass(frozen=True)
+class Sender:
+    flushed: int  # by its standby
+    replied: str | None  # by the standby's clock, so only a change counts
+    is_synchronous: bool
+
+
+@dataclass(frozen=True)
+class Sample:
+    written: int
+    flushed: int
+    waiting_for_wal: int  # processes
+    waiting_for_standby: int
+    newest_session: float  # when it started
+    commits_wait: bool
+    senders: Mapping[str, Sender]  # by the name of the member that each streams to
+
+
+def is_outvoted(primary: str, unreachable: Mapping[str, Collection[str]]) -> bool:
+    """Whether two standbys reach each other and not the primary. One standby cannot tell which side is cut off.
+
+    unreachable: for each standby, the members that it cannot connect to."""
+    witnesses = [name for name, others in unreachable.items() if primary in others]
+    return any(one != other and other not in unreachable[one] and one not in unreachable[other]
+               for one in witnesses for other in witnesses)
+
+
+class Health:
+    """One thread updates it. Others may read it, because its containers are replaced and never changed."""
+
+    def __init__(self) -> None:
+        self.sample: Sample | None = None
+        self.slow_standby: str | None = None
+        self._sampled_at = 0.0
+        self._lasted = dict.fromkeys(LIMITS, 0.0)
+        self._heard_at: dict[str, float] = {}
+        self._trailed: dict[str, float] = {}
+        self._avoid_until = 0.0
+
+    def update(self, now: float, sample: Sample, connections_hang: bool = False, outvoted: bool = False) -> None:
+        before, step = self.sample, min(now - self._sampled_at, LONGEST_STEP_SECONDS)
+        self.sample, self._sampled_at = sample, now
+        earlier = before.senders if before else {}
+        self._heard_at = {name: self._heard_at[name] if name in earlier and earlier[name].replied == sender.replied else now
+                          for name, sender in sample.senders.items()}
+        if before is None:
+            return
+        wal_hangs = sample.waiting_for_wal > 0 and (sample.written, sample.flushed) == (before.written, before.flushed)
+        # A sender that works ends when its standby is silent.
+        senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, SENDER_TIMEOUT_SECONDS)
+        signs = {COMMITS_STALLED: wal_hangs or senders_hang,
+                 CONNECTIONS_HANG: connections_hang and sample.newest_session <= before.newest_session,
+                 ISOLATED: outvoted and not sample.senders}
+        self._lasted = {reason: self._lasted[reason] + step if is_present else 0.0 for reason, is_present in signs.items()}
+        self._compare_standbys(now, step, before, sample)
+
+    def _compare_standbys(self, now: float, step: float, before: Sample, sample: Sample) -> None:
+        """A standby trails if it still lacks what another had one sample ago. Equally slow standbys do not trail."""
+        best = max((sender.flushed for name, sender in before.senders.items() if name in sample.senders), default=0)
+        trailing = {name for name, sender in sample.senders.items() if sender.flushed < best}
+        delaying = trailing if before.waiting_for_standby and sample.waiting_for_standby else set()
+        self._trailed = {name: min(max(self._trailed.get(name, 0.0) + (step if name in delaying else -step * SLOW_DECAY), 0), SLOW_SECONDS)
+                         for name, sender in sample.senders.items() if sender.is_synchronous}
+        if self.slow_standby in trailing:
+            self._avoid_until = now + AVOID_SECONDS
+        elif self.slow_standby is None or now >= self._avoid_until:
+            self.slow_standby = next((name for name, seconds in self._trailed.items() if seconds >= SLOW_SECONDS), None)
+            self._avoid_until = now + AVOID_SECONDS
+
+    def heard(self, now: float, within: float = HEARD_SECONDS) -> set[str]:
+        return {name for name, at in self._heard_at.items() if now - at < within}
+
+    def fault(self) -> str | None:
+        return next((reason for reason, (report, _) in LIMITS.items() if self._lasted[reason] >= report), None)
+
+    def is_overdue(self) -> bool:
+        return any(self._lasted[reason] >= limit for reason, (_, limit) in LIMITS.items())

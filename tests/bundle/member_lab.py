@@ -1,0 +1,126 @@
+"""Whole members on loopback: the bundle's Patroni with all of its patches, PostgreSQL, and the configuration that the planner writes."""
+import contextlib
+import copy
+import json
+import os
+import pathlib
+import signal
+import sys
+import unittest
+import urllib.error
+import urllib.request
+from typing import Any
+
+from api_in_memory import ADAPT_CLIENT, ApiLab
+from lab import USER, Pod, eventually, get, sh
+
+PASSWORD = "application-password"
+# Replaces the addresses and paths that only a pod has. Each start of PostgreSQL imports this file again.
+MEMBER = ADAPT_CLIENT + """
+if __name__ == "__main__":
+    import os, runpy
+    from patroni.__main__ import main
+    from scalableapp import first_member, login_check, paths
+    first_member.read_notes = lambda _: {}
+    login_check.BINDING, login_check.HOST = paths.MOUNTS + "/binding", paths.LISTEN
+    runpy.run_path(os.path.dirname(paths.BIN) + "/lib/member.py")["prepare"]("patroni.yml")
+    main()
+"""
+
+
+class Member(Pod):
+    def __init__(self, lab: "MemberLab", number: int, planned: dict[str, Any]) -> None:
+        self.name = f"shop-pg-{number}"
+        self.group = 60000 + number  # tells its processes and packets from those of other members
+        super().__init__(lab, self.name, f"127.0.2.{number + 1}")
+        config = copy.deepcopy(planned)
+        config["kubernetes"].update(context=lab.context, pod_ip=self.address)
+        config["restapi"] = dict.fromkeys(("listen", "connect_address"), self.address + ":8008")
+        config["postgresql"].update(dict.fromkeys(("listen", "connect_address"), self.address + ":5432"), data_dir=self.data,
+                                    pgpass=self.path("pgpass"), parameters={"unix_socket_directories": self.folder})
+        config["postgresql"]["basebackup"].append("no-sync")
+        config["bootstrap"]["post_bootstrap"] = config["bootstrap"]["post_bootstrap"].replace("/patroni", lab.bundle)
+        self.mount("binding", {"username": "app", "password": PASSWORD, "database": "app"})
+        self.environment.update(KUBECONFIG=lab.kubeconfig, PATRONI_NAME=self.name, REWIND_PASSWORD="rewind-password",
+                                APPLICATION_USERNAME="app", APPLICATION_DATABASE="app", APPLICATION_PASSWORD=PASSWORD)
+        for purpose, user in (("SUPERUSER", "postgres"), ("REPLICATION", "replicator"), ("REWIND", "rewind")):
+            self.environment.update({f"PATRONI_{purpose}_USERNAME": user, f"PATRONI_{purpose}_PASSWORD": purpose.lower() + "-password"})
+        lab.add_pod(self.name, config["kubernetes"]["scope_label"], config["scope"])
+        lab.addCleanup(self.end)
+        with open(self.path("log"), "wb") as log:
+            lab.start(lab.python, "-I", self.write("start.py", MEMBER), self.write("patroni.yml", json.dumps(config)), stdout=log,
+                      stderr=log, **self.options())
+
+    def options(self) -> dict[str, Any]:
+        return {**super().options(), "group": self.group}
+
+    def end(self) -> None:
+        """PostgreSQL is not in Patroni's process group. /proc is that of the test's own PID namespace."""
+        for process in pathlib.Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if process.stat().st_gid == self.group:
+                    os.kill(int(process.name), signal.SIGKILL)
+        print(f"--- the log of {self.name}", *self.read("log").splitlines()[-150:], sep="\n")
+
+    def tags(self) -> Any:
+        return get(self.address, "/patroni")["tags"]
+
+    def status_of(self, path: str, body: Any = None) -> int:
+        request = urllib.request.Request(f"http://{self.address}:8008{path}", body and json.dumps(body).encode())
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=120) as answer:
+                return int(answer.status)
+        except urllib.error.HTTPError as error:
+            with error:
+                return error.code
+
+    def process(self, backend_type: str) -> int:
+        return int(self.sql(f"SELECT pid FROM pg_stat_activity WHERE backend_type = '{backend_type}'"))
+
+
+class MemberLab(ApiLab):
+    def start_members(self, **database: Any) -> list[Member]:
+        """database: fields of `spec.database`. Returns the primary, the synchronous standby, and then the others."""
+        manifest = {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
+                    "metadata": {"name": "shop", "namespace": "default", "uid": "shop-uid"},
+                    "spec": {"web": {"image": "shop:1"}, "database": database}}
+        planned = json.loads(sh(os.environ["PLANNED"], input=json.dumps(manifest)))["StatefulSet/shop-pg"]["spec"]
+        config = json.loads(planned["template"]["metadata"]["annotations"]["scalableapp.dev/patroni.yml"])
+        self.bind(Pod(self, "etc").write("passwd", f"root:x:0:0::/:/bin/sh\npostgres:x:{USER}:{USER}::/:/bin/sh\n"), "/etc/passwd")
+        self.members = [Member(self, number, config) for number in range(planned["replicas"])]
+        return self.await_whole()
+
+    def await_whole(self) -> list[Member]:
+        eventually("all members serve", lambda: all(one.status_of("/health") == 200 for one in self.members), 300)
+        eventually("all standbys stream", lambda: sum(self.published(one).get("replication_state") == "streaming"
+                                                      for one in self.members) == len(self.members) - 1)
+        primary = eventually("a member leads", self.leader)
+        synchronous = len(self.members) > 1 and eventually("a standby is synchronous", self.synchronous)
+        return sorted(self.members, key=lambda one: (one is not primary, one is not synchronous))
+
+    def annotations(self, path: str) -> Any:
+        return self.call(path)["metadata"].get("annotations", {})
+
+    def published(self, member: Member) -> Any:
+        """What the other members and the operator learn of it."""
+        return json.loads(self.annotations("pods/" + member.name).get("status", "{}"))
+
+    def _named_in(self, endpoints: str, key: str) -> Member | None:
+        name = self.annotations("endpoints/" + endpoints).get(key)
+        return next((one for one in self.members if one.name == name), None)
+
+    def leader(self) -> Member | None:
+        return self._named_in("shop-pg-rw", "leader")
+
+    def synchronous(self) -> Member | None:
+        return self._named_in("shop-pg-rw-sync", "sync_standby")
+
+
+def main() -> None:
+    """Runs the tests in a child, and reaps orphans as a container's first process does: a killed postmaster must disappear."""
+    tests = os.fork()
+    if tests == 0:
+        unittest.main(buffer=True)
+    while (ended := os.wait())[0] != tests:
+        pass
+    sys.exit(os.waitstatus_to_exitcode(ended[1]))
