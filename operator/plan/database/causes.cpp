@@ -111,6 +111,10 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
          "the application's transactions are read-only; find the setting "
          "`default_transaction_read_only` and reset it: " +
              psql + "-c '\\drds'`"},
+        {"LoginTimedOut",
+         "logins to " + primary->name +
+             " take more than 5 s; check its CPU and volume, and what they wait for: " + psql +
+             "-d postgres -c 'select * from pg_locks where not granted'`"},
         {kTooManyConnections,
          "PostgreSQL refuses new connections; use smaller connection pools, or "
          "raise `max_connections` in `database.parameters`"}};
@@ -160,6 +164,21 @@ std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseC
                            " and serves no reads; if that WAL was removed, it clones the primary "
                            "again by itself; otherwise see `kubectl -n " +
                            app.namespace_ + " logs " + stalled->name + "`",
+                 .since = ""};
+}
+
+std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCluster& cluster) {
+    const auto stalled = std::ranges::find_if(
+        cluster.members, [](const DatabaseMember& one) { return one.tags.replayStalled; });
+    if (stalled == cluster.members.end()) {
+        return std::nullopt;
+    }
+    return Cause{.reason = "ReplayStalled",
+                 .subject = stalled->name,
+                 .detail =
+                     "the standby stopped replaying WAL, and serves no reads until it has "
+                     "caught up; check its volume, or restart it: `kubectl -n " +
+                     app.namespace_ + " delete pod " + stalled->name + "`",
                  .since = ""};
 }
 

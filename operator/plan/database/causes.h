@@ -35,6 +35,9 @@ std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster,
 // A standby that has found that it receives no WAL, and so is not ready.
 std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster);
 
+// A standby that receives WAL and does not replay it, and so is not ready.
+std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCluster& cluster);
+
 // Standbys run, and none has taken over for longer than a failover takes.
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now);

@@ -6,6 +6,7 @@
 #include "plan/common/annotations.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/primary_fault.h"
 #include "plan/database/switchover.h"
 #include "plan/root_cause.h"
 
@@ -78,13 +79,16 @@ std::optional<PodRequest> restart(const Cluster& db, const Observed& observed,
                            {{"restart_pending", true}});
 }
 
-// The way out when the primary is gone for good and no standby qualifies. The request is removed as
-// soon as there is a leader, so that it cannot act in a later failure.
+// The way out when the primary is gone for good or does no work, and no standby qualifies. The
+// request is removed as soon as a leader works, so that it cannot act in a later failure.
 void promote(const Cluster& db, const SetView& view, const Observed& observed,
              const DatabaseCluster& cluster, DatabaseStep& out) {
+    const auto* primary = cluster.primary();
+    const bool stuck = primary != nullptr && primaryFault(db, cluster, observed) &&
+                       !(primary->tags.fault && primary->tags.fault->heldBy.empty());
     for (const auto* pod : view.pods) {
         auto request = annotationOf(*pod, kPromoteAnnotation);
-        if (!request.empty() && cluster.hasLeader()) {
+        if (!request.empty() && cluster.hasLeader() && !stuck) {
             out.answered.push_back(annotationPatch(*pod, kPromoteAnnotation, ""));
         } else if (request == kAcceptDataLoss && cluster.find(nameOf(*pod)) != nullptr) {
             out.command = databaseCommand(db, observed, nameOf(*pod), "POST", "/failover",

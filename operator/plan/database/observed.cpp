@@ -110,11 +110,15 @@ std::optional<Json> presentSettings(const Observed& observed, const std::string&
                                              : std::nullopt;
 }
 
+bool isSilentMember(const Observed& observed, const std::string& member) {
+    auto since = observed.silentSince.find(idOf(member, "cluster"));
+    return since != observed.silentSince.end() && observed.now - since->second >= kMoment;
+}
+
 size_t silentMembers(const Cluster& db, const Observed& observed) {
     size_t out = 0;
     for (const auto& place : places(db, observed)) {
-        auto since = observed.silentSince.find(idOf(place.member, "cluster"));
-        out += since != observed.silentSince.end() && observed.now - since->second >= kMoment;
+        out += isSilentMember(observed, place.member);
     }
     return out;
 }

@@ -25,6 +25,7 @@ std::optional<base::Json> presentSettings(const Observed& observed, const std::s
 
 // Members that were asked for longer than a moment and have not answered.
 size_t silentMembers(const Cluster& db, const Observed& observed);
+bool isSilentMember(const Observed& observed, const std::string& member);
 
 // An order to the Patroni of a member; nothing: its address is not known.
 std::optional<PodRequest> databaseCommand(const Cluster& db, const Observed& observed,

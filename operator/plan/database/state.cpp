@@ -15,6 +15,7 @@
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/origin.h"
+#include "plan/database/primary_fault.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
 #include "plan/database/switchover.h"
@@ -107,6 +108,10 @@ std::optional<Cause> causeOf(const Cluster& db, const Database& database, base::
     }
     auto ofPods = rootCause(database.workload);
     auto waiting = noSafeStandby(db.app, database.cluster, now);
+    if (auto replay = stalledReplay(db.app, database.cluster);
+        replay && (!ofPods || ofPods->starting || ofPods->reason == "NotReady")) {
+        return replay;
+    }
     if (ofPods && !ofPods->starting) {
         if (waiting) {
             ofPods->detail += (ofPods->detail.empty() ? "" : "; ") + waiting->detail;
@@ -191,6 +196,18 @@ ExtraCondition replication(const Cluster& db, const Database& database) {
                        .message = standbysOf(db, database)};
     if (database.lagMiB > 0) {
         out.message += ", one is more than " + std::to_string(database.lagMiB) + " MiB behind";
+    }
+    for (const auto& member : database.cluster.members) {
+        if (member.tags.replayStalled) {
+            out.value = false;
+            out.reason = "ReplayStalled";
+            out.message += ", " + member.name + " has stopped replaying WAL";
+        } else if (member.tags.replayLagSeconds > 0) {
+            out.reason = out.value ? "StandbyBehind" : out.reason;
+            out.value = false;
+            out.message += ", " + member.name + " is more than " +
+                           std::to_string(member.tags.replayLagSeconds) + " s behind";
+        }
     }
     if (const auto* standby = database.cluster.synchronous()) {
         out.message += "; " + standby->name +
@@ -381,6 +398,11 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.cause = fatal || !out.cause ? problem : out.cause;
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;
+    }
+    if (auto fault = primaryFault(db, database.cluster, observed)) {
+        out.cause = fullDisk(db, database.cluster).value_or(*fault);
+        out.serving = false;
+        out.settled = false;
     }
     out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
     followTimeline(db, database, out);

@@ -8,6 +8,7 @@
 #include "plan/common/annotations.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/primary_fault.h"
 
 namespace plan {
 namespace {
@@ -41,6 +42,14 @@ Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
     const auto* candidate = cluster.find(to);
     if (to != kAny && (candidate == nullptr || !candidate->streams())) {
         return operation.at(kFailed, to + " is not a streaming standby of " + from);
+    }
+    if (cannotHandOver(cluster)) {
+        return operation.at(kFailed, from +
+                                         " cannot shut down cleanly, so a switchover could lose "
+                                         "commits; the condition Ready has the commands to use");
+    }
+    if (candidate != nullptr && candidate->tags.replayStalled) {
+        return operation.at(kFailed, to + " has stopped replaying WAL");
     }
     if (candidate != nullptr && !candidate->isSynchronous()) {
         return operation.at(kPreparing, "waiting for " + to + " to become synchronous");

@@ -95,11 +95,34 @@ void warnOfImage(const DatabaseCluster& cluster, TierState& out) {
     }
 }
 
+void warnOfAvoidedMembers(const DatabaseCluster& cluster, TierState& out) {
+    constexpr size_t kLongestTagWord = 63;
+    const auto* primary = cluster.primary();
+    if (primary == nullptr) {
+        return;
+    }
+    if (const auto& last = primary->tags.steppedDown) {
+        out.warnings.push_back(
+            {.reason = "PrimarySteppedDown",
+             .message = lineOf(last->member, kLongestTagWord) + " stepped down as primary (" +
+                        lineOf(last->reason, kLongestTagWord) +
+                        "), and no other primary will for 10 minutes: check its volume and node"});
+    }
+    if (const auto* slow = cluster.find(primary->tags.slowStandby)) {
+        out.warnings.push_back(
+            {.reason = "StandbySlow",
+             .message = slow->name +
+                        " confirms commits much later than another standby, which is "
+                        "preferred as the synchronous one: check its volume and network"});
+    }
+}
+
 }  // namespace
 
 void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, TierState& out) {
     warnOfAlterSystem(db.app, cluster, out);
     warnOfImage(cluster, out);
+    warnOfAvoidedMembers(cluster, out);
     if (db.number == 0) {
         warnOfReservedNames(db.spec, out);
         warnOfOpenRegion(db.app, out);
