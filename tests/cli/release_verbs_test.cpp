@@ -196,10 +196,11 @@ TEST_F(ReleaseVerbs, RollbackReadsTheStore) {
 
 TEST_F(ReleaseVerbs, CopyUsesTheServingReleaseUnlessAnImageIsGiven) {
     holdRelease();
-    const auto serving = run({"copy", "shop", "staging"});
+    const auto serving = run({"copy", "shop", "--name", "staging"});
     EXPECT_THAT(serving.out, AllOf(HasSubstr("shop:serving"), Not(HasSubstr("TOKEN"))))
         << serving.err;
-    EXPECT_THAT(run({"copy", "shop", "staging", "--image", "shop:3"}).out, HasSubstr("TOKEN"));
+    EXPECT_THAT(run({"copy", "shop", "--name", "staging", "--image", "shop:3"}).out,
+                HasSubstr("TOKEN"));
 }
 
 }  // namespace

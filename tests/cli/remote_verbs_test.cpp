@@ -147,6 +147,21 @@ TEST_F(RemoteVerbs, RunPassesWordsStreamsAndExitCodeAndDeletesItsPod) {
     EXPECT_EQ(base::textAt(bodiesOf("DELETE")[0], "/preconditions/uid"), "uid-shop-run-x");
 }
 
+TEST_F(RemoteVerbs, RunUsesTheServingReleaseUnlessAskedForTheCandidate) {
+    withSpec(R"({"migration": {"command": ["m"]}})");
+    auto store = parsed(R"({"apiVersion": "apps/v1", "kind": "ControllerRevision",
+        "metadata": {"name": "shop-release", "namespace": "ns",
+                     "annotations": {"scalableapp.dev/held-by": "Migration"}}})");
+    store["metadata"]["annotations"]["scalableapp.dev/serving"] =
+        R"({"metadata": {"name": "shop"}, "spec": {"web": {"image": "shop:0"}}})";
+    cluster_.answer("/apis/apps/v1/namespaces/ns/controllerrevisions/shop-release", {{200, store}});
+    runPodBecomes({podNamed("shop-run-x")});
+    EXPECT_THAT(run({"run", "shop", "--", "true"}).err, HasSubstr("serving release (shop:0)"));
+    EXPECT_EQ(run({"run", "shop", "--candidate", "--", "true"}).exitCode, 0);
+    EXPECT_EQ(base::textAt(bodiesOf("POST").at(0), "/spec/containers/0/image"), "shop:0");
+    EXPECT_EQ(base::textAt(bodiesOf("POST").at(1), "/spec/containers/0/image"), "shop:1");
+}
+
 TEST_F(RemoteVerbs, RunsPodIsTheApplicationsButInNoTierAndWithoutAController) {
     runPodBecomes({podNamed("shop-run-x")});
     ASSERT_EQ(run({"run", "shop", "--timeout", "60", "--", "true"}).exitCode, 0);
