@@ -168,14 +168,15 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning :
-         {"DatabaseExposed",      "EarlierDatabase",      "EdgeConfigOutdated",
-          "ForwardedInClearText", "ImportNeedsAttention", "NoResourceRequests",
-          "ParameterOverridden",  "Reindexing",           "ReservedName",
-          "UntestedVersion",      "VolumeNotResized",     "WhenStalledNotInForce",
-          "PartiallyEnforced",    "WorkerNotStopped",     "BucketNotServed",
-          "EarlierFiles",         "NoFilesRestored",      "ManyFiles",
-          "RestoreUnfinished",    "PodNotAnswering",      "PoolerHung",
-          "PoolerCutOff",         "PooledSessionState",   "UploadsNotSynced",
+         {"DatabaseExposed",        "EarlierDatabase",      "EdgeConfigOutdated",
+          "BalancerConfigOutdated", "OutlierPod",           "OutlierReplaced",
+          "ForwardedInClearText",   "ImportNeedsAttention", "NoResourceRequests",
+          "ParameterOverridden",    "Reindexing",           "ReservedName",
+          "UntestedVersion",        "VolumeNotResized",     "WhenStalledNotInForce",
+          "PartiallyEnforced",      "WorkerNotStopped",     "BucketNotServed",
+          "EarlierFiles",           "NoFilesRestored",      "ManyFiles",
+          "RestoreUnfinished",      "PodNotAnswering",      "PoolerHung",
+          "PoolerCutOff",           "PooledSessionState",   "UploadsNotSynced",
           "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
