@@ -5,6 +5,7 @@
 #include "plan/common/canary.h"
 #include "plan/common/requeue.h"
 #include "plan/stage.h"
+#include "plan/wiring.h"
 
 namespace plan {
 namespace {
@@ -333,6 +334,14 @@ void sortConditions(api::Conditions& conditions) {
                      });
 }
 
+void putWarning(Json& status, const std::string& tier, const Warning& warning) {
+    constexpr size_t kMostWarnings = 32;  // that the CRD takes
+    if (status["warnings"].size() < kMostWarnings) {
+        status["warnings"].push_back(
+            {{"tier", tier}, {"reason", warning.reason}, {"message", warning.message}});
+    }
+}
+
 void putTier(Json& status, const TierReport& report) {
     const auto& state = report.state;
     status[report.tier->name] = state.summary;
@@ -349,13 +358,8 @@ void putTier(Json& status, const TierReport& report) {
         status["singlePointsOfFailure"].push_back(
             {{"tier", point.tier}, {"what", point.what}, {"why", point.why}});
     }
-    constexpr size_t kMostWarnings = 32;  // that the CRD takes
     for (const auto& warning : state.warnings) {
-        if (status["warnings"].size() < kMostWarnings) {
-            status["warnings"].push_back({{"tier", report.tier->name},
-                                          {"reason", warning.reason},
-                                          {"message", warning.message}});
-        }
+        putWarning(status, report.tier->name, warning);
     }
     for (const auto& endpoint : state.endpoints) {
         status["endpoints"].push_back({{"name", endpoint.name}, {"address", endpoint.address}});
@@ -433,6 +437,12 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
     }
     for (const auto& report : reports) {
         putTier(out.status, report);
+    }
+    for (const auto& mistake : wiringMistakes(app.candidate())) {
+        // A copy that waits for its data has neither these tiers nor all its variables.
+        if (out.status.contains(mistake.tier)) {
+            putWarning(out.status, mistake.tier, mistake.warning);
+        }
     }
     out.events = judge.events();
     out.requeueAfter = judge.requeueAfter();

@@ -167,17 +167,35 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     // Of `status.warnings`, whose messages have the remedy.
-    for (const char* warning :
-         {"DatabaseExposed",        "EarlierDatabase",      "EdgeConfigOutdated",
-          "BalancerConfigOutdated", "OutlierPod",           "OutlierReplaced",
-          "ForwardedInClearText",   "ImportNeedsAttention", "NoResourceRequests",
-          "ParameterOverridden",    "Reindexing",           "ReservedName",
-          "UntestedVersion",        "VolumeNotResized",     "WhenStalledNotInForce",
-          "PartiallyEnforced",      "WorkerNotStopped",     "BucketNotServed",
-          "EarlierFiles",           "NoFilesRestored",      "ManyFiles",
-          "RestoreUnfinished",      "PodNotAnswering",      "PoolerHung",
-          "PoolerCutOff",           "PooledSessionState",   "UploadsNotSynced",
-          "VolumeAlmostFull"}) {
+    for (const char* warning : {"DatabaseExposed",
+                                "EarlierDatabase",
+                                "EdgeConfigOutdated",
+                                "BalancerConfigOutdated",
+                                "OutlierPod",
+                                "OutlierReplaced",
+                                "ForwardedInClearText",
+                                "ImportNeedsAttention",
+                                "NoResourceRequests",
+                                "ParameterOverridden",
+                                "Reindexing",
+                                "ReservedName",
+                                "UntestedVersion",
+                                "VolumeNotResized",
+                                "WhenStalledNotInForce",
+                                "PartiallyEnforced",
+                                "WorkerNotStopped",
+                                "BucketNotServed",
+                                "EarlierFiles",
+                                "InvalidWiring",
+                                "NoFilesRestored",
+                                "ManyFiles",
+                                "RestoreUnfinished",
+                                "PodNotAnswering",
+                                "PoolerHung",
+                                "PoolerCutOff",
+                                "PooledSessionState",
+                                "UploadsNotSynced",
+                                "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }
     for (const char* found : {"NotReady", "PathShadowed", "ZoneLost", "OriginFails", "Open"}) {
