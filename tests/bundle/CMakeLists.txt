@@ -51,6 +51,10 @@ endforeach()
 bundle_test(Copy copy CLASSES Stream Locks Mask FromBackups)
 bundle_test(Copy.On18 copy CLASSES Stream Locks Mask ENVIRONMENT POSTGRESQL=18)
 bundle_test(Lock lock ENVIRONMENT API_SERVER=$<TARGET_FILE:test-apiserver>)
+foreach(class Stalled StalledTwice Switchover WithoutSafeStandby Isolated HungProcesses Standbys FalseAlarms)
+  bundle_test(Gray.${class} gray CLASSES ${class}
+              ENVIRONMENT API_SERVER=$<TARGET_FILE:test-apiserver> PLANNED=$<TARGET_FILE:planned-objects> POSTGRESQL=17)
+endforeach()
 bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
 

@@ -179,6 +179,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "ParameterOverridden",
                                 "Reindexing",
                                 "ReservedName",
+                                "PrimarySteppedDown",
+                                "StandbySlow",
                                 "UntestedVersion",
                                 "VolumeNotResized",
                                 "WhenStalledNotInForce",

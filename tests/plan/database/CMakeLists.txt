@@ -10,6 +10,7 @@ add_test(NAME unit.DatabaseMembers.StartOnWhatACrashLeft COMMAND python3 -B ${CM
 add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/handover_test.py)
 add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
 add_test(NAME unit.DatabaseMembers.CheckTheirLoginAndTheirProgress COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_test.py)
+add_test(NAME unit.DatabaseMembers.JudgeTheirPrimary COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/primary_health_test.py)
 add_test(NAME unit.DatabaseMembers.KnowTheWalOfABackup COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/backup_catalog_test.py)
 add_test(NAME unit.DatabaseMembers.AgreeOnThePrimaryRegion COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/regions_test.py)
 add_test(NAME unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled
@@ -18,5 +19,5 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.StartOnWhatACrashLeft unit.DatabaseMembers.HandOverOnlyToACompleteStandby
                      unit.DatabaseMembers.SaveTheirWalPastAFork unit.DatabaseMembers.CheckTheirLoginAndTheirProgress
                      unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
-                     unit.DatabaseMembers.KnowTheWalOfABackup
+                     unit.DatabaseMembers.JudgeTheirPrimary unit.DatabaseMembers.KnowTheWalOfABackup
                      PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)
