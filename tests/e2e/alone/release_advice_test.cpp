@@ -87,6 +87,22 @@ TEST_F(ReleaseAdvice, ForAMigrationThatHangsOrFails) {
     expectNobodyFailed("the advice for a migration");
 }
 
+TEST_F(ReleaseAdvice, WorksAfterTheWebDeploymentWasDeletedDuringAHold) {
+    apply(appYaml("shop", "replicas: 1, drainSeconds: 0"));
+    ASSERT_TRUE(becomesReady("shop"));
+    const auto serving = field("deployment", "shop-web", "/spec/template");
+    apply(appYaml("shop", "replicas: 1, drainSeconds: 0, env: [{name: NEW, value: x}]") +
+          "  migration: {command: [/usr/bin/shop, --no-such-option]}\n");
+    ASSERT_TRUE(becomesSo("/status/conditions", "MigrationFailed"));
+    ASSERT_TRUE(cluster({"delete", "deployment", "shop-web", "-n",
+                         field("scalableapp", "shop", "/metadata/namespace")})
+                    .ok());
+    ASSERT_TRUE(eventually(60s, "the Deployment is back with the serving release", [&] {
+        return field("deployment", "shop-web", "/spec/template") == serving;
+    }));
+    ASSERT_NO_FATAL_FAILURE(rollBack());
+}
+
 TEST_F(ReleaseAdvice, ForACanaryThatWaitsOrIsWithdrawn) {
     const auto checkedAt = [](const std::string& path) {
         return appYaml("shop",
