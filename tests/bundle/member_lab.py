@@ -101,6 +101,12 @@ class MemberLab(ApiLab):
     def annotations(self, path: str) -> Any:
         return self.call(path)["metadata"].get("annotations", {})
 
+    def configure(self, **changes: Any) -> None:
+        """Replaces keys of Patroni's dynamic configuration."""
+        path = "endpoints/shop-pg-rw-config"
+        config = {**json.loads(self.annotations(path)["config"]), **changes}
+        self.call(path, {"metadata": {"annotations": {"config": json.dumps(config)}}}, "PATCH")
+
     def published(self, member: Member) -> Any:
         """What the other members and the operator learn of it."""
         return json.loads(self.annotations("pods/" + member.name).get("status", "{}"))
