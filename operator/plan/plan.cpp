@@ -4,7 +4,6 @@
 #include <iterator>
 #include <set>
 
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/load_count.h"
@@ -14,6 +13,7 @@
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
+#include "plan/release/candidate.h"
 #include "plan/release/releases.h"
 #include "plan/release/unrecorded.h"
 #include "plan/stateful/kept_template.h"

@@ -18,7 +18,7 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "plan/common/web_groups.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

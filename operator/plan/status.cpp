@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "plan/common/canary.h"
 #include "plan/common/requeue.h"
+#include "plan/release/candidate.h"
 #include "plan/stage.h"
 #include "plan/wiring.h"
 

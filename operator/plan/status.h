@@ -43,8 +43,6 @@ struct Verdict {
     std::optional<std::chrono::milliseconds> requeueAfter;
 };
 
-// The reason of what has no pods, as it was asked for.
-inline constexpr const char* kScaledToZero = "ScaledToZero";
 // The reason of what waits for the operator to go on, and the condition that says that it does not.
 inline constexpr const char* kPaused = "Paused";
 

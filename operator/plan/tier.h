@@ -18,9 +18,9 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/plan.h"
 #include "plan/root_cause.h"
 #include "plan/tier_view.h"
+#include "plan/types.h"
 
 namespace plan {
 
@@ -72,6 +72,9 @@ struct ExtraCondition {
     std::string message;
     bool unknown = false;  // whatever the value
 };
+
+// The reason of what has no pods, as it was asked for.
+inline constexpr const char* kScaledToZero = "ScaledToZero";
 
 struct TierState {
     bool serving = false;  // with at least the capacity that is asked for

@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "plan/common/requeue.h"
 #include "plan/default_images.h"
+#include "plan/plan.h"
 #include "plan/tier.h"
 #include "reconcile/chaos_runs.h"
 #include "reconcile/environment.h"

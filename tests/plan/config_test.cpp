@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/objects.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 
 namespace {
 

@@ -2,11 +2,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "plan/common/canary.h"
-#include "plan/common/release.h"
 #include "plan/objects.h"
+#include "plan/release/candidate.h"
+#include "plan/release/migrated.h"
+#include "plan/release/release_record.h"
 #include "plan/release/releases.h"
-#include "plan/release_record.h"
 
 namespace held_release_test {
 namespace {

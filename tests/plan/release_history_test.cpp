@@ -6,7 +6,7 @@
 #include "cli/release/settings_rollback.h"
 #include "cli/status/remedies.h"
 #include "plan/objects.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 #include "support/spec_fields.h"
 
 namespace release_history_test {

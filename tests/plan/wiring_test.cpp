@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/common/manifest.h"
+#include "plan/plan.h"
 
 namespace wiring_test {
 namespace {

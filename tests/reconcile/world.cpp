@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "api/labels.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 #include "reconcile/resources.h"
 #include "support/relist.h"
 

@@ -12,7 +12,7 @@
 
 #include "base/json.h"
 #include "base/result.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 
 namespace cli {
 

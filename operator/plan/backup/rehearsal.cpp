@@ -7,7 +7,7 @@
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
 #include "plan/common/job_runs.h"
-#include "plan/common/release.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {
@@ -52,12 +52,12 @@ Json resultOf(const Json& job, const Observed& observed) {
     Json out{{"job", textAt(job, "/metadata/name")},
              {"passed", complete != nullptr},
              {"finishedAt", end == nullptr ? "" : textAt(*end, "/lastTransitionTime")},
-             {"message", base::oneLine(message).substr(0, kLongestRehearsalMessage)}};
+             {"message", base::cutUtf8(base::oneLine(message), kLongestRehearsalMessage)}};
     if (auto seconds = base::intAt(report, "/seconds")) {
         out["seconds"] = std::max<int64_t>(*seconds, 0);
     }
     if (auto backup = textAt(report, "/backup"); !backup.empty()) {
-        out["backup"] = backup.substr(0, kLongestLabel);
+        out["backup"] = base::cutUtf8(backup, kLongestLabel);
     }
     return out;
 }

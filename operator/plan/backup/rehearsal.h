@@ -7,7 +7,7 @@
 
 #include "base/json.h"
 #include "plan/database/bundle.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -19,7 +19,7 @@ constexpr auto kClockSkew = 1min;
 }  // namespace
 
 std::string messageAt(const Json& object, const char* pointer) {
-    return base::oneLine(textAt(object, pointer).substr(0, kLongestMessage));
+    return base::oneLine(base::cutUtf8(textAt(object, pointer), kLongestMessage));
 }
 
 std::optional<base::WallTime> timeAt(const Json& object, const char* pointer) {
@@ -32,7 +32,7 @@ Json bounded(const Json& from, std::initializer_list<const char*> texts,
     Json out = Json::object();
     for (const std::string name : texts) {
         if (auto value = textAt(from, "/" + name); !value.empty()) {
-            out[name] = value.substr(0, kLongestValue);
+            out[name] = base::cutUtf8(value, kLongestValue);
         }
     }
     for (const std::string name : counts) {

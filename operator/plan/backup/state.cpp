@@ -70,7 +70,7 @@ void reportCredentials(const Cluster& db, const Observed& observed,
          {std::pair{"backupPod", textAt(report.value_or(Json()), "/credentials")},
           {"primary", archiveTag(db, observed).credentials}}) {
         if (!kind.empty()) {
-            out.summary["credentials"][field] = kind.substr(0, kLongestValue);
+            out.summary["credentials"][field] = base::cutUtf8(kind, kLongestValue);
         }
     }
 }
@@ -143,7 +143,7 @@ std::string timeLeftIn(const contract::ArchiveTag& tag) {
 
 ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState& out) {
     const auto tag = archiveTag(db, observed);
-    const auto error = base::oneLine(tag.error.substr(0, kLongestMessage));
+    const auto error = base::oneLine(base::cutUtf8(tag.error, kLongestMessage));
     if (db.spec.backup->keepsServing && tag.id && !tag.keepsServing) {
         out.warnings.push_back(
             {.reason = "WhenStalledNotInForce",

@@ -41,7 +41,7 @@ Json restoreRecord(const Json& from) {
     Json out = Json::object();
     for (const std::string name : {"copy", "takenAt"}) {
         if (const auto text = base::textAt(from, "/" + name); !text.empty()) {
-            out[name] = text.substr(0, kLongestFilesValue);
+            out[name] = base::cutUtf8(text, kLongestFilesValue);
         }
     }
     for (const std::string name : {"files", "gapSeconds"}) {

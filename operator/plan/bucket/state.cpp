@@ -157,7 +157,7 @@ void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState
     if (const auto problem = base::textAt(report, "/problem"); !problem.empty()) {
         out.cause = bucketCause(
             "VolumeUnusable", bucketClaimName(app),
-            base::oneLine(problem.substr(0, kLongestProblem)),
+            base::oneLine(base::cutUtf8(problem, kLongestProblem)),
             "the bucket needs a writable ext4 or XFS volume with free space, or `bucket.external`");
     }
     if (!base::boolAt(report, "/synchronous").value_or(true)) {

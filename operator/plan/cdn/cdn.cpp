@@ -9,10 +9,10 @@
 #include "plan/cdn/reports.h"
 #include "plan/cdn/state.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
+#include "plan/common/rollout.h"
 #include "plan/common/served_bucket.h"
 #include "plan/common/timeouts.h"
 #include "plan/diff.h"
@@ -20,6 +20,7 @@
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
+#include "plan/release/candidate.h"
 #include "plan/routing.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/secrets.h"
@@ -38,8 +39,8 @@ std::string webHostOf(const ScalableApp& app) {
     return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
 }
 
-std::string configOf(const ScalableApp& app, const Observed& observed) {
-    auto check = servingHealthCheck(app, observed);
+std::string edgeConfigOf(const ScalableApp& app) {
+    auto check = healthCheckOf(app);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
     const auto exposure = app.loadBalancer.exposure;
@@ -118,8 +119,7 @@ Json volumesOf(const ScalableApp& app) {
                         {{"name", "tmp"}, {"emptyDir", {{"sizeLimit", "512Mi"}}}}});
 }
 
-base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone,
-                               const Observed& observed) {
+base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) {
     Json labels = labelsFor(app, kEdgeTier);
     labels.update(selectorIn(app, zone));
     Json out = proxyPod({.labels = labels,
@@ -134,7 +134,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone,
     }
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = configOf(app, observed);
+        (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = edgeConfigOf(app);
     }
     return done;
 }
@@ -157,7 +157,7 @@ void keepEarlierConfig(Json& pod, const Json* running) {
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
                                 const std::string& epoch, const Observed& observed) {
-    auto pod = podTemplate(app, group.zone, observed);
+    auto pod = podTemplate(app, group.zone);
     if (!pod) {
         return base::fail(pod.error().message);
     }
@@ -288,13 +288,7 @@ bool edgesCurrent(const ScalableApp& app, const Observed& observed) {
         if (deployment == nullptr || !asked || differs(*asked, *deployment)) {
             return false;
         }
-        auto count = [&](const char* pointer) {
-            return base::intAt(*deployment, pointer).value_or(0);
-        };
-        return count("/status/observedGeneration") >= count("/metadata/generation") &&
-               count("/status/updatedReplicas") >= app.cdn->replicasPerZone &&
-               count("/status/availableReplicas") >= app.cdn->replicasPerZone &&
-               count("/status/replicas") == count("/status/updatedReplicas");
+        return hasRolledOutTo(*deployment, app.cdn->replicasPerZone);
     });
 }
 
@@ -306,14 +300,14 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
     });
 }
 
-bool hasAskedConfig(const ScalableApp& app, const Observed& observed, const Json& pod) {
+bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
     const auto has = annotationOf(pod, kNginxConfigAnnotation);
-    const auto asked = configOf(app, observed);
+    const auto asked = edgeConfigOf(app);
     return has == asked || has == withoutBodilessRetries(asked);
 }
 
 std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observed& observed) {
-    const auto earlier = withoutBodilessRetries(configOf(app, observed));
+    const auto earlier = withoutBodilessRetries(edgeConfigOf(app));
     const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [&](const Json* child) {
         const auto* pod = base::at(*child, "/spec/template");
         return base::viewAt(*child, "/kind") == "Deployment" && pod != nullptr &&

@@ -10,7 +10,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "plan/common/canary.h"
 #include "plan/common/edge_priority.h"
+#include "plan/release/candidate.h"
 
 namespace plan::nginx {
 

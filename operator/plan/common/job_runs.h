@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "plan/plan.h"
 #include "plan/root_cause.h"
+#include "plan/types.h"
 
 namespace plan {
 

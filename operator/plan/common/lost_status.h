@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

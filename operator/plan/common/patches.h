@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/json.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -3,7 +3,7 @@
 // Thread safety: pure function.
 #pragma once
 
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

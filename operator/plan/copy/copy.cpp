@@ -7,13 +7,13 @@
 #include "plan/common/copy_gate.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/common/servers_ready.h"
 #include "plan/database/bundle.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
+#include "plan/release/migrated.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {

@@ -20,7 +20,7 @@
 #include "plan/database/feature.h"
 #include "plan/database/names.h"
 #include "plan/database/sets.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

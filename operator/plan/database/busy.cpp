@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/database/bundle.h"
 #include "plan/database/import.h"
 #include "plan/database/upgrade.h"
+#include "plan/release/migrated.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "plan/database/cluster.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

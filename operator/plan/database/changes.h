@@ -15,8 +15,8 @@
 #include "base/json.h"
 #include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
-#include "plan/plan.h"
 #include "plan/stateful/member_set.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -12,7 +12,7 @@
 
 #include "api/scalable_app.h"
 #include "plan/database/names.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -11,7 +11,7 @@
 
 #include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

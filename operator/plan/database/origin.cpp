@@ -65,7 +65,7 @@ void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& 
                                            {"lastTransactionAt", record->lastTransactionAt},
                                            {"finishedAt", record->finishedAt}}) {
             if (!value.empty()) {
-                out.summary["restored"][field] = value.substr(0, kLongestValue);
+                out.summary["restored"][field] = base::cutUtf8(value, kLongestValue);
             }
         }
         out.summary["restored"]["seconds"] = std::max<int64_t>(record->seconds, 0);
@@ -102,7 +102,7 @@ void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster&
         out.cause = Cause{.reason = "LocaleFixed",
                           .subject = db.spec.locale,
                           .detail = "the database was created with " +
-                                    base::oneLine(locale.substr(0, kLongestValue)) +
+                                    base::oneLine(base::cutUtf8(locale, kLongestValue)) +
                                     ", which cannot change: set `database.locale` back",
                           .since = ""};
     }

@@ -117,7 +117,7 @@ contract::Tags tagsOf(const Json& member) {
     auto out = tags == nullptr ? contract::Tags{} : contract::fromJson<contract::Tags>(*tags);
     out.waiting = lineOf(out.waiting, kLongestPatroniMessage);
     if (auto& wal = out.divergedWal) {
-        wal->path = wal->path.substr(0, kLongestPath);
+        wal->path = base::cutUtf8(wal->path, kLongestPath);
         wal->bytes = std::max<int64_t>(wal->bytes, 0);
         wal->keptBytes = std::max<int64_t>(wal->keptBytes, 0);
     }
@@ -273,7 +273,7 @@ int64_t coarseLagMiB(int64_t bytes) {
 }
 
 std::string lineOf(const std::string& text, size_t longest) {
-    return base::oneLine(text).substr(0, longest);
+    return base::cutUtf8(base::oneLine(text), longest);
 }
 
 DatabaseCluster clusterFrom(const std::string& body) {

@@ -9,8 +9,8 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "plan/database/cluster.h"
-#include "plan/plan.h"
 #include "plan/stateful/member_set.h"
+#include "plan/types.h"
 
 namespace plan {
 

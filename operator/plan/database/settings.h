@@ -13,7 +13,7 @@
 #include "base/json.h"
 #include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -4,6 +4,7 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
@@ -229,13 +230,13 @@ Json memberStatus(const Database& database, const DatabaseMember& member) {
         {"role", member.role == "leader" ? (database.cluster.follows ? "StandbyLeader" : "Primary")
                  : member.role == "sync_standby" && database.commitsWait ? "SynchronousStandby"
                                                                          : "Standby"},
-        {"state", member.state.substr(0, kLongestState)}};
+        {"state", base::cutUtf8(member.state, kLongestState)}};
     if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
         out["zone"] = zone;
     }
     if (&member == database.cluster.primary()) {
-        out["login"] =
-            member.tags.login.empty() ? "NotChecked" : member.tags.login.substr(0, kLongestState);
+        out["login"] = member.tags.login.empty() ? "NotChecked"
+                                                 : base::cutUtf8(member.tags.login, kLongestState);
     }
     if (auto bundle = lineOf(member.tags.bundle, kLongestState); !bundle.empty()) {
         out["bundleVersion"] = bundle;

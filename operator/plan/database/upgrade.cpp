@@ -4,15 +4,16 @@
 #include <chrono>
 #include <cstdlib>
 
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/database/busy.h"
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
 #include "plan/database/upgrade_job.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {
@@ -78,7 +79,7 @@ Operation waitFor(const Operation& operation, const Json& job, const Observed& o
     return operation.at(
         operation.step,
         "waiting for the Job " +
-            (cause && !cause->starting ? cause->text(name).substr(0, kLongestCause) : name));
+            (cause && !cause->starting ? base::cutUtf8(cause->text(name), kLongestCause) : name));
 }
 
 // A move may have begun just before the mover got its hold. One that reports a problem starts none.

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

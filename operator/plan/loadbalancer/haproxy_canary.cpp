@@ -3,11 +3,11 @@
 #include <array>
 #include <string_view>
 
-#include "plan/common/canary.h"
 #include "plan/common/filled.h"
 #include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy_breaker.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/release/candidate.h"
 
 namespace plan {
 namespace {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <vector>
 
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/filled.h"
 #include "plan/common/web_groups.h"
 #include "plan/loadbalancer/embedded.h"
 #include "plan/loadbalancer/haproxy_canary.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/candidate.h"
 
 namespace plan {
 namespace {

@@ -19,7 +19,7 @@
 #include <cstdint>
 #include <string>
 
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -4,11 +4,11 @@
 
 #include "api/condition.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
 #include "plan/diff.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/release/candidate.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {

@@ -6,12 +6,12 @@
 
 #include "plan/bucket/address.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/limits.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
+#include "plan/common/rollout.h"
 #include "plan/common/timeouts.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
@@ -30,6 +30,7 @@
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
+#include "plan/release/candidate.h"
 #include "plan/routing.h"
 
 namespace plan {
@@ -371,13 +372,9 @@ bool balancerCurrent(const ScalableApp& app, const Observed& observed) {
     if (deployment == nullptr) {
         return false;
     }
-    auto count = [&](const char* pointer) { return base::intAt(*deployment, pointer).value_or(0); };
     auto wanted = deploymentOf(app, observed, handoverOf(app, observed));
     return wanted && !differs(*wanted, *deployment) &&
-           count("/status/observedGeneration") >= count("/metadata/generation") &&
-           count("/status/updatedReplicas") >= app.loadBalancer.replicas &&
-           count("/status/availableReplicas") >= app.loadBalancer.replicas &&
-           count("/status/replicas") == count("/status/updatedReplicas");
+           hasRolledOutTo(*deployment, app.loadBalancer.replicas);
 }
 
 std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Observed& observed) {

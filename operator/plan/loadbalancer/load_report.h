@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -6,13 +6,13 @@
 
 #include "api/condition.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/release/candidate.h"
 
 namespace plan {
 namespace {

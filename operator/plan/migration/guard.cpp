@@ -7,11 +7,11 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/diff.h"
 #include "plan/migration/guard_login.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "plan/common/job_runs.h"
-#include "plan/common/release.h"
 #include "plan/migration/guard.h"
 #include "plan/pod/bindings.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

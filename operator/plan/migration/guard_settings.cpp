@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <set>
 
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
-#include "plan/common/release.h"
 #include "plan/diff.h"
 #include "plan/migration/guard.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/candidate.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/migration/guard.h"
+#include "plan/release/migrated.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {
@@ -54,7 +54,7 @@ std::string stepText(const ScalableApp& app, const Observed& observed, const Gua
         if (tags && tags->guard && tags->guard->id == record.run &&
             !tags->guard->waitsFor.empty()) {
             return "waits up to a minute for " +
-                   base::oneLine(tags->guard->waitsFor).substr(0, kLongestObstacle);
+                   base::cutUtf8(base::oneLine(tags->guard->waitsFor), kLongestObstacle);
         }
     }
     return "waits for the database to set up the guard";

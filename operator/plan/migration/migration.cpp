@@ -8,7 +8,6 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/migration/guard.h"
@@ -18,6 +17,7 @@
 #include "plan/migration/state.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

@@ -7,10 +7,10 @@
 #include "plan/common/annotations.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/maintenance.h"
-#include "plan/common/release.h"
 #include "plan/common/servers_ready.h"
 #include "plan/failures.h"
 #include "plan/migration/guard_record.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

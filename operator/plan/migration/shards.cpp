@@ -4,8 +4,8 @@
 
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
-#include "plan/common/release.h"
 #include "plan/database/sharding/bindings.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

@@ -8,11 +8,11 @@
 #include "plan/common/log_excerpt.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/migration/guard_state.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

@@ -8,7 +8,7 @@
 #include "api/scalable_app.h"
 #include "base/json.h"
 #include "base/result.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

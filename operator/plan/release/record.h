@@ -11,8 +11,8 @@
 
 #include "base/clock.h"
 #include "base/json.h"
-#include "plan/common/canary.h"
 #include "plan/loadbalancer/canary_share.h"
+#include "plan/release/candidate.h"
 
 namespace plan {
 

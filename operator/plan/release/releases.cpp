@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <utility>
 
-#include "plan/common/canary.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/names.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/candidate.h"
+#include "plan/release/history.h"
+#include "plan/release/migrated.h"
 #include "plan/release/serving.h"
 #include "plan/release/stored.h"
 #include "plan/release/unrecorded.h"
-#include "plan/web/history.h"
 
 namespace plan {
 namespace {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "plan/common/release.h"
 #include "plan/release/draws.h"
+#include "plan/release/history.h"
+#include "plan/release/migrated.h"
 #include "plan/release/verdict.h"
-#include "plan/web/history.h"
 
 namespace plan {
 namespace {

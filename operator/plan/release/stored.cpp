@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
+#include "plan/release/candidate.h"
 
 namespace plan {
 namespace {

@@ -13,8 +13,8 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
-#include "plan/plan.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -7,10 +7,10 @@
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_zones.h"
 #include "plan/diff.h"
+#include "plan/release/candidate.h"
 #include "plan/release/stored.h"
 
 namespace plan {

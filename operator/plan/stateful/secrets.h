@@ -13,7 +13,7 @@
 #include <string>
 
 #include "api/scalable_app.h"
-#include "plan/plan.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -54,7 +54,7 @@ std::string whyNotResized(const Json& claim, base::WallTime now, TierState& out)
     for (const auto& condition : conditions) {
         const auto type = textAt(condition, "/type");
         const auto message =
-            base::oneLine(textAt(condition, "/message").substr(0, kLongestMessage));
+            base::oneLine(base::cutUtf8(textAt(condition, "/message"), kLongestMessage));
         const auto text = message.empty() ? type : type + (": " + message);
         base::WallTime since;
         if (type.ends_with("ResizeError")) {

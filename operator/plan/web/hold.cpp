@@ -7,11 +7,11 @@
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
-#include "plan/common/release.h"
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
 #include "plan/loadbalancer/load_report.h"
 #include "plan/pooler/binding.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

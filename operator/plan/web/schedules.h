@@ -10,8 +10,8 @@
 #include <optional>
 
 #include "api/scalable_app.h"
-#include "plan/plan.h"
 #include "plan/root_cause.h"
+#include "plan/types.h"
 
 namespace plan {
 

@@ -10,9 +10,8 @@
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
-#include "plan/status.h"
+#include "plan/release/history.h"
 #include "plan/web/floor.h"
-#include "plan/web/history.h"
 #include "plan/web/releases.h"
 #include "plan/web/resize.h"
 

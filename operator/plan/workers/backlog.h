@@ -10,8 +10,8 @@
 #include <optional>
 #include <vector>
 
-#include "plan/plan.h"
 #include "plan/root_cause.h"
+#include "plan/types.h"
 
 namespace plan {
 

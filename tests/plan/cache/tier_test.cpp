@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/cache/cluster.h"
+#include "plan/plan.h"
 
 namespace {
 

@@ -9,6 +9,7 @@
 #include "plan/database/members.h"
 #include "plan/database/observed.h"
 #include "plan/database/settings.h"
+#include "plan/plan.h"
 
 namespace {
 

@@ -4,6 +4,7 @@
 
 #include "api/condition.h"
 #include "plan/database/members.h"
+#include "plan/plan.h"
 #include "plan/root_cause.h"
 
 namespace {

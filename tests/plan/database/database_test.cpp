@@ -5,6 +5,7 @@
 #include "api/condition.h"
 #include "plan/database/members.h"
 #include "plan/diff.h"
+#include "plan/plan.h"
 
 namespace {
 

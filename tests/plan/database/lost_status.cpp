@@ -2,6 +2,7 @@
 
 #include "plan/database/members.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/plan.h"
 
 namespace database_test {
 

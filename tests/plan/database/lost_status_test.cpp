@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-#include "plan/common/release.h"
+#include "plan/release/migrated.h"
 
 namespace database_test {
 namespace {

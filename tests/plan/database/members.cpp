@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "plan/plan.h"
+
 namespace database_test {
 
 using base::Json;

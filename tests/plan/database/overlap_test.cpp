@@ -1,11 +1,11 @@
 // Each pair of upgrade, split, move, import, restore, handover and migration.
 #include <gmock/gmock.h>
 
-#include "plan/common/release.h"
 #include "plan/database/import.h"
 #include "plan/database/lost_status.h"
 #include "plan/database/regions/settings.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/release/migrated.h"
 
 namespace database_test {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "plan/backup/repository.h"
 #include "plan/database/members.h"
+#include "plan/plan.h"
 
 namespace database_test {
 namespace {

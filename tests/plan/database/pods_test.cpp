@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/database/members.h"
+#include "plan/plan.h"
 #include "plan/stateful/kept_template.h"
 
 namespace {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/database/members.h"
+#include "plan/plan.h"
 
 namespace database_test {
 namespace {

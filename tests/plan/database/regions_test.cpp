@@ -4,9 +4,10 @@
 
 #include <set>
 
-#include "plan/common/release.h"
 #include "plan/database/members.h"
 #include "plan/database/regions/settings.h"
+#include "plan/plan.h"
+#include "plan/release/migrated.h"
 #include "plan/tier.h"
 
 namespace {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "plan/database/members.h"
+#include "plan/plan.h"
 
 namespace database_test {
 namespace {

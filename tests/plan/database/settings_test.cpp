@@ -7,6 +7,7 @@
 #include "plan/database/declared.h"
 #include "plan/database/members.h"
 #include "plan/database/state.h"
+#include "plan/plan.h"
 
 namespace database_test {
 namespace {

@@ -8,6 +8,7 @@
 #include "plan/database/members.h"
 #include "plan/database/sharding/mover.h"
 #include "plan/database/sharding/sharding.h"
+#include "plan/plan.h"
 
 namespace {
 

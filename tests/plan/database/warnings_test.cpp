@@ -4,6 +4,7 @@
 
 #include "plan/database/members.h"
 #include "plan/database/settings.h"
+#include "plan/plan.h"
 
 namespace database_test {
 namespace {

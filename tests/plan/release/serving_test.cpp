@@ -4,10 +4,10 @@
 
 #include <map>
 
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
-#include "plan/common/release.h"
 #include "plan/objects.h"
+#include "plan/release/candidate.h"
+#include "plan/release/migrated.h"
 #include "plan/release/stored.h"
 #include "plan/simulation.h"
 

@@ -3,9 +3,9 @@
 
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
-#include "plan/common/release.h"
 #include "plan/objects.h"
 #include "plan/release/canary_cluster.h"
+#include "plan/release/migrated.h"
 
 namespace steps_test {
 namespace {

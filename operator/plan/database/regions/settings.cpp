@@ -6,11 +6,11 @@
 #include "plan/cache/lists.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
-#include "plan/common/release.h"
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
 #include "plan/diff.h"
 #include "plan/queue/backlog.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

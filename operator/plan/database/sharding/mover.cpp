@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "plan/common/job_runs.h"
-#include "plan/common/release.h"
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
 #include "plan/database/sharding/bindings.h"
@@ -11,6 +10,7 @@
 #include "plan/database/sharding/map.h"
 #include "plan/diff.h"
 #include "plan/pooler/binding.h"
+#include "plan/release/migrated.h"
 
 namespace plan {
 namespace {

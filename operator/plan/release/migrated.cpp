@@ -1,4 +1,4 @@
-#include "plan/common/release.h"
+#include "plan/release/migrated.h"
 
 #include <algorithm>
 

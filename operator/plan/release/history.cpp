@@ -1,17 +1,18 @@
-#include "plan/web/history.h"
+#include "plan/release/history.h"
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
 #include "plan/common/annotations.h"
-#include "plan/common/canary.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/common/region.h"
-#include "plan/common/release.h"
 #include "plan/common/rollout.h"
+#include "plan/release/candidate.h"
+#include "plan/release/migrated.h"
+#include "plan/release/release_record.h"
 #include "plan/release/stored.h"
-#include "plan/release_record.h"
 
 namespace plan {
 namespace {

@@ -1,4 +1,4 @@
-// The list of releases in `status.web.releases`, and their record (plan/release_record.h).
+// The list of releases in `status.web.releases`, and their record (plan/release/release_record.h).
 //
 //   plan::recordReleases(app, observed, intents);
 //   plan::reportHistory(app, observed, state);   // after `state.settled` is known
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 #include "plan/tier.h"
 
 namespace plan {

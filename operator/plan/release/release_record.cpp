@@ -1,4 +1,4 @@
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "plan/common/canary.h"
+#include "plan/release/candidate.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "plan/pod/environment.h"
-#include "plan/release_record.h"
+#include "plan/release/release_record.h"
 
 namespace plan {
 namespace {
