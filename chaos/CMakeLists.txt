@@ -12,10 +12,11 @@ target_link_libraries(scalableapp-probe PRIVATE sa_probe CLI11::CLI11)
 install(TARGETS scalableapp-probe)
 
 # What keeps the ledgers of writes; of the image's programs the only one that speaks SQL and AMQP.
+# The injector of Freeze is part of it, because freezing commits takes SQL.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
-file(GLOB ledger_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ledger/*.cpp)
+file(GLOB ledger_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ledger/*.cpp freeze/*.cpp)
 set(ledger_library ${ledger_sources})
 list(REMOVE_ITEM ledger_library ledger/main.cpp)
 add_library(sa_ledger STATIC ${ledger_library})

@@ -12,8 +12,9 @@ constexpr auto kSweepEvery = 5s;
 // A switch that the sweep has in hand, ours after it, and what has to be written down then.
 constexpr auto kRunDeadline = 2 * DriverCommands::kTimeout + 60s;
 
-SweepOptions sweepOf(const run::Site& site) {
+SweepOptions sweepOf(const run::Site& site, const std::string& image) {
     SweepOptions out;
+    out.thawImage = site.freeze ? image : "";
     out.nodes = site.nodes;
     out.policies = site.networkPolicies;
     out.runs = false;  // those that are deleted are driven here
@@ -53,10 +54,11 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
               return schedules_.reconcile(key, context);
           })),
-      sweep_(
-          manager,
-          {.namespaces = options.namespaces, .sweep = sweepOf(options.site), .every = kSweepEvery},
-          switches_.drivers()) {
+      sweep_(manager,
+             {.namespaces = options.namespaces,
+              .sweep = sweepOf(options.site, options.probeImage),
+              .every = kSweepEvery},
+             switches_.drivers()) {
     auto namespaces = options.namespaces;
     if (namespaces.empty()) {
         namespaces.emplace_back();

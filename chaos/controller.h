@@ -22,6 +22,7 @@
 //   coordination.k8s.io leases                  create get update   (in its own namespace)
 // What is only needed for faults that people allow (Site):
 //   ""                 pods                     patch               (containers)
+//   ""                 pods/ephemeralcontainers patch               (freeze)
 //   ""                 nodes                    list patch          (nodes)
 //   ""                 pods/eviction            create              (nodes)
 //   ""                 pods                     list                (drivers: cluster-wide)

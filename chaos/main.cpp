@@ -27,7 +27,9 @@ class AbortAll {
     AbortAll(runtime::Manager& manager, const chaos::ControllerOptions& options)
         : switches_(options.powerCommand, options.networkCommand),
           farewell_(manager.client(), manager.clock(), options.namespaces,
-                    {.nodes = options.site.nodes, .policies = options.site.networkPolicies},
+                    {.nodes = options.site.nodes,
+                     .policies = options.site.networkPolicies,
+                     .thawImage = options.site.freeze ? options.probeImage : ""},
                     switches_.drivers()) {
         manager.whileLeading([this, &manager](const std::stop_token& stop) {
             if (farewell_.wait(stop)) {
@@ -83,6 +85,9 @@ int main(int argc, char** argv) {
                          "lose a node along with the application");
             app.add_flag("--container-kill", own.site.containers,
                          "allow ContainerKill: pods get another name of their image");
+            app.add_flag(
+                "--freeze", own.site.freeze,
+                "allow Freeze: pods get an ephemeral container that stops their processes");
             app.add_option("--probe-image", own.probeImage,
                            "image with scalableapp-probe in it: the load comes from a pod of it")
                 ->type_name("IMAGE")

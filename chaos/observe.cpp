@@ -92,6 +92,7 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
                                            {needs.ledger, &Observer::lookAtLedger},
                                            {needs.policy, &Observer::lookAtPolicy},
                                            {needs.series, &Observer::readSeries},
+                                           {needs.injectorLogs, &Observer::readInjectorLogs},
                                            {needs.tail, &Observer::readTail},
                                            {needs.stepTail, &Observer::readStepTail}};
     for (const auto& [needed, part] : parts) {

@@ -62,6 +62,8 @@ class Observer {
                                       const std::stop_token& stop);
     kube::ApiResult<void> readSeries(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop);
+    kube::ApiResult<void> readInjectorLogs(const run::Run& run, run::Seen& seen,
+                                           const std::stop_token& stop);
     kube::ApiResult<void> readTail(const run::Run& run, run::Seen& seen,
                                    const std::stop_token& stop);
     kube::ApiResult<void> readStepTail(const run::Run& run, run::Seen& seen,

@@ -144,6 +144,24 @@ ApiResult<void> Observer::readSeries(const run::Run& run, run::Seen& seen,
     return {};
 }
 
+ApiResult<void> Observer::readInjectorLogs(const run::Run& run, run::Seen& seen,
+                                           const std::stop_token& stop) {
+    for (auto& pod : seen.pods) {
+        for (auto& injector : pod.injection.injectors) {
+            if (injector.runUid != run.uid || (!injector.running && !injector.exitCode)) {
+                continue;
+            }
+            auto log = client_.getRaw(
+                kPods.path({run.namespace_, pod.name}) + "/log?container=" + injector.name, stop);
+            if (!log && log.error().is(ErrorKind::Forbidden)) {
+                return base::failWith(log.error());
+            }
+            injector.log = log ? *log : "";  // the run asks again until the fault's deadline
+        }
+    }
+    return {};
+}
+
 ApiResult<void> Observer::readTail(const run::Run& run, run::Seen& seen,
                                    const std::stop_token& stop) {
     return readLog(run, seen.probe, probes::podName(run.name), kTailLines, seen.tail, stop);

@@ -19,7 +19,8 @@ const std::vector<topology::Tier>& topology::tiers() {
 const std::vector<const faults::Fault*>& faults::all() {
     static const std::vector<const Fault*> all{
         &podKill(),          &containerKill(), &nodeDrain(), &nodeStop(), &zoneOutage(),
-        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(), &queueBurst()};
+        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(), &queueBurst(),
+        &processFreeze(),    &cacheFlush(),    &external()};
     return all;
 }
 
@@ -49,7 +50,9 @@ const std::vector<verdict::Expectation>& verdict::expectations() {
         {"queue", asksQueue, judgeQueue},
         {"autoscaling", asksAutoscaling, judgeAutoscaling},
         {"minRequestsPerSecond", asksMinRate, judgeMinRate},
-        {"backlogClearedSeconds", asksBacklogCleared, judgeBacklogCleared}};
+        {"backlogClearedSeconds", asksBacklogCleared, judgeBacklogCleared},
+        {"maxP99Milliseconds", asksLatency, judgeLatency},
+        {"reportedWithinSeconds", asksReported, judgeReported}};
     return all;
 }
 

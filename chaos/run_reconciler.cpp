@@ -6,6 +6,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "base/log.h"
+#include "chaos/effects/freeze.h"
 #include "chaos/kinds.h"
 #include "chaos/pause.h"
 #include "chaos/verdict/verdict.h"
@@ -61,6 +62,7 @@ bool worthKnowing(const ActionResult& result) {
 bool isFault(const run::Action& action) {
     return !std::holds_alternative<run::CreateProbe>(action) &&
            !std::holds_alternative<run::RemoveProbe>(action) &&
+           !std::holds_alternative<run::AwaitEffect>(action) &&
            !std::holds_alternative<run::HoldRun>(action) &&
            !std::holds_alternative<run::UntellRun>(action);
 }
@@ -109,6 +111,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
     out.abort = annotation(object, kAbortAnnotation);
     out.paused = isPaused(object);
     out.withoutFault = base::boolAt(object, "/spec/withoutFault").value_or(false);
+    out.scheduled = base::at(object, "/spec/scheduledAt") != nullptr;
     out.spec = std::move(*spec);
     if (out.withoutFault) {
         // What the fault is to bring about cannot come without it.
@@ -118,6 +121,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
         scaling.settleWithinSeconds.reset();
         out.spec.expectations.minRequestsPerSecond.reset();
         out.spec.expectations.backlogClearedSeconds.reset();
+        out.spec.expectations.reportedWithinSeconds.reset();
         auto& failover = out.spec.expectations.failover;
         failover = failover == "Required" ? "Ignore" : failover;
         if (!verdict::asksAnything(out.spec)) {
@@ -335,6 +339,14 @@ std::optional<ApiError> RunReconciler::carryOut(const run::Run& run, const run::
     if (const auto* restart = std::get_if<run::RestartContainer>(&action)) {
         return errorOf(client_.patch(kPods, {restart->namespace_, restart->name},
                                      kube::PatchType::JsonPatch, restart->patch, stop));
+    }
+    if (const auto* add = std::get_if<run::AddInjector>(&action)) {
+        return errorOf(client_.patch(kPods, {run.namespace_, add->pod}, kube::PatchType::JsonPatch,
+                                     effects::injectorPatch(*add, options_.probeImage), stop,
+                                     effects::kEphemeralContainers));
+    }
+    if (std::holds_alternative<run::AwaitEffect>(action)) {
+        return std::nullopt;
     }
     if (std::holds_alternative<run::UntellRun>(action)) {
         base::Json patch{{"metadata", {{"labels", {{api::kChaosLabel, nullptr}}}}}};

@@ -51,7 +51,8 @@ schedule::Child childOf(const base::Json& run) {
 // What was last told about a time that waits.
 std::string waitingOf(const base::Json& object) {
     for (const auto& one : api::parseConditions(base::arrayAt(object, "/status/conditions"))) {
-        if (one.type == kScheduled && one.reason == schedule::kRunActive) {
+        if (one.type == kScheduled &&
+            (one.reason == schedule::kRunActive || one.reason == schedule::kAppBusy)) {
             return one.message;
         }
     }
@@ -68,14 +69,13 @@ bool ownedBy(const kube::Object& object, const std::string& uid) {
                        [&](const auto& owner) { return owner.uid == uid; });
 }
 
-// `waiting`: why the time that is due is not begun yet; empty: none is, or nothing is in its way.
-api::Condition scheduled(const base::Json& object, const std::string& waiting) {
+api::Condition scheduled(const base::Json& object, const schedule::Decision& decision) {
     bool suspended = base::boolAt(object, "/spec/suspend").value_or(false);
     api::Condition out{
         .type = kScheduled,
         .status = api::kTrue,
-        .reason = waiting.empty() ? kScheduled : schedule::kRunActive,
-        .message = waiting,
+        .reason = decision.waiting.empty() ? kScheduled : decision.waitingReason,
+        .message = decision.waiting,
         .observedGeneration = base::intAt(object, "/metadata/generation").value_or(0),
         .lastTransitionTime = ""};
     if (isPaused(object)) {
@@ -113,7 +113,7 @@ base::Json statusOf(const base::Json& object, const schedule::Seen& seen,
         status["lastVerdict"] = run::name(*ended->verdict);
     }
     auto conditions = api::parseConditions(base::arrayAt(object, "/status/conditions"));
-    api::setCondition(conditions, scheduled(object, decision.waiting), seen.now);
+    api::setCondition(conditions, scheduled(object, decision), seen.now);
     status["conditions"] = api::toJson(conditions);
     return status;
 }
@@ -183,10 +183,12 @@ kube::ApiResult<schedule::Seen> ScheduleReconciler::look(const base::Json& objec
             seen.children.push_back(childOf(runs.back()));
         }
     }
-    if (spec.cooldownSeconds > 0) {
+    if (!spec.suspend) {
         auto app = client_.get(kScalableApps, {key.namespace_, spec.app}, stop);
         if (app) {
-            seen.appReadySince = topology::parseApp((*app)->json()).readySince;
+            const auto parsed = topology::parseApp((*app)->json());
+            seen.appReadySince = parsed.readySince;
+            seen.appBusy = parsed.activity.why;
         } else if (!app.error().is(ErrorKind::NotFound)) {
             return base::failWith(app.error());
         }

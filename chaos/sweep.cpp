@@ -1,6 +1,8 @@
 #include "chaos/sweep.h"
 
+#include "api/labels.h"
 #include "base/json.h"
+#include "chaos/effects/freeze.h"
 #include "chaos/effects/isolation.h"
 #include "chaos/effects/node_mark.h"
 #include "chaos/kinds.h"
@@ -145,6 +147,44 @@ void Sweep::sweepPolicies(const SweepOptions& options, Swept& out, const std::st
     }
 }
 
+void Sweep::sweepFrozenPods(const SweepOptions& options, Swept& out, const std::stop_token& stop) {
+    auto list = client_.list(
+        kPods, {.namespace_ = options.namespace_, .labelSelector = api::kAppLabel}, stop);
+    if (!list) {
+        out.problems.push_back("pods: " + list.error().str());
+        return;
+    }
+    for (const auto& item : list->items) {
+        const auto pod = topology::parsePod(item->json(), {});
+        const auto step = effects::nextThawStep(pod, clock_.wall(), true);
+        if (!step) {
+            continue;
+        }
+        const auto& freezer = *effects::lastFreezer(pod);
+        const auto why =
+            due(options, pod.namespace_, freezer.run, freezer.runUid, freezer.until, stop);
+        if (why.empty()) {
+            continue;
+        }
+        const auto& key = item->meta().key;
+        const auto record = [&](const auto& done, const char* what) {
+            if (done) {
+                out.reverted.push_back("frozen pod " + key.str() + what + why);
+            } else if (!done.error().is(ErrorKind::NotFound)) {
+                out.problems.push_back("frozen pod " + key.str() + ": " + done.error().str());
+            }
+        };
+        if (const auto* add = std::get_if<run::AddInjector>(&*step)) {
+            record(client_.patch(kPods, key, kube::PatchType::JsonPatch,
+                                 effects::injectorPatch(*add, options.thawImage), stop,
+                                 effects::kEphemeralContainers),
+                   " is being thawed: ");
+        } else if (std::holds_alternative<run::KillPod>(*step)) {
+            record(client_.remove(kPods, key, pod.uid, stop), " did not thaw, and is deleted: ");
+        }
+    }
+}
+
 void Sweep::letGoOfRuns(const SweepOptions& options, Swept& out, const std::stop_token& stop) {
     auto list = client_.list(kChaosRuns, {.namespace_ = options.namespace_}, stop);
     if (!list) {
@@ -182,6 +222,9 @@ Swept Sweep::once(const SweepOptions& options, const std::stop_token& stop) {
     }
     if (options.policies) {
         sweepPolicies(options, out, stop);
+    }
+    if (!options.thawImage.empty()) {
+        sweepFrozenPods(options, out, stop);
     }
     if (options.runs) {
         letGoOfRuns(options, out, stop);

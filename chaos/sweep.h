@@ -33,6 +33,7 @@ struct SweepOptions {
     // them. With `all` also the others, once nothing is left to take back.
     bool runs = true;
     std::optional<std::chrono::seconds> overdueBy{};
+    std::string thawImage{};  // for pods that a Freeze left stopped; empty: pods are not checked
 };
 
 struct Swept {
@@ -56,6 +57,7 @@ class Sweep {
                          const std::stop_token& stop);
     void sweepNodes(const SweepOptions& options, Swept& out, const std::stop_token& stop);
     void sweepPolicies(const SweepOptions& options, Swept& out, const std::stop_token& stop);
+    void sweepFrozenPods(const SweepOptions& options, Swept& out, const std::stop_token& stop);
     void letGoOfRuns(const SweepOptions& options, Swept& out, const std::stop_token& stop);
 
     kube::Client& client_;

@@ -25,8 +25,13 @@ SweepLoop::SweepLoop(runtime::Manager& manager, SweepLoopOptions options, Driver
 void SweepLoop::run(runtime::Metrics& metrics, const std::stop_token& stop) {
     std::mutex mutex;
     std::condition_variable_any woken;
-    while (!stop.stop_requested()) {
+    // The list of all applications' pods is large, and injectors end by themselves.
+    constexpr int kRoundsPerPodList = 12;
+    for (int64_t round = 0; !stop.stop_requested(); ++round) {
         auto options = options_.sweep;
+        if (round % kRoundsPerPodList != 0) {
+            options.thawImage.clear();
+        }
         for (const auto& one : options_.namespaces) {
             options.namespace_ = one;
             auto swept = sweep_.once(options, stop);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/effects/freeze.h"
 #include "chaos/effects/isolation.h"
 #include "chaos/effects/node_mark.h"
 #include "chaos/probes/places.h"
@@ -130,7 +131,7 @@ MaybeAction startLoad(const Effect& effect, const Scene& scene) {
     }
     auto pod = faultPod(effect, scene);
     pod.url = probes::urlOf(run.spec.app, run.namespace_, run.spec.load.path);
-    pod.headers = probes::headersOf(scene.seen.app.value_or(topology::App{}), run.spec.load);
+    probes::describeRequests(scene.seen.app.value_or(topology::App{}), run.spec.load, pod);
     pod.ramp = run.spec.fault.ramp;
     pod.requestsPerSecond = static_cast<int>(
         pod.ramp ? pod.ramp->stepRequestsPerSecond : run.spec.fault.requestsPerSecond.value_or(0));
@@ -150,6 +151,19 @@ MaybeAction startBurst(const Effect& effect, const Scene& scene) {
     pod.ledger = probes::Ledger{.app = spec.app, .burst = spec.fault.burst};
     pod.ledger->burst->queue = queue->second.nameInBroker;
     return run::CreateProbe{std::move(pod)};
+}
+
+MaybeAction startFlush(const Effect& effect, const Scene& scene) {
+    if (!scene.seen.step.uid.empty()) {
+        return scene.seen.step.ended ? MaybeAction() : MaybeAction(run::AwaitEffect{});
+    }
+    auto pod = faultPod(effect, scene);
+    pod.ledger = probes::Ledger{.app = scene.run.spec.app, .flushCache = true};
+    return run::CreateProbe{std::move(pod)};
+}
+
+MaybeAction noAction(const Effect&, const Scene&) {
+    return std::nullopt;
 }
 
 MaybeAction stopLoad(const Effect& effect, const Scene& scene) {
@@ -185,6 +199,9 @@ constexpr Kind kKinds[] = {{kNodeMark, mark, unmark, unmarkable},
                            {kNodeCable, off<run::SwitchCable>, on<run::SwitchCable>, unswitchable},
                            {kLoadPod, startLoad, stopLoad, nothingHinders},
                            {kBurstPod, startBurst, stopLoad, nothingHinders},
+                           {kFlushPod, startFlush, stopLoad, nothingHinders},
+                           {kFreeze, applyFreeze, undoFreeze, whyNotFrozen},
+                           {kExternal, noAction, noAction, nothingHinders},
                            {kIsolation, isolate, reconnect, nothingHinders}};
 
 const Kind* kindOf(const Effect& effect) {

@@ -16,6 +16,9 @@ const Fault& operatorKill();
 const Fault& loadStep();
 const Fault& loadRamp();
 const Fault& queueBurst();
+const Fault& processFreeze();
+const Fault& cacheFlush();
+const Fault& external();
 const Fault& nothing();
 
 }  // namespace chaos::faults

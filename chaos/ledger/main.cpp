@@ -12,6 +12,9 @@
 #include <thread>
 
 #include "base/version.h"
+#include "chaos/freeze/injector.h"
+#include "chaos/freeze/protocol.h"
+#include "chaos/ledger/flush.h"
 #include "chaos/ledger/ledger.h"
 #include "chaos/ledger/postgres.h"
 #include "chaos/ledger/rabbit.h"
@@ -34,7 +37,35 @@ struct Flags {
     int burstMessages = 0;
     std::string burstQueue;
     std::string burstContentType;
+    bool flushes = false;
+    bool freezes = false;
+    chaos::freeze::InjectorOptions injector;
 };
+
+void addFaultCommands(CLI::App& app, Flags& flags) {
+    app.require_subcommand(0, 1);
+    app.add_subcommand("flush-cache",
+                       "empty the Redis at $CACHE_HOST and $CACHE_PORT, with $CACHE_PASSWORD")
+        ->callback([&flags] { flags.flushes = true; });
+    auto* freeze =
+        app.add_subcommand(chaos::freeze::kVerb,
+                           "as an ephemeral container: stop processes of the target container")
+            ->callback([&flags] { flags.freezes = true; });
+    auto& options = flags.injector;
+    freeze->add_option("--part", options.part, "what to stop; Thaw resumes everything")
+        ->check(
+            CLI::IsMember({"Server", "Commits", "Replication", "Replay", chaos::freeze::kThaw}));
+    freeze->add_option("--server", options.server, "the server that the container runs")
+        ->check(CLI::IsMember({"any", "postgres", "pgbouncer", "redis", "rabbitmq"}));
+    freeze->add_option("--container", options.container, "ID of the target container")->required();
+    freeze->add_option("--until", options.until, "when to resume, in RFC 3339")->required();
+    freeze->add_option("--max-seconds", options.maxSeconds, "resume after this long at the latest")
+        ->check(CLI::Range(1, 3600));
+    freeze->add_option("--percent", options.percent, "share of each second")
+        ->check(CLI::Range(10, 100));
+    freeze->add_option("--run")->description("name of the ChaosRun, as a record for the sweep");
+    freeze->add_option("--run-uid")->description("its UID");
+}
 
 // The process's exit code when it is to end now.
 std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
@@ -71,6 +102,7 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
                      ->needs(queue));
     app.add_option("--burst-content-type", flags.burstContentType, "content type of the messages")
         ->needs(queue);
+    addFaultCommands(app, flags);
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& wanted) {
@@ -220,6 +252,23 @@ int burst(const Flags& flags) {
     return progress.problem.empty() ? 0 : 1;
 }
 
+// The process's exit code.
+int flushFromEnvironment() {
+    const char* host = std::getenv("CACHE_HOST");
+    const char* port = std::getenv("CACHE_PORT");
+    const char* password = std::getenv("CACHE_PASSWORD");
+    if (host == nullptr || port == nullptr || password == nullptr) {
+        std::cerr << "scalableapp-ledger: flush-cache needs $CACHE_HOST, $CACHE_PORT and "
+                     "$CACHE_PASSWORD\n";
+        return 2;
+    }
+    chaos::probe::stopOnSignal([] { std::_Exit(1); });  // PID 1 would ignore an abort
+    const auto keys = chaos::ledger::flushCache(host, port, password);
+    writeLine(chaos::probe::writeEnd(keys ? chaos::ledger::kFlushed + std::to_string(*keys)
+                                          : keys.error().message));
+    return keys ? 0 : 1;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -228,6 +277,12 @@ int main(int argc, char** argv) {
         return *code;
     }
     chaos::probe::blockStopSignals();  // each store starts a thread that resolves its host name
+    if (flags.freezes) {
+        return chaos::freeze::runInjector(flags.injector);
+    }
+    if (flags.flushes) {
+        std::_Exit(flushFromEnvironment());
+    }
     if (flags.burstMessages > 0) {
         std::_Exit(burst(flags));
     }

@@ -116,7 +116,7 @@ std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
 // Faults of nodes and zones, and added load, can reach every tier.
 std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
     const auto& type = spec.fault.type;
-    if (type != "PodKill" && type != "ContainerKill") {
+    if (type != "PodKill" && type != "ContainerKill" && type != "Freeze") {
         return std::nullopt;
     }
     for (const auto& [expectation, asks, tier, load, given] : ledgerExpectations(spec)) {

@@ -38,21 +38,39 @@ constexpr auto kPortRest = std::chrono::minutes(5);
 // In a long outage at a high rate, most ports rest.
 constexpr int kMostPortsSkipped = 16;
 
-// A body that is read and forgotten: how long it is must not decide how much memory slow answers
-// take.
+// A body that is searched and forgotten: how long it is must not decide how much memory slow
+// answers take.
 struct Discarded {
-    struct value_type {};
+    struct value_type {
+        std::string_view missing;  // the expected text, until it is found
+        std::string tail;          // in which a match may have begun
+        size_t headSize = 0;
+        std::string head;  // its first `headSize` bytes
+    };
     class reader {
       public:
         template <bool isRequest, class Fields>
-        reader(http::header<isRequest, Fields>&, value_type&) {}
+        reader(http::header<isRequest, Fields>&, value_type& body) : body_(body) {}
         void init(const boost::optional<uint64_t>&, beast::error_code& error) { error = {}; }
         template <class Buffers>
         size_t put(const Buffers& buffers, beast::error_code& error) {
             error = {};
+            if (auto& head = body_.head; head.size() < body_.headSize) {
+                head += beast::buffers_to_string(buffers).substr(0, body_.headSize - head.size());
+            }
+            if (auto& tail = body_.tail; !body_.missing.empty()) {
+                tail += beast::buffers_to_string(buffers);
+                if (tail.find(body_.missing) != std::string::npos) {
+                    body_.missing = {};
+                }
+                tail.erase(0, tail.size() - std::min(tail.size(), body_.missing.size()));
+            }
             return beast::buffer_bytes(buffers);
         }
         void finish(beast::error_code& error) { error = {}; }
+
+      private:
+        value_type& body_;
     };
 };
 
@@ -65,11 +83,21 @@ struct Connection {
 };
 using ConnectionPtr = std::unique_ptr<Connection>;
 
-Outcome outcomeOf(unsigned status) {
+bool isFallback(const http::response<Discarded>& response, const Exchange& exchange) {
+    const bool bodiless = response.result_int() == 204 || response.result_int() == 304;
+    return std::cmp_equal(response.result_int(), exchange.fallbackStatus) &&
+           response[http::field::cache_control] == "no-store" &&
+           (bodiless || response.body().head == exchange.fallbackBody);
+}
+
+Outcome outcomeOf(unsigned status, int expected, bool bodyMatches) {
+    if (expected == 0 ? status < 400 : std::cmp_equal(status, expected)) {
+        return bodyMatches ? Outcome::Ok : Outcome::Unexpected;
+    }
     if (status >= 500) {
         return Outcome::Status5xx;
     }
-    return status >= 400 ? Outcome::Status4xx : Outcome::Ok;
+    return status >= 400 ? Outcome::Status4xx : Outcome::Unexpected;
 }
 
 }  // namespace
@@ -79,7 +107,9 @@ struct Load::Impl {
 
     Impl(LoadOptions given, Recorder& sink, const base::Clock& time)
         : options(std::move(given)), recorder(sink), clock(time), resolver(io), due(io), tick(io) {
-        message.method(http::verb::get);
+        message.method_string(options.exchange.method);
+        message.body() = options.exchange.body;
+        message.prepare_payload();
         message.target(options.path);
         message.set(http::field::host, options.port == 80
                                            ? options.host
@@ -114,7 +144,7 @@ struct Load::Impl {
     tcp::resolver resolver;
     asio::steady_timer due;
     asio::steady_timer tick;
-    http::request<http::empty_body> message;
+    http::request<http::string_body> message;
     // Of the last good answer. A name may stand for many pods.
     Turns<tcp::endpoint> addresses;
     std::deque<ConnectionPtr> idle;
@@ -221,6 +251,8 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 
     void read() {
         parser.emplace();
+        parser->get().body().missing = load.options.exchange.expectBody;
+        parser->get().body().headSize = load.options.exchange.fallbackBody.size() + 1;
         parser->body_limit(kNoLimit);  // the deadline is its limit
         http::async_read(connection->stream, connection->buffer, *parser,
                          [self = shared_from_this()](beast::error_code error, size_t) {
@@ -233,7 +265,11 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     }
 
     void answered() {
-        auto outcome = outcomeOf(parser->get().result_int());
+        auto outcome = outcomeOf(parser->get().result_int(), load.options.exchange.expectStatus,
+                                 parser->get().body().missing.empty());
+        if (outcome == Outcome::Ok && isFallback(parser->get(), load.options.exchange)) {
+            outcome = Outcome::Fallback;
+        }
         if (outcome != Outcome::Ok) {
             load.recorder.answeredWith(intended, parser->get().result_int());
         }
@@ -291,7 +327,7 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     bool skipsPort = false;
     int portsSkipped = 0;
     ConnectionPtr connection;
-    http::request<http::empty_body> message;
+    http::request<http::string_body> message;
 
     std::optional<http::response_parser<Discarded>> parser;
 };

@@ -31,6 +31,7 @@
 #include <string>
 
 #include "base/clock.h"
+#include "chaos/probe/exchange.h"
 #include "chaos/probe/headers.h"
 #include "chaos/probe/recorder.h"
 
@@ -47,6 +48,7 @@ struct LoadOptions {
     std::chrono::milliseconds duration{60000};
     int newConnectionEvery = 5;
     size_t keptConnections = 16;
+    Exchange exchange{};
 };
 
 class Load {

@@ -2,6 +2,7 @@
 // other places beside, and writes what it met, a JSON line per second, to its standard output. It
 // needs no rights in the cluster.
 #include <CLI/CLI.hpp>
+#include <cstdlib>
 #include <iostream>
 #include <optional>
 
@@ -18,6 +19,8 @@ constexpr int kMaxRate = 10000;
 struct Flags {
     std::string url;
     std::vector<std::string> headers;
+    std::vector<std::string> secretHeaders;
+    chaos::probe::Exchange exchange;
     int requestsPerSecond = 100;
     int durationSeconds = 60;
     int timeoutMilliseconds = 2000;
@@ -35,6 +38,21 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     app.set_version_flag("--version", "scalableapp-probe " + std::string(base::version()));
     app.add_option("--url", flags.url, "http://HOST[:PORT][/PATH] to load")->required();
     app.add_option("--header", flags.headers, "NAME: VALUE, sent with every request; repeatable");
+    app.add_option(
+        "--secret-header", flags.secretHeaders,
+        "NAME of a header whose value is in $PROBE_HEADER_0, the next in _1; repeatable");
+    app.add_option("--method", flags.exchange.method, "HTTP method")
+        ->check(CLI::IsMember({"GET", "POST", "PUT", "PATCH", "DELETE"}))
+        ->capture_default_str();
+    app.add_option("--body", flags.exchange.body, "sent with every request");
+    app.add_option("--expect-status", flags.exchange.expectStatus,
+                   "the only status that counts as success; default: any below 400")
+        ->check(CLI::Range(200, 499));
+    app.add_option("--expect-body", flags.exchange.expectBody, "text that a response must contain");
+    app.add_option("--fallback-status", flags.exchange.fallbackStatus,
+                   "status of the load balancer's static response, which counts as a failure")
+        ->check(CLI::Range(200, 599));
+    app.add_option("--fallback-body", flags.exchange.fallbackBody, "its body");
     app.add_option("--requests-per-second", flags.requestsPerSecond, "how many")
         ->check(CLI::Range(1, kMaxRate))
         ->capture_default_str();
@@ -97,7 +115,18 @@ base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
         return base::fail("--url " + url.error().message);
     }
     out.url = *url;
-    auto headers = chaos::probe::parseHeaders(flags.headers);
+    out.exchange = flags.exchange;
+    auto lines = flags.headers;
+    for (size_t i = 0; i < flags.secretHeaders.size(); ++i) {
+        const auto variable = "PROBE_HEADER_" + std::to_string(i);
+        const char* value = std::getenv(variable.c_str());
+        if (value == nullptr) {
+            return base::fail("--secret-header: $" + variable + " is not set");
+        }
+        auto& line = lines.emplace_back(flags.secretHeaders[i] + ": " + value);
+        line.erase(line.find_last_not_of("\r\n") + 1);  // a Secret made from a file ends with one
+    }
+    auto headers = chaos::probe::parseHeaders(lines);
     if (!headers) {
         return base::fail("--header " + headers.error().message);
     }

@@ -7,8 +7,9 @@
 namespace chaos::probe {
 namespace {
 
-constexpr std::array<const char*, kOutcomes> kNames{"Ok",     "Resolve",   "Connect",   "Timeout",
-                                                    "Broken", "Status4xx", "Status5xx", "Refused"};
+constexpr std::array<const char*, kOutcomes> kNames{
+    "Ok",        "Resolve",   "Connect", "Timeout",    "Broken",
+    "Status4xx", "Status5xx", "Refused", "Unexpected", "Fallback"};
 
 std::optional<Header> headerOf(const base::Json& line) {
     auto started = base::stringAt(line, "/startedAt");

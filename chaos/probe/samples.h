@@ -43,8 +43,21 @@ namespace chaos::probe {
 
 // How a request came out. Only 2xx and 3xx are Ok: a service that answers 404 to its visitors does
 // not serve them. Refused: a server that speaks no HTTP answered with an error.
-enum class Outcome { Ok, Resolve, Connect, Timeout, Broken, Status4xx, Status5xx, Refused };
-inline constexpr size_t kOutcomes = 8;
+// Unexpected: not the status or the body that the experiment expects (exchange.h).
+// Fallback: the load balancer's static response.
+enum class Outcome {
+    Ok,
+    Resolve,
+    Connect,
+    Timeout,
+    Broken,
+    Status4xx,
+    Status5xx,
+    Refused,
+    Unexpected,
+    Fallback
+};
+inline constexpr size_t kOutcomes = 10;
 const char* name(Outcome outcome);
 
 // An answer that took longer is a good one that nobody waited for.
@@ -70,7 +83,7 @@ struct Second {
     base::WallTime writtenAt;
     int64_t sent = 0;
     std::array<int64_t, kOutcomes> outcomes{};  // by Outcome; their sum is `sent`
-    std::map<int64_t, int64_t> statusCodes;     // of the 4xx and 5xx answers
+    std::map<int64_t, int64_t> statusCodes;     // of the responses that failed
     std::optional<int64_t> firstErrorMs;        // intended start since the probe's start
     std::optional<int64_t> lastErrorMs;
     std::optional<int64_t> gapEndMs;  // the good answer that ended that stretch; empty: none yet

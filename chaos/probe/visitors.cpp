@@ -28,7 +28,8 @@ struct Visitors::Impl {
                     .requestsPerSecond = rate,
                     .stepSeconds = ramp ? ramp->stepSeconds : 0,
                     .timeout = owner.options.timeout,
-                    .duration = owner.options.duration},
+                    .duration = owner.options.duration,
+                    .exchange = owner.options.exchange},
                    recorder, owner.clock) {}
 
         void run() {

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "chaos/probe/exchange.h"
 #include "chaos/probe/headers.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/url.h"
@@ -39,6 +40,7 @@ struct VisitorOptions {
     std::chrono::milliseconds duration{60000};
     // Each step adds `requestsPerSecond` at `url`, until one does not hold.
     std::optional<Ramp> ramp{};
+    Exchange exchange{};
 };
 
 class Visitors {

@@ -75,6 +75,13 @@ std::map<std::string, std::string> headersOf(const topology::App& app, const api
     return out;
 }
 
+void describeRequests(const topology::App& app, const api::ChaosLoad& load, PodRequest& pod) {
+    pod.headers = headersOf(app, load);
+    pod.http = load.request;
+    pod.fallbackStatus = app.fallbackStatus;
+    pod.fallbackBody = app.fallbackBody;
+}
+
 int rateOf(int load) {
     return std::min(load, std::max(5, load / 10));
 }

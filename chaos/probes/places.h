@@ -35,6 +35,9 @@ std::vector<Place> placesOf(const topology::App& app, const std::vector<topology
 // Host for its health check probably rejects other names, so that Host is the default.
 std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load);
 
+// Sets what the pod sends and which responses it accepts, including those headers.
+void describeRequests(const topology::App& app, const api::ChaosLoad& load, PodRequest& pod);
+
 // Requests a second for each place beside `load` of visitors: enough to see an outage of a second,
 // too little to be one.
 int rateOf(int load);

@@ -61,6 +61,35 @@ std::string literal(const std::string& text) {
     return out;
 }
 
+base::Json secretVariable(const std::string& name, const std::string& secret,
+                          const std::string& key) {
+    const base::Json of{{"name", secret}, {"key", key}};
+    return {{"name", name}, {"valueFrom", {{"secretKeyRef", of}}}};
+}
+
+void addRequestOptions(const PodRequest& request, base::Json& container) {
+    const auto& http = request.http;
+    const auto add = [&](const char* flag, const std::string& value) {
+        if (!value.empty()) {
+            container["args"].push_back(flag + literal(value));
+        }
+    };
+    add("--method=", http.method);
+    add("--body=", http.body.value_or(""));
+    add("--expect-status=", http.expectStatus ? std::to_string(*http.expectStatus) : "");
+    add("--expect-body=", http.expectBody.value_or(""));
+    if (request.fallbackStatus != 0) {
+        add("--fallback-status=", std::to_string(request.fallbackStatus));
+        add("--fallback-body=", request.fallbackBody);
+    }
+    int index = 0;
+    for (const auto& [name, key] : http.secretKeys) {
+        add("--secret-header=", name);
+        container["env"].push_back(
+            secretVariable("PROBE_HEADER_" + std::to_string(index++), http.secretName, key));
+    }
+}
+
 base::Json visitorArgs(const PodRequest& request) {
     auto args =
         base::Json::array({"--url=" + literal(request.url),
@@ -95,6 +124,9 @@ base::Json burstArgs(const api::ChaosBurst& burst, std::chrono::seconds duration
 }
 
 base::Json ledgerArgs(const PodRequest& request) {
+    if (request.ledger->flushCache) {
+        return base::Json::array({"flush-cache"});
+    }
     if (request.ledger->burst) {
         return burstArgs(*request.ledger->burst, request.lifetime);
     }
@@ -117,9 +149,13 @@ base::Json ledgerArgs(const PodRequest& request) {
 base::Json logIns(const Ledger& ledger) {
     auto out = base::Json::array();
     auto add = [&](const char* variable, const std::string& secret) {
-        base::Json of{{"name", secret}, {"key", "uri"}};
-        out.push_back({{"name", variable}, {"valueFrom", {{"secretKeyRef", of}}}});
+        out.push_back(secretVariable(variable, secret, "uri"));
     };
+    if (ledger.flushCache) {
+        out.push_back(secretVariable("CACHE_HOST", ledger.app + "-cache", "host"));
+        out.push_back(secretVariable("CACHE_PORT", ledger.app + "-cache", "port"));
+        out.push_back(secretVariable("CACHE_PASSWORD", ledger.app + "-cache", "password"));
+    }
     if (ledger.writesPerSecond > 0) {
         add("DATABASE_URL",
             ledger.databaseSecret.empty() ? ledger.app + "-database" : ledger.databaseSecret);
@@ -140,6 +176,8 @@ base::Json container(const PodRequest& request) {
         if (const auto& burst = request.ledger->burst) {
             out["env"].push_back({{"name", "BURST_BODY"}, {"value", literal(burst->body)}});
         }
+    } else {
+        addRequestOptions(request, out);
     }
     const auto peakRate = request.requestsPerSecond * (request.ramp ? request.ramp->steps : 1);
     const char* cpus = !ledger && peakRate > kRateOfOneCpu ? "2" : "1";

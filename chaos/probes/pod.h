@@ -49,6 +49,7 @@ struct Ledger {
     std::vector<int64_t> shards{};  // each gets a few writes as well
     // In place of all records. Its `queue` is the name in RabbitMQ.
     std::optional<api::ChaosBurst> burst{};
+    bool flushCache = false;  // likewise
 };
 
 struct PodRequest {
@@ -72,6 +73,9 @@ struct PodRequest {
     bool mustAvoid = false;  // rather not run at all than run there
     std::vector<base::Json> imagePullSecrets{};
     std::vector<base::Json> tolerations{};
+    api::ChaosRequest http{};
+    int64_t fallbackStatus = 0;  // as in topology::App
+    std::string fallbackBody{};
 };
 
 inline constexpr const char* kRunLabel = "scalableapp.dev/chaos-run";

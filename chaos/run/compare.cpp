@@ -106,7 +106,9 @@ std::vector<Comparison> compare(const Status& status) {
     }
     std::vector<Comparison> out;
     // A NetworkPolicy lets the kubelet through: pods that are cut off may stay ready or not.
-    const bool readinessTells = status.driver != "NetworkPolicy";
+    // The same holds for frozen pods, and for a fault that the run does not know.
+    const bool readinessTells = status.driver != "NetworkPolicy" && status.driver != "Freeze" &&
+                                status.driver != "External";
     if (!status.prediction->targets.empty()) {
         if (!status.evidence.empty()) {  // otherwise nobody is to die
             out.push_back(pods(status));

@@ -102,6 +102,9 @@ void Turn::finish(Verdict verdict, const std::string& reason, std::vector<std::s
     tell(text);
     step_.notes.push_back({verdict == Verdict::Failed || verdict == Verdict::Degraded,
                            std::string("Chaos") + name(verdict), std::move(text)});
+    if (!status().busy.empty()) {
+        reasons.push_back("the application was busy when the run began: " + status().busy);
+    }
     status().reasons = std::move(reasons);
     enter(Phase::Done);
 }

@@ -276,6 +276,8 @@ Measurements measure(const Status& status, const probe::Series& series, const pr
         between(start, momentOf(status, status.detectedAt)));
     put(out, kFailover, out.failoverMilliseconds,
         between(start, momentOf(status, status.failoverAt)));
+    put(out, kReported, out.reportedMilliseconds,
+        between(start, momentOf(status, status.reportedAt)));
     out.zones = zonesOf(status, start);
     return out;
 }

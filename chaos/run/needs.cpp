@@ -28,10 +28,13 @@ Needs needs(const Run& run) {
                  (phase == Phase::Verifying && run.status.observedUntil.has_value());
     bool during = phase == Phase::Injecting || phase == Phase::Observing;
     out.tail = during && run.spec.safety.abortErrorPercent.has_value();
-    out.stepTail = during && out.step && !run.spec.fault.burst && !run.status.stepClockSeen;
+    out.stepTail = during && out.step &&
+                   (run.spec.fault.requestsPerSecond || run.spec.fault.ramp) &&
+                   !run.status.stepClockSeen;
     if (phase == Phase::Done) {
         out.nodes = out.operators = out.policy = false;
     }
+    out.injectorLogs = out.injectorLogs && phase == Phase::Injecting;
     out.cpu = out.cpu && active && run.status.intentAt && !run.status.observedUntil;
     return out;
 }
@@ -40,8 +43,9 @@ Needs needsToGiveBack(const Run& run) {
     Needs out;
     for (const auto& effect : run.status.effects) {
         out.nodes = out.nodes || effect.kind == effects::kNodeMark;
-        out.step =
-            out.step || effect.kind == effects::kLoadPod || effect.kind == effects::kBurstPod;
+        out.step = out.step || effect.kind == effects::kLoadPod ||
+                   effect.kind == effects::kBurstPod || effect.kind == effects::kFlushPod;
+        out.pods = out.pods || effect.kind == effects::kFreeze;
         out.policy = out.policy || effect.kind == effects::kIsolation;
     }
     return out;

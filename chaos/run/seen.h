@@ -36,6 +36,7 @@ struct Run {
     api::ChaosExperimentSpec spec;
     bool withoutFault = false;  // spec.control of a run: the same load, no fault
     Status status;
+    bool scheduled = false;  // a ChaosSchedule started it
 
     // Whether its own object waits for what its fault holds.
     bool held() const;
@@ -53,6 +54,7 @@ struct Site {
     std::string operatorNamespace;
     std::string podNamespace;  // of this process's own pod; empty: it runs beside the cluster
     std::string podName;
+    bool freeze = false;  // may add ephemeral containers to pods
 };
 
 // A pod of a run's own, as the API shows it.
@@ -89,7 +91,14 @@ struct RestartContainer {  // a JSON patch that tests uid and version
     std::string uid;
     base::Json patch;
 };
-struct PatchNode {  // a merge patch with the version it was decided on
+struct AddInjector {  // an ephemeral container of Freeze
+    std::string pod;
+    std::string uid;
+    bool first = false;    // the pod has no ephemeral container yet
+    base::Json container;  // without its image
+};
+struct AwaitEffect {};  // nothing to do, but the effect has not begun or ended yet
+struct PatchNode {      // a merge patch with the version it was decided on
     std::string name;
     base::Json patch;
 };
@@ -112,9 +121,9 @@ struct HoldRun {  // puts our finalizer on the run, or takes it away
     bool on = false;
 };
 struct UntellRun {};  // takes that label away
-using Action =
-    std::variant<CreateProbe, RemoveProbe, KillPod, EvictPod, RestartContainer, PatchNode,
-                 SwitchPower, SwitchCable, CreatePolicy, RemovePolicy, HoldRun, UntellRun>;
+using Action = std::variant<CreateProbe, RemoveProbe, KillPod, EvictPod, RestartContainer,
+                            PatchNode, SwitchPower, SwitchCable, CreatePolicy, RemovePolicy,
+                            HoldRun, UntellRun, AddInjector, AwaitEffect>;
 
 struct ActionResult {
     Action action;
@@ -185,6 +194,7 @@ struct Needs {
     bool tail = false;
     bool stepTail = false;
     bool cpu = false;
+    bool injectorLogs = false;
 };
 
 }  // namespace chaos::run

@@ -365,6 +365,7 @@ void fields(IO& io, Measurements& x) {
     io.number("wholeAfterEndMilliseconds", x.wholeAfterEndMilliseconds);
     io.number("detectedMilliseconds", x.detectedMilliseconds);
     io.number("failoverMilliseconds", x.failoverMilliseconds);
+    io.number("reportedMilliseconds", x.reportedMilliseconds);
     io.number("firstGoodMilliseconds", x.firstGoodMilliseconds);
     io.object("errors", x.errors);
     io.object("undecided", x.undecided);
@@ -490,6 +491,9 @@ void fields(IO& io, Status& x) {
     io.time("detectedAt", x.detectedAt);
     io.clearedTime("wholeAt", x.wholeAt);
     io.time("failoverAt", x.failoverAt);
+    io.time("reportedAt", x.reportedAt);
+    io.texts("conditionsBefore", x.conditionsBefore);
+    io.text("busy", x.busy);
     io.time("lookedAt", x.lookedAt);
     io.time("observedUntil", x.observedUntil);
     io.time("revertedAt", x.revertedAt);

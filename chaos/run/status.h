@@ -206,6 +206,7 @@ inline constexpr const char* kWholeAfterDeath = "wholeAfterDeathMilliseconds";
 inline constexpr const char* kWholeAfterEnd = "wholeAfterEndMilliseconds";
 inline constexpr const char* kDetected = "detectedMilliseconds";
 inline constexpr const char* kFailover = "failoverMilliseconds";
+inline constexpr const char* kReported = "reportedMilliseconds";
 
 struct Measurements {
     PhaseMeasure before;
@@ -228,10 +229,11 @@ struct Measurements {
     std::optional<ErrorMeasure> errors;  // empty: a run of an earlier release
     std::optional<Undecided> undecided;
     std::vector<Bound> bounds;
-    std::vector<ZoneMeasure> zones;         // those that lost a pod
-    std::vector<ViewMeasure> views;         // beside the public Service, outermost first
-    std::optional<LedgerMeasure> writes;    // into the database
-    std::optional<LedgerMeasure> messages;  // through the queue
+    std::vector<ZoneMeasure> zones;                    // those that lost a pod
+    std::vector<ViewMeasure> views;                    // beside the public Service, outermost first
+    std::optional<LedgerMeasure> writes;               // into the database
+    std::optional<LedgerMeasure> messages;             // through the queue
+    std::optional<int64_t> reportedMilliseconds = {};  // until the status named a target
     // The lower bound of a measure that is `most`; the same where it was seen.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
@@ -386,6 +388,9 @@ struct Status {
     std::vector<std::string> reasons;  // in words, with the numbers
     std::vector<TimelineEntry> timeline;
     api::Conditions conditions;
+    std::string busy = {};  // what else the application was doing before the fault
+    std::vector<std::string> conditionsBefore = {};  // of the application (run/reported.h)
+    std::optional<base::WallTime> reportedAt = {};
 
     bool operator==(const Status&) const = default;
     void tell(base::WallTime now, std::string what);  // onto the timeline

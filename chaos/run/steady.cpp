@@ -148,6 +148,9 @@ std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& see
         out += (out.empty() ? "HTTP " : ", ") + to_string(code) + " for " + to_string(count);
     }
     out += out.empty() ? "" : " of the last " + to_string(latest.sent) + " requests; ";
+    if (latest.outcomes.at(static_cast<size_t>(probe::Outcome::Unexpected)) > 0) {
+        out += "responses do not match spec.load.expectStatus or spec.load.expectBody; ";
+    }
     auto rejected = latest.outcomes.at(static_cast<size_t>(probe::Outcome::Status4xx));
     if (rejected > 0 && rejected == latest.sent) {
         out +=

@@ -20,6 +20,7 @@ class Turn {
     void pending();
     void predicting();
     void steady();
+    bool appIsBusy();
     void intend();
     bool asksWhoIsThere(const std::vector<Effect>& effects);
     // turn_pods.cpp: the run's own pods

@@ -18,6 +18,7 @@ bool isEffect(const Action& action) {
     return std::holds_alternative<PatchNode>(action) ||
            std::holds_alternative<SwitchPower>(action) ||
            std::holds_alternative<SwitchCable>(action) ||
+           std::holds_alternative<AddInjector>(action) ||
            std::holds_alternative<CreatePolicy>(action) ||
            std::holds_alternative<CreateProbe>(action) || std::holds_alternative<HoldRun>(action);
 }

@@ -59,7 +59,7 @@ probes::PodRequest Turn::probeRequest() const {
     pod.runName = run_.name;
     pod.runUid = run_.uid;
     pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
-    pod.headers = probes::headersOf(*seen_.app, spec_.load);
+    probes::describeRequests(*seen_.app, spec_.load, pod);
     pod.imagePullSecrets = seen_.app->imagePullSecrets;
     pod.tolerations = seen_.app->tolerations;
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
@@ -78,7 +78,7 @@ probes::PodRequest Turn::probeRequest() const {
         }
     }
     // A probe in a failed domain has nothing to say about visitors elsewhere.
-    pod.mustAvoid = fault_->lasts();
+    pod.mustAvoid = fault_->lasts() && !fault_->targetsReturn();
     return pod;
 }
 

@@ -2,6 +2,7 @@
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
 #include "chaos/kinds.h"
+#include "chaos/run/reported.h"
 #include "chaos/run/sight.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
@@ -69,6 +70,11 @@ void Turn::predicting() {
     if (plan.refusal) {
         return refuse(*plan.refusal);
     }
+    if (spec_.expectations.reportedWithinSeconds && plan.targets.empty()) {
+        return refuse({"Contradiction",
+                       "spec.expectations.reportedWithinSeconds needs a target pod, and this " +
+                           spec_.fault.type + " has none: leave it out"});
+    }
     tell("predicted: " + plan.prediction.message);
     if (spec_.safety.dryRun) {
         return finish(Verdict::Inconclusive, "DryRun",
@@ -93,6 +99,24 @@ bool Turn::asksWhoIsThere(const std::vector<Effect>& effects) {
     return asks;
 }
 
+// True if that has ended the run. A schedule has checked already, but its run may have waited since.
+bool Turn::appIsBusy() {
+    using topology::Busy;
+    const auto& [busy, why] = seen_.app->activity;
+    // Once the probe runs, its own load may make the application scale.
+    const bool stopsScheduled =
+        busy == Busy::Working || (busy == Busy::Settling && seen_.probe.uid.empty());
+    if (busy == Busy::Exclusive || (run_.scheduled && stopsScheduled)) {
+        refuse(
+            {"AppBusy", "no fault was injected: " + why + "; run the experiment again afterwards"});
+        return true;
+    }
+    if (busy == Busy::Working) {
+        status().busy = why;
+    }
+    return false;
+}
+
 void Turn::steady() {
     if (!run_.abort.empty()) {
         return finish(Verdict::Inconclusive, kAborted,
@@ -108,6 +132,9 @@ void Turn::steady() {
     if (auto why = probeLost()) {
         return finish(Verdict::Inconclusive, "ProbeFailed",
                       {"the probe ended before the fault: " + *why});
+    }
+    if (appIsBusy()) {
+        return;
     }
     startPods();
     // It may have been unwell while nobody watched.
@@ -167,6 +194,7 @@ void Turn::intend() {
             now() + seconds(spec_.fault.lasts()) + (fault_->endsItself() ? kSlack : 0s);
     }
     status().primary = primaryAtStake();
+    rememberConditions(status(), seen_.app->reports);
     beginScaling();
     auto subjects = fault_->subjects(scene());
     status().readyBefore = topology::readyCount(subjects);

@@ -4,6 +4,7 @@
 #include "chaos/faults/plan.h"
 #include "chaos/run/compare.h"
 #include "chaos/run/measure.h"
+#include "chaos/run/reported.h"
 #include "chaos/run/scaling.h"
 #include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
@@ -61,6 +62,9 @@ void Turn::watchTargets() {
         status().detectedAt = now();
     }
     watchPrimary();
+    if (seen_.app) {
+        watchConditions(status(), seen_.app->reports, now());
+    }
 }
 
 // A tier may have several sets of members, each with a primary: that of the first target's, or of the
@@ -158,7 +162,8 @@ void Turn::watchCapacity() {
 
 void Turn::beginScaling() {
     auto asked = seen_.desired.find("web");
-    const bool addsRequests = fault_->needs().step && !spec_.fault.burst;
+    const bool addsRequests =
+        fault_->needs().step && (spec_.fault.requestsPerSecond || spec_.fault.ramp);
     bool wanted = addsRequests || spec_.expectations.autoscaling.asks();
     if (wanted && asked != seen_.desired.end()) {
         run::beginScaling(status(), asked->second);
@@ -317,9 +322,14 @@ void Turn::measureAndJudge() {
         // What a person ended proves nothing; what had to be ended because visitors suffered does.
         bool suffered = status().aborted.find("abortErrorPercent") != std::string::npos;
         bool changed = status().aborted.starts_with(kAppChanged);
+        bool missed =
+            run_.abort.empty() && std::ranges::any_of(status().effects, [](const Effect& e) {
+                return e.kind == effects::kFreeze && !e.appliedAt;
+            });
         return finish(suffered ? Verdict::Failed : Verdict::Inconclusive,
                       suffered  ? "TooManyErrors"
                       : changed ? kAppChanged
+                      : missed  ? "TargetMissed"
                                 : kAborted,
                       {"the run was ended early: " + status().aborted});
     }

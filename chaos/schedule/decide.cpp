@@ -12,6 +12,8 @@ using std::to_string;
 constexpr int64_t kTooManyMissed = 100;
 // The clock that wakes us may be a little early.
 constexpr auto kAfter = milliseconds(100);
+// Applications are not watched.
+constexpr auto kBusyPoll = seconds(10);
 
 constexpr std::array<const char*, 7> kDays{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
 
@@ -159,11 +161,18 @@ class Deciding {
             due + seconds(*spec_.startingDeadlineSeconds) < seen_.now) {
             return skip(due, kTooLate,
                         "it is over by more than " + to_string(*spec_.startingDeadlineSeconds) +
-                            " s (spec.startingDeadlineSeconds)",
+                            " s (spec.startingDeadlineSeconds)" +
+                            (seen_.appBusy.empty() ? "" : ", and " + seen_.appBusy),
                         true);
         }
         if (const auto* quiet = quietAt(spec_.quietHours, seen_.now, zone_)) {
             return skip(due, kQuietHours, wordsOf(*quiet));
+        }
+        const bool waitsForRun = spec_.concurrencyPolicy == "Forbid" &&
+                                 std::ranges::any_of(seen_.children, &Child::active);
+        if (!seen_.appBusy.empty() && !waitsForRun) {
+            out_.wakeAt = seen_.now + kBusyPoll;
+            return wait(kAppBusy, base::formatTime(due) + " waits: " + seen_.appBusy);
         }
         if (auto why = tooEarly(spec_, seen_); !why.empty()) {
             return skip(due, kCoolDown, why);
@@ -181,7 +190,8 @@ class Deciding {
                 continue;
             }
             if (spec_.concurrencyPolicy == "Forbid") {
-                return wait(base::formatTime(due) + " waits: run " + child.name + " goes on");
+                return wait(kRunActive,
+                            base::formatTime(due) + " waits: run " + child.name + " goes on");
             }
             if (spec_.concurrencyPolicy == "Replace" && !child.aborting) {
                 out_.abort.push_back(child);
@@ -192,10 +202,11 @@ class Deciding {
     }
 
     // Told once, however often it is looked at.
-    void wait(const std::string& why) {
+    void wait(const char* reason, const std::string& why) {
+        out_.waitingReason = reason;
         out_.waiting = why;
         if (why != seen_.waiting) {
-            out_.told.push_back({false, kRunActive, why});
+            out_.told.push_back({false, reason, why});
         }
     }
 

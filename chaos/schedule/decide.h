@@ -50,6 +50,7 @@ inline constexpr const char* kTooLate = "TooLate";      // past its starting dea
 inline constexpr const char* kOvertaken = "Overtaken";  // a later one came before it was looked at
 // Why one waits.
 inline constexpr const char* kRunActive = "RunActive";
+inline constexpr const char* kAppBusy = "AppBusy";
 inline constexpr std::array kMissReasons{kSuspended, kQuietHours, kCoolDown, kTooLate, kOvertaken};
 
 struct Seen {
@@ -60,6 +61,7 @@ struct Seen {
     std::string name;     // of the schedule
     std::vector<Child> children;
     std::optional<base::WallTime> appReadySince;  // empty: it is not Ready
+    std::string appBusy = {};                     // why no run may start; empty: one may
 };
 
 struct Told {
@@ -77,6 +79,7 @@ struct Decision {
     std::map<std::string, int64_t> missed;  // times that passed without a run, by reason
     std::string waiting;                    // why what is due does not start yet
     std::optional<base::WallTime> wakeAt;
+    std::string waitingReason = {};
 };
 
 Decision decide(const api::ChaosScheduleSpec& spec, const base::Cron& cron,

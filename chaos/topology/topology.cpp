@@ -98,6 +98,45 @@ void readAppQueues(const base::Json& app, App& out) {
     }
 }
 
+api::Conditions withWarnings(api::Conditions reports, const base::Json& app) {
+    const auto add = [&](const char* type, const base::Json& item, const std::string& prefix) {
+        auto& report = reports.emplace_back();
+        report.type = type;
+        report.status.clear();
+        report.reason = base::textAt(item, "/reason");
+        report.message = prefix + base::textAt(item, "/message");
+    };
+    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+        add("warning", warning, "");
+    }
+    if (const auto* cause = base::at(app, "/status/rootCause")) {
+        const auto pod = base::textAt(*cause, "/pod");
+        add("root cause", *cause, pod.empty() ? "" : pod + ": ");
+    }
+    return reports;
+}
+
+// Only a cache that may evict any key is known to hold nothing that the application needs.
+std::string cacheFlushObstacle(const base::Json& app) {
+    if (base::at(app, "/spec/cache") == nullptr) {
+        return "it has no spec.cache";
+    }
+    const auto purpose = base::textAt(app, "/spec/cache/purpose", "Cache");
+    if (purpose == "Session") {
+        return "its Redis holds sessions (spec.cache.purpose)";
+    }
+    if (const auto policy = base::textAt(app, "/spec/cache/evictionPolicy", "AllKeysLRU");
+        !policy.starts_with("AllKeys")) {
+        return "spec.cache.evictionPolicy " + policy + " protects keys, such as those of job lists";
+    }
+    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
+        if (purpose == "Cache" && !base::arrayAt(worker, "/redis/lists").empty()) {
+            return "its Redis holds the job lists of worker " + base::textAt(worker, "/name");
+        }
+    }
+    return "";
+}
+
 void readTiers(const base::Json& app, App& out) {
     auto number = [&](const char* pointer, int64_t otherwise) {
         return base::intAt(app, pointer).value_or(otherwise);
@@ -183,6 +222,7 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     out.ended = endedPod(pod);
     readContainer(pod, out);
     readPodTimes(pod, out);
+    out.injection = parseInjection(pod);
     base::WallTime deletion;
     if (base::parseTime(base::stringAt(pod, "/metadata/deletionTimestamp").value_or(""),
                         deletion)) {
@@ -223,6 +263,14 @@ App parseApp(const base::Json& app) {
     out.tolerations = base::arrayAt(app, "/spec/web/overrides/tolerations");
     readTiers(app, out);
     readAppQueues(app, out);
+    out.activity = parseActivity(app, conditions);
+    out.reports = withWarnings(std::move(conditions), app);
+    if (const auto* fallback = base::at(app, "/spec/resilience/degradation/staticResponse")) {
+        const api::StaticResponse defaults;
+        out.fallbackStatus = base::intAt(*fallback, "/statusCode").value_or(defaults.statusCode);
+        out.fallbackBody = base::stringAt(*fallback, "/body").value_or(defaults.body);
+    }
+    out.whyNoCacheFlush = cacheFlushObstacle(app);
     return out;
 }
 

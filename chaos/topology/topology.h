@@ -18,8 +18,11 @@
 #include <vector>
 
 #include "api/chaos.h"
+#include "api/condition.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "chaos/topology/activity.h"
+#include "chaos/topology/injectors.h"
 
 namespace chaos::topology {
 
@@ -63,6 +66,7 @@ struct Pod {
     std::optional<base::WallTime> deletedAt;
     std::optional<base::WallTime> createdAt = {};
     std::optional<base::WallTime> readyChangedAt = {};
+    Injection injection = {};
 
     bool serving() const { return ready && !deletedAt; }
 };
@@ -132,6 +136,12 @@ struct App {
     std::vector<MemberSet> sets;
     std::map<int64_t, int64_t> shards;  // the cluster of each that has left the database `app`
     std::optional<base::WallTime> readySince;
+    Activity activity = {};
+    // Its conditions, followed by its warnings and its root cause, which have no `status`.
+    api::Conditions reports = {};
+    int64_t fallbackStatus = 0;  // of resilience.degradation.staticResponse; 0: it has none
+    std::string fallbackBody = {};
+    std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
 };
 
 // The one among equals that takes the writes, in tiers that have one.

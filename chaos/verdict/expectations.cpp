@@ -255,6 +255,60 @@ std::vector<Assertion> judgeReadOutage(const Case& of) {
                  "the longest time without a good answer was " + seconds(gap)}};
 }
 
+bool asksLatency(const api::ChaosExperimentSpec& spec) {
+    return spec.expectations.maxP99Milliseconds.has_value();
+}
+
+std::vector<Assertion> judgeLatency(const Case& of) {
+    const auto limit = *of.spec.expectations.maxP99Milliseconds;
+    const auto& all = *of.status.measurements;
+    std::vector<Assertion> out;
+    for (const auto* phase : {&all.during, &all.after}) {
+        if (phase->requests == 0) {
+            continue;
+        }
+        auto grade = phase->p99Microseconds > limit * 1000 ? Grade::Broken : Grade::Holds;
+        auto numbers = "the 99th percentile was " +
+                       fixed(static_cast<double>(phase->p99Microseconds) / 1000, 1) + " ms";
+        // The percentile is of successful requests, so it leaves out the slowest ones.
+        const auto timeouts = phase->errors.find(probe::name(probe::Outcome::Timeout));
+        if (timeouts != phase->errors.end() && timeouts->second * 100 > phase->requests) {
+            grade = Grade::Broken;
+            numbers = to_string(timeouts->second) + " of " + to_string(phase->requests) +
+                      " requests timed out";
+        } else if (phase->failed == phase->requests) {
+            grade = Grade::Broken;
+            numbers = "no request succeeded";
+        }
+        out.push_back(judged(grade, grade, "TooSlow", "maxP99Milliseconds " + to_string(limit),
+                             phase == &all.during ? " during the fault" : " after the fault",
+                             numbers, of.status));
+    }
+    return out;
+}
+
+bool asksReported(const api::ChaosExperimentSpec& spec) {
+    return spec.expectations.reportedWithinSeconds.has_value();
+}
+
+std::vector<Assertion> judgeReported(const Case& of) {
+    const auto limit = *of.spec.expectations.reportedWithinSeconds;
+    const auto name = "reportedWithinSeconds " + to_string(limit);
+    const auto& all = *of.status.measurements;
+    if (!all.reportedMilliseconds) {
+        // A condition may have come and gone while the controller did not watch.
+        return {judged(of.status.gaps.empty() ? Grade::Broken : Grade::Holds, Grade::Broken,
+                       "NotReported", name, "", "the application's status named no target",
+                       of.status)};
+    }
+    const auto most = *all.reportedMilliseconds;
+    return {judged(inTime(all.atLeast(run::kReported, most), limit, Grade::Broken),
+                   inTime(most, limit, Grade::Broken), "ReportedLate", name, "",
+                   "the application named a target " + took(all, run::kReported, most) +
+                       " after the fault began",
+                   of.status)};
+}
+
 bool asksRedundancy(const api::ChaosExperimentSpec& spec) {
     return spec.expectations.redundancyRestoredSeconds.has_value();
 }

@@ -118,6 +118,7 @@ run::Measurements imagined(const run::Status& status, int64_t requestsPerSecond,
         auto more = phase->missingSeconds * requestsPerSecond;
         phase->requests += more;
         phase->failed += well ? 0 : more;
+        phase->errors[probe::name(probe::Outcome::Timeout)] += well ? 0 : more;
         phase->longestGapMilliseconds =
             outage(phase->longestGapMilliseconds, phase->missingSeconds);
     }

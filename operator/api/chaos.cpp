@@ -74,6 +74,18 @@ void readBurst(Fields& from, ChaosBurst& out) {
               "AMQP content type of the messages, such as `application/json`. Defaults to none.");
 }
 
+void readFreezeOptions(Fields& from, ChaosFault& out) {
+    from.oneOf("part", out.part, {"Server", "Commits", "Replication", "Replay"},
+               "What a `Freeze` stops. `Server` (the default) is the pod's server process. In a "
+               "database, `Commits` is the primary's WAL flush, `Replication` a standby's WAL "
+               "receiver, and `Replay` a standby's WAL replay.");
+    from.integer(
+        "percent", out.percent, 10, 100,
+        "Percentage of each second for which a `Freeze` stops its target. Defaults to 100.");
+    from.serverRule("`part` and `percent` may only be set when `type` is `Freeze`",
+                    {"self.type == 'Freeze' || !(has(self.part) || has(self.percent))"});
+}
+
 void readFault(Fields& spec, ChaosFault& out) {
     spec.require("fault", "say what is done");
     spec.object("fault", "The fault to inject.", [&](Fields& from) {
@@ -81,7 +93,8 @@ void readFault(Fields& spec, ChaosFault& out) {
         from.oneOf(
             "type", out.type,
             {"PodKill", "ContainerKill", "NodeDrain", "NodeStop", "ZoneOutage", "NetworkPartition",
-             "OperatorKill", "LoadStep", "LoadRamp", "QueueBurst"},
+             "OperatorKill", "LoadStep", "LoadRamp", "QueueBurst", "Freeze", "CacheFlush",
+             "External"},
             "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their "
             "container. `NodeDrain` cordons a node and evicts the application's pods from "
             "it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the "
@@ -89,7 +102,10 @@ void readFault(Fields& spec, ChaosFault& out) {
             "isolates the pods in `target.zone`. `OperatorKill` kills the operator's "
             "leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until "
             "latency or errors exceed a bound. `QueueBurst` publishes messages to one of "
-            "the application's queues and times its workers.");
+            "the application's queues and times its workers. `Freeze` stops processes inside the "
+            "pods. `CacheFlush` empties the cache. `External` injects nothing, and measures a "
+            "fault that you cause.");
+        readFreezeOptions(from, out);
         from.integer("graceSeconds", out.graceSeconds, 1, kHour,
                      "Termination grace period of the pods, in seconds. Defaults to their own, as "
                      "in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is "
@@ -149,9 +165,8 @@ void readSteadyState(Fields& spec, ChaosSteadyState& out) {
         Absent::AllDefaults);
 }
 
-void readLoadHeader(Fields& item, ChaosLoad& out) {
+std::string readLoadHeaderName(Fields& item) {
     std::string name;
-    std::string value;
     item.requiredText("name", name, {1, 128}, "name the header", "Name of the header.");
     item.serverRule("`name` may only contain letters, digits, '-' and '_'",
                     {"self.matches('^[A-Za-z0-9_-]+$')", "name"});
@@ -161,6 +176,12 @@ void readLoadHeader(Fields& item, ChaosLoad& out) {
         "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load "
         "generator manages: remove the header",
         {"!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])", "name"});
+    return name;
+}
+
+void readLoadHeader(Fields& item, ChaosLoad& out) {
+    const auto name = readLoadHeaderName(item);
+    std::string value;
     item.requiredText(
         "value", value, {1, 1024}, "give the header a value",
         "Value of the header, sent verbatim. Visible to anyone who can read the experiment.");
@@ -169,6 +190,41 @@ void readLoadHeader(Fields& item, ChaosLoad& out) {
     if (!name.empty()) {
         out.headers[name] = value;
     }
+}
+
+// One Secret for all of them: an admission policy can afford only two permission checks.
+void readSecretHeaders(Fields& from, ChaosRequest& out) {
+    from.requiredText("secretName", out.secretName, {1, 253}, "name a Secret in this namespace",
+                      "Name of the Secret. The experiment's author needs permission to read it.");
+    from.require("headers", "list the headers, each with `name` and `key`");
+    from.list("headers", {.most = kMostHeaders, .key = "name"}, "The headers.", [&](Fields& item) {
+        const auto name = readLoadHeaderName(item);
+        std::string key;
+        item.requiredText("key", key, {1, 253}, "name a key of the Secret",
+                          "Key of the Secret that holds the header's value.");
+        if (!name.empty()) {
+            out.secretKeys[name] = key;
+        }
+    });
+}
+
+void readLoadRequest(Fields& from, ChaosRequest& out) {
+    from.oneOf("method", out.method, {"GET", "POST", "PUT", "PATCH", "DELETE"},
+               "HTTP method of the requests. Defaults to `GET`.");
+    from.text("body", out.body, {1, 4096},
+              "Body of every request. Visible to anyone who can read the experiment or its pods.");
+    from.serverRule("`body` needs a `method` other than `GET`: set `method: POST`, for example",
+                    {"!has(self.body) || (has(self.method) && self.method != 'GET')"});
+    from.integer("expectStatus", out.expectStatus, 200, 499,
+                 "The only status code that counts as success. Defaults to any below 400.");
+    from.serverRule(
+        "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of "
+        "the application",
+        {"!has(self.expectStatus) || self.expectStatus != 429"});
+    from.text("expectBody", out.expectBody, {1, 1024},
+              "Text that the body of a successful response must contain.");
+    from.object("headersFrom", "Additional headers whose values come from a Secret.",
+                [&](Fields& secret) { readSecretHeaders(secret, out); });
 }
 
 void readLoad(Fields& spec, ChaosLoad& out) {
@@ -201,6 +257,7 @@ void readLoad(Fields& spec, ChaosLoad& out) {
             from.list("headers", {.most = kMostHeaders, .key = "name"},
                       "Additional headers of every request.",
                       [&](Fields& item) { readLoadHeader(item, out); });
+            readLoadRequest(from, out.request);
         },
         Absent::AllDefaults);
 }
@@ -220,6 +277,12 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
                          "Maximum percentage of requests that may fail in the worst five seconds.");
             from.integer("maxReadOutageSeconds", out.maxReadOutageSeconds, 1, kHour,
                          "Maximum time between two successful responses, in seconds.");
+            from.integer("maxP99Milliseconds", out.maxP99Milliseconds, 1, 2000,
+                         "Maximum 99th percentile of latency during the fault and after it, in "
+                         "milliseconds.");
+            from.integer("reportedWithinSeconds", out.reportedWithinSeconds, 1, kHour,
+                         "Maximum time from the start of the fault until the status of the "
+                         "ScalableApp names a target pod, in seconds.");
             from.integer("redundancyRestoredSeconds", out.redundancyRestoredSeconds, 1, kHour,
                          "Maximum time until the tier has as many serving pods as before, in "
                          "seconds. For a sustained fault, counted from its end.");

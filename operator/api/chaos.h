@@ -68,6 +68,8 @@ struct ChaosFault {
     std::optional<int64_t> requestsPerSecond;  // LoadStep: what is added
     std::optional<ChaosRamp> ramp = {};        // LoadRamp
     std::optional<ChaosBurst> burst = {};      // QueueBurst
+    std::string part = {};                     // Freeze: "" or Server, Commits, Replication, Replay
+    std::optional<int64_t> percent = {};       // Freeze: of each second; empty: 100
     bool operator==(const ChaosFault&) const = default;
 
     int64_t lasts() const {
@@ -82,6 +84,17 @@ struct ChaosSteadyState {
     bool operator==(const ChaosSteadyState&) const = default;
 };
 
+// The parts of the probe's requests beyond their URL and plain headers, and what counts as success.
+struct ChaosRequest {
+    std::string method = {};  // empty: GET
+    std::optional<std::string> body = {};
+    std::optional<int64_t> expectStatus = {};  // empty: any below 400
+    std::optional<std::string> expectBody = {};
+    std::string secretName = {};
+    std::map<std::string, std::string> secretKeys = {};  // by header name
+    bool operator==(const ChaosRequest&) const = default;
+};
+
 struct ChaosLoad {
     int64_t requestsPerSecond = 50;
     std::string path = "/";
@@ -90,6 +103,7 @@ struct ChaosLoad {
     std::optional<int64_t> writesPerSecond;    // of a ledger in the database; empty: there is none
     std::optional<int64_t> messagesPerSecond;  // the same through the queue
     std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
+    ChaosRequest request = {};
     bool operator==(const ChaosLoad&) const = default;
 };
 
@@ -123,6 +137,8 @@ struct ChaosExpectations {
     ChaosQueue queue;
     std::optional<int64_t> minRequestsPerSecond = {};   // LoadRamp
     std::optional<int64_t> backlogClearedSeconds = {};  // QueueBurst
+    std::optional<int64_t> maxP99Milliseconds = {};
+    std::optional<int64_t> reportedWithinSeconds = {};
     bool operator==(const ChaosExpectations&) const = default;
 };
 

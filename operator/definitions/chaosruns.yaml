@@ -88,6 +88,9 @@ spec:
                 ledgerPodUID: {description: "UID of the ledger pod, which writes to the application's database.", type: string, maxLength: 64}
                 primary: {description: "The pod that was the tier's primary before the fault.", type: string, maxLength: 253}
                 newPrimary: {description: "The pod that became the new primary.", type: string, maxLength: 253}
+                reportedAt: {<<: *time, description: "When the application's status first named a target."}
+                conditionsBefore: {description: "Type, status and reason of the application's conditions before the fault.", type: array, maxItems: 256, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 1024}}
+                busy: {description: "What else the application was doing when the run began.", type: string, maxLength: 1024}
                 failoverAt: {<<: *time, description: "When the failover was observed."}
                 probeStartedAt: {<<: *time, description: "When the probe started, by its own clock."}
                 stepClockSeen: {description: "Whether the clock of the pod that adds the load was verified to match the controller's.", type: boolean}
@@ -170,7 +173,7 @@ spec:
                   items:
                     type: object
                     properties:
-                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, BurstPod, Isolation]}
+                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, BurstPod, Isolation, Freeze, FlushPod, External]}
                       name: {description: "Name of the changed object.", type: string, maxLength: 253}
                       uid: {description: "UID of the changed object.", type: string, maxLength: 64}
                       state: {description: "State of the change.", type: string, enum: [Pending, Applied, Reverted]}
@@ -312,6 +315,7 @@ spec:
                     wholeAfterDeathMilliseconds: {<<: *count, description: "Time from the last observed termination until the tier recovered."}
                     wholeAfterEndMilliseconds: {<<: *count, description: "Time from the end of a sustained fault until the tier recovered."}
                     detectedMilliseconds: {<<: *count, description: "Time until no target was reported as serving."}
+                    reportedMilliseconds: {<<: *count, description: "Time from the start of the fault until the application's status named a target."}
                     failoverMilliseconds: {<<: *count, description: "Time from the start of the fault until another pod was the primary."}
                     firstGoodMilliseconds: {<<: *count, description: "Time from the first failed request until requests succeeded again."}
                     errors:

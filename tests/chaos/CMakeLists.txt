@@ -21,6 +21,7 @@ add_dependencies(chaos_stopwatch scalableapp-probe)
 sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deletion_test.cpp farewell_test.cpp outage_test.cpp
         schedule_reconciler_test.cpp safety_test.cpp neighbours_test.cpp series_test.cpp
         report_test.cpp history_test.cpp hindrance_test.cpp chaos_cli_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp
+        gray_test.cpp support/injectors.cpp
         LINK sa_cli sa_test_apiserver PROPERTIES TIMEOUT 600)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")
@@ -28,6 +29,11 @@ add_test(NAME unit.ChaosFlags.WrongUsageIsOneLineAndTwo
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/flags $<TARGET_FILE:scalableapp-chaos>
                  $<TARGET_FILE:scalableapp-probe> $<TARGET_FILE:scalableapp-ledger>)
 set_tests_properties(unit.ChaosFlags.WrongUsageIsOneLineAndTwo PROPERTIES LABELS unit TIMEOUT 60)
+foreach(case Injector PostgresInjector CacheFlush ProbeRequests)
+  add_test(NAME unit.ChaosPrograms.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py
+           $<TARGET_FILE:scalableapp-probe> $<TARGET_FILE:scalableapp-ledger> ${case})
+  set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
 
 # What the report's own test has written, against the schema that is promised.
 add_test(NAME unit.ChaosReport.IsAsItsSchemaSays

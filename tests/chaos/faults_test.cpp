@@ -431,7 +431,8 @@ TEST(Definition, TakesEveryWordThatARunMayWrite) {
     };
     for (const char* kind :
          {chaos::effects::kNodeMark, chaos::effects::kNodePower, chaos::effects::kNodeCable,
-          chaos::effects::kLoadPod, chaos::effects::kBurstPod, chaos::effects::kIsolation}) {
+          chaos::effects::kLoadPod, chaos::effects::kBurstPod, chaos::effects::kIsolation,
+          chaos::effects::kFreeze, chaos::effects::kFlushPod, chaos::effects::kExternal}) {
         EXPECT_TRUE(listed(kind)) << kind;
     }
     for (const auto* fault : chaos::faults::all()) {

@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "chaos/faults/fault.h"
+#include "chaos/kinds.h"
 
 namespace chaos::fake {
 namespace {
@@ -49,6 +50,7 @@ const std::vector<FaultCase>& faultCases() {
          .spec = with(lasting("NetworkPartition"), zone),
          .policies = true,
          .verdict = "Inconclusive"},
+        {.name = "Freeze", .spec = with(lasting("Freeze"))},
         {.name = "OperatorKill", .spec = with({{"type", "OperatorKill"}}), .dies = 1},
         {.name = "LoadStep", .spec = with(lasting("LoadStep", {{"requestsPerSecond", 200}}))},
     };
@@ -94,7 +96,15 @@ void expectHitOnce(const Cluster& cluster, const FaultCase& one, const std::stri
     EXPECT_LE(cluster.restarts, one.restarts) << when << ": restarted twice";
     EXPECT_EQ(cluster.leftovers(), std::vector<std::string>()) << when << ": left behind";
     EXPECT_TRUE(base::arrayAt(run, "/metadata/finalizers").empty()) << when;
+    int freezes = 0;
+    for (const auto& pod : cluster.server->all(kPods)) {
+        for (const auto& injector : topology::parseInjection(pod).injectors) {
+            freezes += injector.thaws ? 0 : 1;
+        }
+    }
+    EXPECT_LE(freezes, 1) << when << ": frozen twice";
     if (verdict == "Resilient") {
+        EXPECT_EQ(freezes == 1, stringAt(one.spec, "/fault/type") == "Freeze") << when;
         EXPECT_EQ(cluster.podDeletes(), one.dies) << when << ": no fault, and a pass";
         EXPECT_EQ(cluster.power.switchedOff, one.off) << when << ": no fault, and a pass";
         EXPECT_EQ(cluster.cable.switchedOff, one.cut) << when << ": no fault, and a pass";

@@ -12,7 +12,8 @@ using base::Json;
 using base::stringAt;
 
 bool applicationPod(const Json& pod) {
-    return base::at(pod, "/metadata/labels/scalableapp.dev~1app") != nullptr;
+    return base::at(pod, "/metadata/labels/scalableapp.dev~1app") != nullptr &&
+           topology::labelOf(pod, probes::kRunLabel).empty();
 }
 
 bool operatorPod(const Json& pod) {
@@ -22,6 +23,10 @@ bool operatorPod(const Json& pod) {
 // A probe or a step of a run.
 bool ownPod(const Json& pod) {
     return !topology::labelOf(pod, probes::kRunLabel).empty();
+}
+
+bool flushesCache(const Json& pod) {
+    return stringAt(pod, "/spec/containers/0/args/0") == "flush-cache";
 }
 
 }  // namespace
@@ -51,7 +56,8 @@ struct Cluster::Process {
                         .operators = true,
                         .operatorNamespace = "system",
                         .podNamespace = kChaosNamespace,
-                        .podName = "chaos-0"},
+                        .podName = "chaos-0",
+                        .freeze = true},
                .drivers = {.power = &cluster.power, .cable = &cluster.cable}},
               [&cluster](runtime::Event event) { cluster.events.push_back(std::move(event)); },
               cluster.metrics, cluster.clock) {}
@@ -131,6 +137,9 @@ std::optional<kube::ApiResult<kube::HttpResponse>> Cluster::intercept(
         return kube::HttpResponse{
             .status = 200, .body = logOf(request.target), .retryAfter = "", .warnings = {}};
     }
+    if (request.target.find("/ephemeralcontainers") != std::string::npos) {
+        return addInjector(request);
+    }
     if (auto answer = evict(request)) {
         return *answer;
     }
@@ -202,6 +211,11 @@ std::vector<std::string> Cluster::leftovers() const {
         if (ownPod(pod)) {
             out.push_back("pod " + *stringAt(pod, "/metadata/name"));
         }
+        for (const auto& injector : topology::parseInjection(pod).injectors) {
+            if (injector.running) {
+                out.push_back("injector " + injector.name);
+            }
+        }
     }
     return out;
 }
@@ -225,6 +239,7 @@ void Cluster::addPod(const std::string& app) {
     auto name = app + "-web-" + std::to_string(podNumber_);
     Json ready{{"type", "Ready"}, {"status", "True"}};
     Json running{{"name", "web"},
+                 {"containerID", "containerd://" + name},
                  {"state", {{"running", {{"startedAt", base::formatTime(clock.wall())}}}}}};
     auto node = freeNode();
     Json labels{{api::kAppLabel, app}, {api::kTierLabel, "web"}};
@@ -271,6 +286,14 @@ std::string Cluster::logOf(const std::string& target) {
     auto name = target.substr(begin, end - begin);
     auto started = started_.find(name);
     auto pod = server->find(kPods, {"ns", name});
+    for (const auto& injector : topology::parseInjection(pod.value_or(Json())).injectors) {
+        if (target.ends_with("=" + injector.name)) {
+            return injectorLog(injector);
+        }
+    }
+    if (pod && flushesCache(*pod)) {
+        return probe::writeEnd(flushResult) + "\n";
+    }
     if (started == started_.end() || !pod) {
         return "";
     }
@@ -313,7 +336,8 @@ void Cluster::moveOwnPod(const Json& pod) {
         started_[name] = clock.wall();
         return;
     }
-    auto lifetime = base::intAt(pod, "/spec/activeDeadlineSeconds").value_or(60) - 60;
+    auto lifetime =
+        flushesCache(pod) ? 0 : base::intAt(pod, "/spec/activeDeadlineSeconds").value_or(60) - 60;
     if (phase == "Running" && clock.wall() >= started_[name] + std::chrono::seconds(lifetime)) {
         server->edit(kPods, {"ns", name}, [](Json& one) { one["status"]["phase"] = "Succeeded"; });
     }
@@ -389,6 +413,7 @@ void Cluster::move() {
     known_ = now;
     movePower();
     moveContainers();
+    moveInjectors();
     for (const auto& [app, count] : wanted_) {
         if (there[app] >= count) {
             shortSince_.erase(app);
@@ -484,6 +509,7 @@ Swept Cluster::sweep(bool all, std::optional<std::chrono::seconds> overdueBy) {
     kube::Client client(server, {.fieldManager = "sweep", .mayWrite = {}, .observe = {}});
     SweepOptions options;
     options.all = all;
+    options.thawImage = "scalableapp:test";
     options.overdueBy = overdueBy;
     return Sweep(client, clock, {.power = &power, .cable = &cable}).once(options, {});
 }

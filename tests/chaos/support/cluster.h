@@ -90,7 +90,11 @@ class Cluster {
     bool namesZones = true;      // applications carry the zone as a label of their pods
     int restarts = 0;            // of containers, in place
     bool kubeletSleeps = false;  // nothing becomes of another image name
-    int refuseEvictions = 0;     // as a disruption budget does
+    std::string injectorFails;   // what an injector logs before it exits with 1; empty: it works
+    int64_t imageUser = 0;       // an injector of another user only reports this one; 0: any works
+    int thawExitCode = 0;
+    std::string flushResult = "keys deleted: 7";
+    int refuseEvictions = 0;                      // as a disruption budget does
     std::function<void(probe::Second&)> traffic;  // may spoil a second of the probe
     std::chrono::seconds stepClock{0};            // how far that of a step's pod is ahead
     int wholeLogs = 0;                            // logs that were read from the beginning
@@ -129,6 +133,10 @@ class Cluster {
     bool booting(const std::string& node);
     void showPower(const base::Json& pod, bool on, bool started);
     void moveContainers();
+    // support/injectors.cpp
+    kube::HttpResponse addInjector(const kube::HttpRequest& request);
+    void moveInjectors();
+    std::string injectorLog(const topology::Injector& injector) const;
     void replace();
     void addPod(const std::string& app);
     std::string logOf(const std::string& target);

@@ -1,0 +1,213 @@
+#include "chaos/effects/freeze.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include "base/text.h"
+#include "chaos/freeze/protocol.h"
+
+namespace chaos::effects {
+namespace {
+
+using topology::Injector;
+
+// How long the kubelet may take to report that a container has ended.
+constexpr std::chrono::seconds kKubeletLag{10};
+constexpr std::chrono::seconds kThawTimeout{60};
+
+const topology::Pod* podToFreeze(const run::Effect& effect, const Scene& scene) {
+    const auto found = std::ranges::find(scene.seen.pods, effect.uid, &topology::Pod::uid);
+    return found == scene.seen.pods.end() ? nullptr : &*found;
+}
+
+const Injector* freezerOfRun(const topology::Pod* pod, const Scene& scene) {
+    const auto* last = pod == nullptr ? nullptr : lastFreezer(*pod);
+    return last != nullptr && last->runUid == scene.run.uid ? last : nullptr;
+}
+
+// The rest of the log's line that starts with `prefix`; empty: there is none.
+std::string injectorLine(const Injector& injector, const std::string& prefix) {
+    std::istringstream lines(injector.log);
+    for (std::string line; std::getline(lines, line);) {
+        if (line.starts_with(prefix)) {
+            return base::oneLine(line.substr(prefix.size()));
+        }
+    }
+    return "";
+}
+
+// Where only the image names the target's user, the first injector reports it for a second one.
+std::optional<topology::ProcessUser> userForRetry(const topology::Pod& pod, const Injector& last) {
+    std::istringstream words(injectorLine(last, freeze::kOtherUser));
+    int64_t uid = 0;
+    int64_t gid = 0;
+    if (!(words >> uid >> gid) ||
+        std::ranges::count(pod.injection.injectors, last.runUid, &Injector::runUid) > 1) {
+        return std::nullopt;
+    }
+    return topology::ProcessUser{uid, gid};
+}
+
+bool leftNothingStopped(const Injector& injector) {
+    constexpr int kCouldNotStart = 128;  // higher codes are deaths by a signal
+    return injector.exitCode && *injector.exitCode <= kCouldNotStart;
+}
+
+// Supervisors such as Patroni keep running, as they do when a real server hangs.
+std::string serverOfTier(const std::string& tier) {
+    return tier == "Database" ? "postgres"
+           : tier == "Pooler" ? "pgbouncer"
+           : tier == "Cache"  ? "redis"
+           : tier == "Queue"  ? "rabbitmq"
+                              : "any";
+}
+
+run::AddInjector injectorFor(const topology::Pod& pod, const Injector& wanted,
+                             std::vector<std::string> args) {
+    const auto& target = pod.injection;
+    args.insert(args.end(), {"--run=" + wanted.run, "--run-uid=" + wanted.runUid,
+                             "--container=" + wanted.containerId,
+                             "--until=" + base::formatMicroTime(wanted.until)});
+    base::Json security{{"allowPrivilegeEscalation", false},
+                        {"readOnlyRootFilesystem", true},
+                        {"runAsNonRoot", true},
+                        {"seccompProfile", {{"type", "RuntimeDefault"}}},
+                        {"capabilities", {{"drop", base::Json::array({"ALL"})}}}};
+    if (wanted.user.uid) {
+        security["runAsUser"] = *wanted.user.uid;
+    }
+    if (wanted.user.gid) {
+        security["runAsGroup"] = *wanted.user.gid;
+    }
+    // Names are unique in a pod, so the API server refuses a repeated request.
+    const auto name = (wanted.thaws ? "chaos-thaw-" : "chaos-freeze-") +
+                      std::to_string(target.ephemeralContainers);
+    return {.pod = pod.name,
+            .uid = pod.uid,
+            .first = target.ephemeralContainers == 0,
+            .container = {{"name", name},
+                          {"targetContainerName", target.container},
+                          {"command", base::Json::array({freeze::kProgram, freeze::kVerb})},
+                          {"args", args},
+                          {"securityContext", security}}};
+}
+
+}  // namespace
+
+const Injector* lastFreezer(const topology::Pod& pod) {
+    const Injector* out = nullptr;
+    for (const auto& injector : pod.injection.injectors) {
+        out = injector.thaws ? out : &injector;
+    }
+    return out;
+}
+
+std::optional<run::Action> applyFreeze(const run::Effect& effect, const Scene& scene) {
+    const auto* pod = podToFreeze(effect, scene);
+    if (pod == nullptr) {
+        return run::AwaitEffect{};
+    }
+    Injector wanted;
+    wanted.user = pod->injection.user;
+    if (const auto* last = freezerOfRun(pod, scene)) {
+        if (!injectorLine(*last, freeze::kFrozen).empty()) {
+            return std::nullopt;
+        }
+        const auto user = userForRetry(*pod, *last);
+        if (!user) {
+            return run::AwaitEffect{};
+        }
+        wanted.user = *user;
+    }
+    wanted.run = scene.run.name;
+    wanted.runUid = scene.run.uid;
+    wanted.containerId = pod->injection.containerId;
+    wanted.until = scene.run.status.deadline.value_or(scene.seen.now);
+    const auto& fault = scene.run.spec.fault;
+    return injectorFor(*pod, wanted,
+                       {"--part=" + (fault.part.empty() ? "Server" : fault.part),
+                        "--server=" + serverOfTier(scene.run.spec.target.tier),
+                        "--percent=" + std::to_string(fault.percent.value_or(100)),
+                        "--max-seconds=" + std::to_string(fault.lasts())});
+}
+
+std::string whyNotFrozen(const run::Effect& effect, const Scene& scene) {
+    const auto* pod = podToFreeze(effect, scene);
+    const auto* last = freezerOfRun(pod, scene);
+    if (last != nullptr && !injectorLine(*last, freeze::kFrozen).empty()) {
+        return "";
+    }
+    const auto prefix = "pod " + effect.name + " was not seen to stop: ";
+    if (pod == nullptr || pod->deletedAt || pod->injection.containerId.empty()) {
+        return prefix + "it was deleted, or its container ended";
+    }
+    if (last == nullptr || userForRetry(*pod, *last)) {
+        return "";
+    }
+    if (const auto why = injectorLine(*last, freeze::kMissed); !why.empty()) {
+        return prefix + why;
+    }
+    if (last->exitCode && scene.seen.now > last->finishedAt + kKubeletLag) {
+        return prefix + "container " + last->name + " ended with exit code " +
+               std::to_string(*last->exitCode) + "; see its log";
+    }
+    return last->problem.empty() ? "" : prefix + "the injector cannot start: " + last->problem;
+}
+
+bool injectorDied(const run::Effect& effect, const Scene& scene) {
+    const auto* pod = podToFreeze(effect, scene);
+    const auto* last = freezerOfRun(pod, scene);
+    // An injector also dies with its target's container, which the kubelet may report later.
+    return last != nullptr && last->exitCode && !leftNothingStopped(*last) && !pod->deletedAt &&
+           last->containerId == pod->injection.containerId &&
+           scene.seen.now > last->finishedAt + kKubeletLag;
+}
+
+std::optional<run::Action> nextThawStep(const topology::Pod& pod, base::WallTime now, bool mayAdd) {
+    const auto* freezer = lastFreezer(pod);
+    if (freezer == nullptr || pod.deletedAt || leftNothingStopped(*freezer)) {
+        return std::nullopt;
+    }
+    const bool died = freezer->exitCode.has_value();
+    const bool startsTooLate = !died && !freezer->running && now >= freezer->until;
+    const auto& last = pod.injection.injectors.back();
+    const bool thawed = last.thaws && last.exitCode == 0;
+    if (startsTooLate || (died && (thawed || freezer->containerId != pod.injection.containerId))) {
+        return std::nullopt;
+    }
+    const bool endsByItself = !died && now < freezer->until + kKubeletLag;
+    if (!last.thaws && mayAdd && !(endsByItself && now >= freezer->until)) {
+        auto wanted = *freezer;
+        wanted.thaws = true;
+        wanted.until = now + kThawTimeout;
+        return injectorFor(pod, wanted, {std::string("--part=") + freeze::kThaw});
+    }
+    if (endsByItself || (last.thaws && last.exitCode.value_or(0) == 0 && now < last.until)) {
+        return run::AwaitEffect{};
+    }
+    return run::KillPod{pod.namespace_, pod.name, pod.uid, std::nullopt};
+}
+
+std::optional<run::Action> undoFreeze(const run::Effect& effect, const Scene& scene) {
+    const auto* pod = podToFreeze(effect, scene);
+    if (freezerOfRun(pod, scene) == nullptr) {
+        return std::nullopt;
+    }
+    const bool refused = std::ranges::any_of(scene.seen.results, [&](const run::ActionResult& one) {
+        const auto* add = std::get_if<run::AddInjector>(&one.action);
+        return add != nullptr && add->uid == effect.uid && !one.error.empty() && !one.transient;
+    });
+    return nextThawStep(*pod, scene.seen.now, !refused);
+}
+
+base::Json injectorPatch(const run::AddInjector& add, const std::string& image) {
+    auto container = add.container;
+    container["image"] = image;
+    return base::Json::array(
+        {{{"op", "test"}, {"path", "/metadata/uid"}, {"value", add.uid}},
+         {{"op", "add"},
+          {"path", add.first ? "/spec/ephemeralContainers" : "/spec/ephemeralContainers/-"},
+          {"value", add.first ? base::Json::array({container}) : container}}});
+}
+
+}  // namespace chaos::effects

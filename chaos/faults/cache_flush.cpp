@@ -1,0 +1,62 @@
+// CacheFlush: a pod empties the cache with the application's own login (ledger/flush.h). The run
+// then measures for spec.fault.durationSeconds while the cache fills again.
+#include "chaos/faults/faults.h"
+#include "chaos/faults/plan.h"
+#include "chaos/ledger/flush.h"
+#include "chaos/probes/pod.h"
+
+namespace chaos::faults {
+namespace {
+
+class CacheFlush final : public Fault {
+  public:
+    const char* type() const override { return "CacheFlush"; }
+    bool lasts() const override { return true; }
+    run::Needs needs() const override {
+        run::Needs out;
+        out.step = true;
+        return out;
+    }
+
+    std::optional<Refusal> refuses(const api::ChaosExperimentSpec&,
+                                   const run::Site&) const override {
+        return std::nullopt;
+    }
+
+    Plan plan(const Scene& scene, uint64_t) const override {
+        auto out = planOf(scene, {});
+        out.effects.push_back(
+            {effects::kFlushPod, probes::stepName(scene.run.name), "", {}, {}, {}});
+        out.prediction.message =
+            "the cache loses its keys, and reads miss until it has filled again";
+        if (const auto& app = scene.seen.app; app && !app->whyNoCacheFlush.empty()) {
+            refuse(out, "NoTarget",
+                   "CacheFlush is refused for ScalableApp " + faults::quoted(app->name) + ": " +
+                       app->whyNoCacheFlush);
+        }
+        return out;
+    }
+
+    void conclude(const Scene& scene, run::Status& status) const override {
+        if (const auto& log = scene.seen.stepSeries; log && !log->end.empty()) {
+            status.tell(scene.seen.now, "result of the flush: " + log->end);
+        }
+    }
+
+    std::string unproved(const run::Run&, const probe::Series& step) const override {
+        if (step.end.starts_with(ledger::kFlushed)) {
+            return "";
+        }
+        return "no key was seen to be deleted: " +
+               (step.end.empty() ? "the pod reported nothing" : step.end);
+    }
+};
+
+}  // namespace
+
+const Fault& cacheFlush() {
+    static const CacheFlush fault;
+    return fault;
+}
+
+}  // namespace chaos::faults

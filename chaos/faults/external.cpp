@@ -1,0 +1,104 @@
+// External: the run injects nothing, and measures while the user causes a fault by other means.
+#include <algorithm>
+
+#include "chaos/faults/faults.h"
+#include "chaos/faults/plan.h"
+
+namespace chaos::faults {
+namespace {
+
+// Only what stands out from the steady state counts, which may have had errors of its own.
+bool clientsNoticed(const run::Measurements& all) {
+    constexpr int64_t kNoiseMicroseconds = 50'000;
+    const auto& before = all.before;
+    const auto& during = all.during;
+    const auto doubled = [&](int64_t earlier, int64_t later) {
+        return later * before.requests > 2 * earlier * during.requests;
+    };
+    return doubled(before.failed, during.failed) || doubled(before.slow, during.slow) ||
+           during.p50Microseconds > 2 * before.p50Microseconds + kNoiseMicroseconds ||
+           (all.writes && all.writes->failed > 0) || (all.messages && all.messages->failed > 0) ||
+           std::ranges::any_of(all.views, [&](const run::ViewMeasure& view) {
+               return doubled(view.failedBefore, view.failed);
+           });
+}
+
+class External final : public Fault {
+  public:
+    const char* type() const override { return "External"; }
+    bool lasts() const override { return true; }
+    bool kills() const override { return false; }
+    bool takesZone() const override { return true; }
+
+    std::optional<Refusal> refuses(const api::ChaosExperimentSpec&,
+                                   const run::Site&) const override {
+        return std::nullopt;
+    }
+
+    // Without the pods of jobs, whose end is no sign of a fault.
+    std::vector<topology::Pod> subjects(const Scene& scene) const override {
+        auto pods = scene.seen.pods;
+        std::erase_if(pods, [](const topology::Pod& pod) {
+            return topology::tierLabelled(pod.tier) == nullptr;
+        });
+        return pods;
+    }
+    std::optional<int64_t> wanted(const Scene& scene) const override {
+        return wantedByWholeApp(scene);
+    }
+
+    Plan plan(const Scene& scene, uint64_t) const override {
+        const auto& zone = scene.run.spec.target.zone;
+        std::vector<run::Target> targets;
+        if (!zone.empty()) {
+            for (const auto& pod : candidates(subjects(scene), zone, "")) {
+                targets.push_back(targetOf(pod));
+            }
+        }
+        auto out = planOf(scene, std::move(targets));
+        overWholeApp(out, scene);
+        out.driver = type();
+        out.effects.push_back({effects::kExternal, scene.run.spec.app, "", {}, {}, {}});
+        out.prediction.errorPercent = 100;
+        if (zone.empty()) {
+            out.prediction.failover.reset();
+            out.prediction.message = "the run injects nothing, and does not know what will fail";
+        } else if (out.targets.empty()) {
+            refuse(out, "NoTarget",
+                   "spec.target.zone " + faults::quoted(zone) +
+                       " has no pod of the application: name another zone, or none");
+        }
+        return out;
+    }
+
+    void watch(const Scene& scene, run::Status& status) const override {
+        const auto text = "cause the fault now, and end it by " +
+                          base::formatTime(status.deadline.value_or(scene.seen.now));
+        if (status.phase == run::Phase::Observing &&
+            std::ranges::count(status.timeline, text, &run::TimelineEntry::what) == 0) {
+            status.tell(scene.seen.now, text);
+        }
+    }
+
+    std::string unproved(const run::Run& run, const probe::Series&) const override {
+        const auto& status = run.status;
+        // Pods that an autoscaler removed do not come back, and the tier counts as recovered.
+        const auto full =
+            status.wholeAt ? std::min(status.readyBefore, status.readyAtEnd) : status.readyBefore;
+        if (status.readyLowest < full || status.failoverAt ||
+            (status.measurements && clientsNoticed(*status.measurements))) {
+            return "";
+        }
+        return "no effect of an external fault was observed in requests, writes, ready pods or the "
+               "primary: cause the fault while the run is in the phase Observing";
+    }
+};
+
+}  // namespace
+
+const Fault& external() {
+    static const External fault;
+    return fault;
+}
+
+}  // namespace chaos::faults

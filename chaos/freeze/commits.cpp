@@ -1,0 +1,106 @@
+#include "chaos/freeze/commits.h"
+
+#include <libpq-fe.h>
+
+#include <array>
+#include <sstream>
+#include <string>
+
+namespace chaos::freeze {
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr const char* kEmptyCommit =
+    "SELECT pg_logical_emit_message(true, 'scalableapp-chaos', '')";
+
+// Whether the session's last query has ended. Never blocks for longer than `limit`, because the
+// injector has to meet its deadline.
+bool queryEnds(PGconn* session, milliseconds limit, int* rows = nullptr) {
+    return holdsWithin(limit, [&] {
+        while (PQconsumeInput(session) == 1) {
+            if (PQisBusy(session) == 1) {
+                return false;
+            }
+            PGresult* result = PQgetResult(session);
+            if (result == nullptr) {
+                break;
+            }
+            if (rows != nullptr) {
+                *rows = PQntuples(result);
+            }
+            PQclear(result);
+        }
+        return true;
+    });
+}
+
+bool startQuery(PGconn* session, const std::string& sql) {
+    return queryEnds(session, milliseconds(1000)) && PQsendQuery(session, sql.c_str()) == 1;
+}
+
+}  // namespace
+
+base::Status CommitStall::connect(pid_t postmaster) {
+    std::istringstream file(procFile(postmaster, "cwd/postmaster.pid"));
+    std::array<std::string, 5> lines;  // the last two: port and socket directory
+    for (auto& line : lines) {
+        std::getline(file, line);
+    }
+    if (lines[4].empty()) {
+        return base::fail("cannot read PostgreSQL's socket directory from postmaster.pid");
+    }
+    // This container mounts no volume, but may follow the links of a process of its own user.
+    const auto host = "/proc/" + std::to_string(postmaster) + "/root" + lines[4];
+    for (auto* session : {&holder_, &witness_, &observer_}) {
+        const auto options =
+            std::string("-c synchronous_commit=local -c idle_session_timeout=0") +
+            (session == &holder_ ? " -c commit_delay=100000 -c commit_siblings=0" : "");
+        session->reset(PQsetdbLogin(host.c_str(), lines[3].c_str(), options.c_str(), nullptr,
+                                    "dbname=postgres user=postgres connect_timeout=10 "
+                                    "application_name=scalableapp-chaos",
+                                    nullptr, nullptr),
+                       PQfinish);
+        if (PQstatus(session->get()) != CONNECTION_OK) {
+            return base::fail(std::string("cannot log in to PostgreSQL: ") +
+                              PQerrorMessage(session->get()));
+        }
+    }
+    return {};
+}
+
+bool CommitStall::tryToStall(Stopper& stopper) {
+    stopper.resume();
+    if (!queryEnds(witness_.get(), milliseconds(1000)) ||
+        !startQuery(holder_.get(), kEmptyCommit) || queryEnds(holder_.get(), milliseconds(30)) ||
+        !stopper.stop(PQbackendPID(holder_.get())) || !startQuery(witness_.get(), kEmptyCommit) ||
+        queryEnds(witness_.get(), milliseconds(verified_ ? 30 : 500))) {
+        return false;
+    }
+    int rows = 0;
+    verified_ = verified_ || (startQuery(observer_.get(),
+                                         "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = "
+                                         "'LWLock' AND wait_event = 'WALWrite' AND pid = " +
+                                             std::to_string(PQbackendPID(witness_.get()))) &&
+                              queryEnds(observer_.get(), milliseconds(2000), &rows) && rows == 1);
+    return verified_;
+}
+
+base::Status CommitStall::stall(Stopper& stopper) {
+    if (verified_ && readProcess(PQbackendPID(holder_.get())).stopped()) {
+        // A server that is shutting down ends the witness. A hung disk would not recover by that.
+        if (!queryEnds(witness_.get(), milliseconds(0)) ||
+            PQstatus(witness_.get()) != CONNECTION_OK) {
+            return {};
+        }
+    }
+    // Another backend may flush the holder's commit along with its own.
+    if (tryToStall(stopper)) {
+        return {};
+    }
+    stopper.resume();
+    return base::fail(
+        "no commit was seen to wait for the WAL flush: the target must be a primary with fsync on");
+}
+
+}  // namespace chaos::freeze

@@ -1,0 +1,33 @@
+// Stalls the commits of a PostgreSQL primary as a hung disk does, while reads go on.
+//
+// With commit_delay, a backend sleeps while it holds the lock that every WAL flush needs. The
+// injector's own backend is stopped in that sleep. It changes no table.
+#pragma once
+
+#include <memory>
+
+#include "base/result.h"
+#include "chaos/freeze/processes.h"
+
+struct pg_conn;
+
+namespace chaos::freeze {
+
+class CommitStall {
+  public:
+    // Logs in over the server's Unix socket, by peer authentication.
+    base::Status connect(pid_t postmaster);
+    // Does nothing if commits are stalled already. The first success is verified: another commit
+    // is seen to wait for the lock.
+    base::Status stall(Stopper& stopper);
+
+  private:
+    bool tryToStall(Stopper& stopper);
+
+    std::shared_ptr<pg_conn> holder_;
+    std::shared_ptr<pg_conn> witness_;
+    std::shared_ptr<pg_conn> observer_;
+    bool verified_ = false;
+};
+
+}  // namespace chaos::freeze

@@ -1,0 +1,200 @@
+#include "chaos/freeze/injector.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <filesystem>
+#include <iostream>
+
+#include "base/clock.h"
+#include "base/text.h"
+#include "chaos/freeze/commits.h"
+#include "chaos/freeze/processes.h"
+#include "chaos/freeze/protocol.h"
+#include "chaos/probe/signals.h"
+
+namespace chaos::freeze {
+namespace {
+
+using namespace std::chrono_literals;
+using Monotonic = std::chrono::steady_clock;
+
+// A container that joined another one has its parent outside the PID namespace, and is not PID 1.
+// Anywhere else, the injector would stop processes that are not its target.
+bool joinedAContainer() {
+    std::error_code error;
+    return getppid() == 0 && getpid() != 1 &&
+           std::filesystem::read_symlink("/proc/self", error).string() == std::to_string(getpid());
+}
+
+bool isWanted(const Process& process, const InjectorOptions& options) {
+    const auto program = process.program();
+    const auto mentions = [&](const char* text) {
+        return process.command.find(text) != std::string::npos;
+    };
+    if (options.part == "Replication" || options.part == "Replay") {
+        return program == "postgres:" &&
+               mentions(options.part == "Replay" ? ": startup " : ": walreceiver ");
+    }
+    if (options.server == "postgres") {
+        return program == "postgres";
+    }
+    if (options.server == "pgbouncer") {
+        return mentions("pgbouncer.ini ");  // its program is the bundle's ld.so
+    }
+    if (options.server == "redis") {
+        return program == "redis-server" || program == "valkey-server";
+    }
+    if (options.server == "rabbitmq") {
+        return program == "beam.smp" && mentions(" rabbit ");
+    }
+    return true;
+}
+
+std::vector<Process> findTargets(const InjectorOptions& options) {
+    static const std::set<std::string> kInits{"tini", "dumb-init", "docker-init", "catatonit"};
+    // With shareProcessNamespace, the sidecars are visible too.
+    const bool shared = readProcess(1).program() == "pause";
+    auto out = otherProcesses();
+    std::erase_if(out, [&](const Process& process) {
+        if (process.isInjector() || !isWanted(process, options)) {
+            return true;
+        }
+        if (process.pid == 1) {
+            return shared || kInits.contains(process.program());
+        }
+        // Without a parent here, it is an exec probe or a debugging session.
+        return shared ? procFile(process.pid, "cgroup").find(options.container) == std::string::npos
+                      : process.parent == 0;
+    });
+    return out;
+}
+
+// Parents first, so that none starts a child unseen. A server that is started anew is left alone.
+base::Status stopWithChildren(std::set<pid_t>& roots, Stopper& stopper) {
+    std::erase_if(roots, [](pid_t pid) { return readProcess(pid).gone(); });
+    std::set<pid_t> done;
+    for (auto next = roots; !next.empty();) {
+        for (const pid_t pid : next) {
+            if (auto stopped = stopper.stop(pid); !stopped) {
+                return stopped;
+            }
+        }
+        done.merge(next);
+        for (const auto& process : otherProcesses()) {
+            if (done.contains(process.parent) && !done.contains(process.pid)) {
+                next.insert(process.pid);
+            }
+        }
+    }
+    if (std::ranges::none_of(roots, [](pid_t pid) { return readProcess(pid).stopped(); })) {
+        return base::fail("the target process has exited");
+    }
+    return {};
+}
+
+// False: SIGTERM or SIGINT has arrived.
+bool sleepsUntil(Monotonic::time_point time) {
+    const sigset_t signals = probe::blockStopSignals();
+    const auto left = std::max<std::chrono::nanoseconds>(time - Monotonic::now(), 0ns);
+    const timespec timeout{left / 1s, (left % 1s).count()};
+    return sigtimedwait(&signals, nullptr, &timeout) < 0;
+}
+
+base::Status holdUntil(Monotonic::time_point end, const InjectorOptions& options, Stopper& stopper,
+                       const std::function<base::Status()>& stop) {
+    const auto giveUp = std::min(end, Monotonic::now() + (options.part == "Commits" ? 20s : 0s));
+    for (auto first = stop(); !first; first = stop()) {
+        if (Monotonic::now() >= giveUp || !sleepsUntil(Monotonic::now() + 20ms)) {
+            return first;
+        }
+    }
+    std::cout << kFrozen << options.part << ", for " << options.percent << " % of each second"
+              << std::endl;
+    const auto goesOnAfter = [&](std::chrono::milliseconds pause) {
+        return sleepsUntil(std::min(end, Monotonic::now() + pause)) && Monotonic::now() < end;
+    };
+    for (bool held = true; goesOnAfter(held ? 10ms * options.percent : 20ms); held = stop().ok()) {
+        if (held && options.percent < 100) {
+            stopper.resume();
+            if (!goesOnAfter(10ms * (100 - options.percent))) {
+                break;
+            }
+        }
+    }
+    return {};
+}
+
+base::Status freezeTargets(const InjectorOptions& options) {
+    base::WallTime until;
+    if (!base::parseTime(options.until, until)) {
+        return base::fail("--until must be a time such as 2026-01-31T12:00:00Z");
+    }
+    const auto left = std::min<std::chrono::nanoseconds>(until - base::systemClock().wall(),
+                                                         std::chrono::seconds(options.maxSeconds));
+    if (left <= 0ns) {
+        return base::fail(
+            "the injector started after its deadline: raise spec.fault.durationSeconds");
+    }
+    const auto end = Monotonic::now() + left;
+    const auto targets = findTargets(options);
+    if (targets.empty()) {
+        return base::fail("the container has no process for the part " + options.part);
+    }
+    const auto& first = targets.front();
+    if (first.uid == 0) {
+        return base::fail("the target runs as root, and the injector never does");
+    }
+    if (first.uid != getuid() || first.gid != getgid()) {
+        std::cout << kOtherUser << first.uid << ' ' << first.gid << std::endl;
+        return base::fail("the target runs as another user");
+    }
+    CommitStall commits;
+    Stopper stopper;
+    if (options.part == "Commits") {
+        if (auto connected = commits.connect(first.pid); !connected) {
+            return connected;
+        }
+        return holdUntil(end, options, stopper, [&] { return commits.stall(stopper); });
+    }
+    std::set<pid_t> roots;
+    for (const auto& target : targets) {
+        roots.insert(target.pid);
+    }
+    return holdUntil(end, options, stopper, [&] { return stopWithChildren(roots, stopper); });
+}
+
+base::Status thawAll() {
+    const auto signalAll = [](bool (Process::*matches)() const, int number) {
+        return holdsWithin(10s, [&] {
+            bool none = true;
+            for (const auto& process : otherProcesses()) {
+                none = !((process.*matches)() && kill(process.pid, number) == 0) && none;
+            }
+            return none;
+        });
+    };
+    if ((signalAll(&Process::isInjector, SIGTERM) || signalAll(&Process::isInjector, SIGKILL)) &&
+        signalAll(&Process::stopped, SIGCONT)) {
+        return {};
+    }
+    return base::fail("a process is still stopped");
+}
+
+}  // namespace
+
+int runInjector(const InjectorOptions& options) {
+    probe::blockStopSignals();
+    std::signal(SIGPIPE, SIG_IGN);  // a closed log must not leave the target stopped
+    base::Status done = base::fail(
+        "the injector has not joined the PID namespace of another container; the container runtime "
+        "must support targetContainerName");
+    if (joinedAContainer()) {
+        done = options.part == kThaw ? thawAll() : freezeTargets(options);
+    }
+    std::cout << (done ? "resumed" : kMissed + base::oneLine(done.error().message)) << std::endl;
+    return done ? 0 : 1;
+}
+
+}  // namespace chaos::freeze

@@ -1,0 +1,57 @@
+// The processes of the container that an injector has joined, and how they are stopped.
+// Thread safety: one thread, because only the thread that traces a process can release it.
+#pragma once
+
+#include <sys/types.h>
+
+#include <chrono>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace chaos::freeze {
+
+struct Process {
+    pid_t pid = 0;
+    pid_t parent = 0;
+    uid_t uid = 0;
+    gid_t gid = 0;
+    char state = 'X';     // as in /proc
+    std::string command;  // its arguments, each followed by a space
+
+    std::string program() const;  // without its directory
+    bool isInjector() const;
+    bool stopped() const { return state == 'T' || state == 't'; }
+    bool gone() const { return state == 'X' || state == 'Z'; }
+};
+
+std::string procFile(pid_t pid, const std::string& name);  // empty: it cannot be read
+Process readProcess(pid_t pid);
+// All but this one, ordered by PID.
+std::vector<Process> otherProcesses();
+// Polls `done`; false: it did not hold in time.
+bool holdsWithin(std::chrono::milliseconds limit, const std::function<bool()>& done);
+
+// Keeps processes stopped until resume() or its destruction.
+class Stopper {
+  public:
+    Stopper() = default;
+    ~Stopper() { resume(); }
+    Stopper(const Stopper&) = delete;
+    Stopper& operator=(const Stopper&) = delete;
+
+    // Succeeds once /proc shows the process as stopped or gone.
+    base::Status stop(pid_t pid);
+    void resume();
+
+  private:
+    base::Status traceInit();
+
+    std::set<pid_t> signalled_;
+    std::set<pid_t> traced_;  // threads
+};
+
+}  // namespace chaos::freeze

@@ -1,0 +1,16 @@
+// Whether the application's own status names a target of the fault.
+//
+// Healthy conditions name pods too, such as the primary. So a condition counts only if it is new,
+// or its status or reason has changed since before the fault. Thread safety: pure.
+#pragma once
+
+#include "api/condition.h"
+#include "chaos/run/status.h"
+
+namespace chaos::run {
+
+void rememberConditions(Status& status, const api::Conditions& ofApp);
+// Sets `status.reportedAt` once.
+void watchConditions(Status& status, const api::Conditions& ofApp, base::WallTime now);
+
+}  // namespace chaos::run
