@@ -95,6 +95,7 @@ void expectAccepted(const Json& object, const api::ScalableApp& app, const Exper
     EXPECT_EQ(run.spec, checked);
     chaos::run::Seen seen;
     seen.site.nodes = true;
+    seen.site.freeze = true;
     seen.app = chaos::topology::parseApp(object);
     // As after the split: a run is refused on a cluster without shards.
     seen.app->shards[1] = run.spec.target.cluster.value_or(0);
@@ -151,7 +152,7 @@ TEST(SuiteDerive, StaysValidAtTheLimitsOfTheSpecAndTheOptions) {
         " database: {replicas: 1, durability: Synchronous, pooler: {}}",
         std::string(40, 'a'));
     for (const auto rate : {kMinRate, kMaxRate}) {
-        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 7U);
+        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 11U);
     }
 }
 
@@ -159,13 +160,28 @@ TEST(SuiteDerive, CoversEveryTierOfTheLastStage) {
     auto pods = webPodsInThreeZones();
     pods.push_back(podInZone("workers", "z1"));
     const auto app = stageApp(PROJECT "/examples/stages/11-sharding.yaml");
-    EXPECT_THAT(outlineOf(app, pods),
-                testing::ElementsAreArray(
-                    {"cdn-pod", "load-balancer-pod", "web-pod", "cache-replica", "pooler-pod",
-                     "database-replica", "queue-replica", "worker-pod: SinglePointOfFailure",
-                     "cache-primary", "sessions-primary: SharedTier", "database-primary",
-                     "cluster-1-primary", "queue-primary", "node", "zone", "load-step",
-                     "queue-burst: NoBurstBody"}));
+    EXPECT_THAT(outlineOf(app, pods), testing::ElementsAreArray({"cdn-pod",
+                                                                 "load-balancer-pod",
+                                                                 "web-pod",
+                                                                 "cache-replica",
+                                                                 "pooler-pod",
+                                                                 "database-replica",
+                                                                 "queue-replica",
+                                                                 "worker-pod: SinglePointOfFailure",
+                                                                 "cache-primary",
+                                                                 "sessions-primary: SharedTier",
+                                                                 "database-primary",
+                                                                 "cluster-1-primary",
+                                                                 "queue-primary",
+                                                                 "node",
+                                                                 "zone",
+                                                                 "load-step",
+                                                                 "queue-burst: NoBurstBody",
+                                                                 "web-frozen",
+                                                                 "cache-frozen",
+                                                                 "pooler-frozen",
+                                                                 "database-replay",
+                                                                 "database-commits"}));
     EXPECT_EQ(base::intAt(derived(app, "cluster-1-primary").spec, "/target/cluster"), 1);
     EXPECT_EQ(base::intAt(derived(app, "queue-primary").spec, "/expectations/queue/lostMessages"),
               0);
@@ -265,6 +281,16 @@ TEST(SuiteDerive, RequiresAFailoverOnlyOfAPrimary) {
     EXPECT_EQ(base::intAt(primary, "/expectations/maxErrorSeconds"), 40);
     EXPECT_EQ(base::textAt(derived(app, "cache-replica").spec, "/expectations/failover"),
               "Forbidden");
+}
+
+TEST(SuiteDerive, FreezesCommitsOnlyIfAStandbyMayTakeOver) {
+    const auto spec = derived(appWithTiers("database: {}"), "database-commits").spec;
+    EXPECT_EQ(base::textAt(spec, "/fault/part"), "Commits");
+    EXPECT_EQ(base::intAt(spec, "/expectations/maxWriteOutageSeconds"), 40);
+    EXPECT_EQ(base::intAt(spec, "/expectations/reportedWithinSeconds"), 30);
+    EXPECT_EQ(base::intAt(spec, "/expectations/lostWrites"), 0);
+    EXPECT_THAT(outlineOf(appWithTiers("database: {durability: Asynchronous}")),
+                testing::Contains("database-commits: Asynchronous"));
 }
 
 TEST(SuiteDerive, WritesNothingInAStandbyRegion) {

@@ -17,6 +17,9 @@ constexpr int64_t kErrorPercent = 1;
 constexpr int64_t kFailoverSeconds = 30;
 // Longer than a failover may take, so that errors have to end while the fault is still in force.
 constexpr int64_t kSustainedSeconds = 60;
+// A primary that still answers is given more time before it is replaced.
+constexpr int64_t kStalledPrimarySeconds = 40;
+constexpr int64_t kReportSeconds = 30;
 constexpr int64_t kSchedulingSeconds = 30;
 constexpr int64_t kMaxRecoverySeconds = 3600;
 // For the probe to start, and for the steady state before and after the fault.
@@ -156,6 +159,64 @@ Experiment podKillExperiment(const Subject& subject, const Load& load, const Gro
         out.spec = podKillSpec(subject, load, group, role);
     }
     return out;
+}
+
+// A frozen pod has to meet the expectations of a killed one, except for the share of errors:
+// nothing announces a hang, so the pod gets requests until it is noticed.
+Experiment freezeExperiment(const Subject& subject, const Load& load, const Group& group,
+                            const std::string& role, const char* part) {
+    auto out = podKillExperiment(subject, load, group, role);
+    out.name = group.name + "-frozen";
+    out.action.replace(0, out.action.find(' '), "freeze");
+    out.spec["fault"] = {
+        {"type", "Freeze"}, {"part", part}, {"durationSeconds", kSustainedSeconds}};
+    out.spec["safety"]["abortAfterSeconds"] =
+        kRunOverheadSeconds + kSustainedSeconds + recoverySeconds(group);
+    out.spec["expectations"].erase("webErrorPercent");
+    return out;
+}
+
+void addDatabaseFreezes(const Subject& subject, const Load& load, const Group& group,
+                        std::vector<Experiment>& out) {
+    auto replay = freezeExperiment(subject, load, group, "Replica", "Replay");
+    replay.name = "database-replay";
+    replay.action = "freeze the WAL replay of one database replica";
+    replay.spec["expectations"]["reportedWithinSeconds"] = kReportSeconds;
+    out.push_back(std::move(replay));
+
+    auto commits = freezeExperiment(subject, load, group, chaos::topology::kPrimary, "Commits");
+    commits.name = "database-commits";
+    commits.action = "freeze the commits of the database primary";
+    if (mayLoseWrites(subject, group)) {
+        commits.spec = nullptr;
+        commits.skip = Skip{"Asynchronous",
+                            "a stalled primary gives way only to a synchronous standby: change "
+                            "database.durability"};
+    } else {
+        const auto outage = std::max(kStalledPrimarySeconds, outageSeconds(subject, group, 0));
+        commits.spec["expectations"]["maxErrorSeconds"] = outage;
+        commits.spec["expectations"]["maxWriteOutageSeconds"] = outage;
+        commits.spec["expectations"]["reportedWithinSeconds"] = kReportSeconds;
+    }
+    out.push_back(std::move(commits));
+}
+
+// For the groups in which a part of the product, not only Kubernetes, has to route around a hang.
+void addFreezes(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
+    for (const auto& group : subject.groups) {
+        if (whyNoPodKill(subject, group)) {
+            continue;  // the scorecard has that finding already
+        }
+        if (group.tier == "Pooler" || (group.tier == "Web" && subject.app.hasLoadBalancerTier())) {
+            out.push_back(freezeExperiment(subject, load, group, "", "Server"));
+        } else if (group.tier == "Cache" &&
+                   subject.app.cache->failoverAfterSeconds < kFailoverSeconds) {
+            out.push_back(
+                freezeExperiment(subject, load, group, chaos::topology::kPrimary, "Server"));
+        } else if (group.tier == "Database" && group.cluster == 0 && subject.acceptsTestWrites) {
+            addDatabaseFreezes(subject, load, group, out);
+        }
+    }
 }
 
 // A fault of a node or a zone, which can hit any tier.
@@ -353,6 +414,7 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     if (const auto queues = queuesWithWorkers(subject); !queues.empty()) {
         out.push_back(queueBurstExperiment(subject, load, queues));
     }
+    addFreezes(subject, load, out);
     for (size_t position = 0; position < out.size(); ++position) {
         out[position].position = position;
     }

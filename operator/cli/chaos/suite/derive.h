@@ -47,7 +47,7 @@ struct Experiment {
     size_t position = 0;  // in the whole suite, also after a selection
 };
 
-// Pods first, then primaries, a node, a zone, the load step and the queue burst.
+// Pods first, then primaries, a node, a zone, the load step, the queue burst and the freezes.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
 
 // Fails if the burst options do not fit the application.

@@ -22,6 +22,9 @@ std::string whyNotReady(const base::Json& object) {
     if (app.reconciling || base::intAt(object, "/status/observedGeneration") != app.generation) {
         return "a change is being rolled out";
     }
+    if (app.activity.busy != chaos::topology::Busy::No) {
+        return app.activity.why;
+    }
     // An application is Ready as soon as it serves, even with a standby missing.
     for (const auto& set : base::arrayAt(object, "/status/sets")) {
         const auto ready = base::intAt(set, "/ready").value_or(0);
