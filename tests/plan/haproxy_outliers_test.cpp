@@ -73,13 +73,14 @@ class OutliersInHaproxy : public plan_test::Balancing {
     std::string report() const { return balancer_->admin("/outliers").body; }
 
     static std::string finding(const std::string& state, int port, const char* fault = "failing") {
-        return state + " 127.0.0.1:" + std::to_string(port) + " " + fault + "\n";
+        return state + " 127.0.0.1:" + std::to_string(port) + " " + fault;
     }
 
     bool reports(const std::string& text, std::chrono::seconds within = 90s) const {
         for (const auto began = steady_clock::now(); steady_clock::now() < began + within;) {
             if (report().find(text) != std::string::npos) {
-                std::cout << "after " << (steady_clock::now() - began) / 1s << " s: " << report();
+                std::cout << "after " << (steady_clock::now() - began) / 1s << " s: " << report()
+                          << "\n";
                 return true;
             }
             sleep_for(200ms);
@@ -235,7 +236,7 @@ TEST_F(OutlierScenesInHaproxy, APodThatWarmsUpStays) {
 TEST_F(OutlierScenesInHaproxy, AnIdleBalancerReportsOnlyWhetherItReachesPods) {
     start(comparing(), firstFails);
     ASSERT_TRUE(reports("reaches some"));
-    EXPECT_EQ(report(), "reaches some idle\n");
+    EXPECT_EQ(report(), "reaches some idle ");
     servers_.clear();
     EXPECT_TRUE(reports("reaches none"));
 }

@@ -1,7 +1,7 @@
 // Names and replaces pods that serve far worse than their peers: web pods that the balancers have
 // taken out (outliers.lua), and a balancer that reaches no web pod while another one does.
 //
-// A balancer answers `GET /outliers` with lines of three words:
+// A balancer answers `GET /outliers` with groups of three words:
 //
 //   reaches some busy             some, none or unknown; busy or idle
 //   out 10.0.0.7:8080 failing     out or suspect; failing or slow

@@ -8,11 +8,12 @@ local outlier_mode = os.getenv("OUTLIERS")  -- "remove", "report" or nil
 local warm_up_ms = 120000
 local shortest_window_ms, longest_window_ms = 1900, 60000
 local slow_ms = 2000
-local round_ms, longest_trial_ms = 6000, 120000
+local shortest_trial_ms, longest_trial_ms = 6000, 120000
+local quiet_ms, retest_requests = 3900, 2
 local rest_ms = 30000  -- after a trial that found nothing
 local out_ms = 300000
 local lasting_ms = 10000  -- a shorter state is not reported
--- A sequential test of "fails 50 times as often as its peers". A pod like its peers loses at most one round in 100,000.
+-- A sequential test of "fails 50 times as often as its peers". A pod like its peers loses at most one trial in 100,000.
 local worse_by, proven, disproven = 50, math.log(100000), -6
 
 local pods = {}  -- by address: those that pass their check
@@ -35,11 +36,12 @@ local function put_back(pod, now)
     pod.trial, pod.out_until, pod.suspected_at = nil, nil, nil
 end
 
-local function count(pod, stats)
+local function count(pod, stats, now)
     local good = stats.hrsp_1xx + stats.hrsp_2xx + stats.hrsp_3xx + stats.hrsp_4xx
     local unanswered = stats.stot - good - stats.hrsp_5xx - stats.hrsp_other
     -- `scur` alone would include WebSockets and downloads, and `unanswered` the requests that ended without a response.
     pod.abandoned = math.max(pod.abandoned, unanswered - stats.scur)
+    pod.quiet_since = good == pod.good and pod.quiet_since or now
     pod.sent, pod.good = stats.stot, good
     pod.window = pod.window or { sent = pod.sent, good = good, waited_ms = 0 }
     pod.window.waited_ms = pod.window.waited_ms + 1000 * math.max(0, unanswered - pod.abandoned)
@@ -60,7 +62,7 @@ local function read_pods(now, came)
             pod = { address = address, backend = backend, name = name, server = server, since = since, abandoned = 0, rests_until = 0 }
         end
         pod.since = came[address] and came[address].since * 1000 or pod.since
-        count(pod, stats)
+        count(pod, stats, now)
         found[address], number = pod, number + 1
     end)
     for address, pod in pairs(pods) do
@@ -96,7 +98,7 @@ local function update_suspicions(now)
     if now - window_began < (enough and shortest_window_ms or longest_window_ms) then
         return false
     end
-    local failing_from = math.max(0.3, 5 * lower_median(shares))
+    local failing_from = lower_median(shares) + 0.3
     local slow_from = math.max(slow_ms, 10 * lower_median(waits))
     for _, pod in pairs(pods) do
         if not pod.trial and not pod.out_until then
@@ -124,8 +126,8 @@ local function warms_up(pod, now)
     return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
 end
 
-local function begin_round(pod, now, trial_began)
-    pod.trial = { began = trial_began, round_began = now, open = pod.sent - pod.good, evidence = 0, good = 0, failing = 0, slow = 0 }
+local function new_trial(began)
+    return { began = began, evidence = 0, good = 0, failing = 0, slow = 0 }
 end
 
 local function settle(number, outcome)
@@ -136,6 +138,7 @@ local function settle(number, outcome)
     end
     local of_peer = math.log((1 + sample.odds) / (1 + worse_by * sample.odds))
     if sample.trial then
+        sample.trial.latest = outcome
         sample.trial[outcome] = sample.trial[outcome] + 1
         sample.trial.evidence = sample.trial.evidence + (outcome == "good" and 0 or of_peer + math.log(worse_by))
     elseif outcome ~= "good" then
@@ -160,19 +163,29 @@ local function settle_overdue(now)
     end
 end
 
+local function take_out(pod, now, fault)
+    pod.trial, pod.out_until, pod.fault = nil, now + out_ms, fault
+    core.Warning(("web pod %s is taken out: it is %s, and its peers are not"):format(pod.address, fault))
+end
+
 local function judge(pod, now)
     local trial = pod.trial
     local bad = trial.failing + trial.slow
-    if trial.evidence <= disproven or trial.good >= 6 + 3 * bad or now - trial.began >= longest_trial_ms then
+    local cleared_by = trial.retests_left and retest_requests or 6 + 3 * bad
+    if trial.evidence <= disproven or trial.good >= cleared_by or now - trial.began >= longest_trial_ms then
         put_back(pod, now)
-    elseif trial.evidence >= proven and now - trial.round_began >= round_ms then
-        -- An overloaded pod is slow until it has worked off its queue, and a pod that paused has caught up by now.
-        if pod.sent - pod.good < trial.open - bad / 4 or trial.good > 3 * bad then
-            begin_round(pod, now, trial.began)
-            return
+    elseif trial.retests_left then
+        if bad > 0 then
+            take_out(pod, now, "slow")
         end
-        pod.trial, pod.out_until, pod.fault = nil, now + out_ms, trial.slow > trial.failing and "slow" or "failing"
-        core.Warning(("web pod %s is taken out: it was %s for %d of %d sampled requests"):format(pod.address, pod.fault, bad, bad + trial.good))
+    elseif trial.evidence >= proven and trial.latest ~= "good" then
+        if trial.slow > trial.failing then
+            -- An overloaded pod is slow only until it has worked off its queue, so it is tested again once it is quiet.
+            pod.trial, pod.quiet_since = new_trial(trial.began), now
+            pod.trial.retests_left, pod.trial.evidence = retest_requests, trial.evidence
+        elseif now - trial.began >= shortest_trial_ms then
+            take_out(pod, now, "failing")
+        end
     end
 end
 
@@ -191,7 +204,7 @@ local function run_trials(now, held, window_ended)
     for _, pod in pairs(pods) do
         local suspected_again = window_ended and pod.suspected_at and pod.suspected_at < now
         if room > 0 and suspected_again and not pod.trial and not pod.out_until and not warms_up(pod, now) then
-            begin_round(pod, now, now)
+            pod.trial = new_trial(now)
             pod.server:set_weight("0")
             room = room - 1
         end
@@ -202,18 +215,19 @@ local function run_trials(now, held, window_ended)
     on_trial = tried
 end
 
+-- On one line, because HAProxy 2.6 would escape a line break.
 local function report_of(now)
-    local lines = {}
+    local findings = {}
     for address, pod in pairs(pods) do
         if pod.out_until then
-            table.insert(lines, ("out %s %s\n"):format(address, pod.fault))
+            table.insert(findings, ("out %s %s "):format(address, pod.fault))
         elseif pod.suspected_at and (pod.trial and now or window_began) - pod.suspected_at >= lasting_ms and not warms_up(pod, now) then
-            table.insert(lines, ("suspect %s %s\n"):format(address, pod.fault))
+            table.insert(findings, ("suspect %s %s "):format(address, pod.fault))
         end
     end
-    table.sort(lines)
+    table.sort(findings)
     local reach = now - reach_changed_at < lasting_ms and "unknown" or pod_count == 0 and "none" or "some"
-    return ("reaches %s %s\n"):format(reach, now - busy_at < longest_window_ms and "busy" or "idle") .. table.concat(lines)
+    return ("reaches %s %s "):format(reach, now - busy_at < longest_window_ms and "busy" or "idle") .. table.concat(findings)
 end
 
 local function compare()
@@ -228,6 +242,18 @@ local function compare()
     report = report_of(now)
 end
 
+local function admits_sample(pod, now)
+    local left = pod.trial and pod.trial.retests_left
+    if left == nil then
+        return pod.trial ~= nil
+    end
+    if left == 0 or (left == retest_requests and now - pod.quiet_since < quiet_ms) then
+        return false
+    end
+    pod.trial.retests_left = left - 1
+    return true
+end
+
 -- Returns 1 if the request goes to a pod on trial. `proc.sample_at` keeps all but a few requests out of Lua.
 local function draw_sample(txn)
     local now = now_ms()
@@ -237,7 +263,7 @@ local function draw_sample(txn)
         return 0
     end
     local pod = on_trial[txn.f:rand(2 * pod_count) + 1]
-    if pod and not pod.trial then
+    if pod and not admits_sample(pod, now) then
         return 0
     end
     last_sample = last_sample + 1
