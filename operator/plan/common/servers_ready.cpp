@@ -11,7 +11,8 @@ bool serversAreReady(const api::ScalableApp& app, const Observed& observed) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
             return true;
         }
-        const auto state = tier.state(app, observed);
+        // During a hold, the servers are configured for both releases.
+        const auto state = tier.state(app.serving(), observed);
         return (state.serving || state.backpressure) && !state.preparing;
     });
 }
