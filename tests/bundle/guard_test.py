@@ -261,7 +261,7 @@ class Members(WithUsers):
         def warning() -> str:
             tag = eventually("the standby records", lambda: (own := standby.tag()).recorder and own)
             self.primary.tell(tags=contract.Tags(guard=tag))
-            eventually("the primary knows", lambda: tag.recorder in self.primary.read("statement-counts.json"))
+            eventually("the primary knows", lambda: f'"{tag.recorder}": null' in self.primary.read("statement-counts.json"))
             with self.guarded():
                 return self.basis.unenforced or ""
 

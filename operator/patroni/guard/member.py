@@ -38,7 +38,8 @@ def prepare_login(cursor: Any, run: str) -> None:
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", logins.MIGRATION):
         sql.run(cursor, "CREATE ROLE {} IN ROLE {}", logins.MIGRATION, logins.OWNER)
     is_counted = sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track'")
-    logins.copy_settings(cursor, logins.MIGRATION, further=[login_count.SETTING, *(["pg_stat_statements.track=none"] if is_counted else [])])
+    untracked = ["pg_stat_statements.track=none"] if is_counted else []
+    logins.copy_settings(cursor, logins.MIGRATION, further=[login_count.SETTING, *untracked])
     cursor.execute(f'ALTER ROLE "{logins.MIGRATION}" NOLOGIN PASSWORD NULL; COMMENT ON ROLE "{logins.MIGRATION}" IS %s', (run,))
 
 
