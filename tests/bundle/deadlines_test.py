@@ -1,10 +1,10 @@
 """Waits during which writes are stopped end although the other side never answers."""
 import os
 import signal
-import unittest
 
 from import_test import FOLLOW, ImportLab
 from lab import HOSTS, Lab, Pod, eventually, sh
+from member_lab import MemberLab, main
 from shard_lab import SmallShardLab
 
 SERVER = """
@@ -55,6 +55,21 @@ class OfAServer(Lab):
         pod.evaluate(SERVER + "Rewind(server)._archive_ready_wals()", pod.data, pod.folder)
         self.assertLessEqual(len(pod.read("attempts").split()), 1)
         self.assertGreater(sum(name.endswith(".ready") for name in os.listdir(pod.data + "/pg_wal/archive_status")), 1)
+
+
+class OfAHandover(MemberLab):
+    def test_a_repository_that_hangs_does_not_keep_the_primary_from_becoming_a_standby(self) -> None:
+        primary, standby = self.start_members(replicas=1, durability="Asynchronous")
+        primary.sql("ALTER SYSTEM SET archive_mode = on", "ALTER SYSTEM SET archive_command = 'sleep 3600'")
+        self.assertEqual(primary.status_of("/restart", {"role": "primary"}), 200)
+        self.await_whole()
+        primary.sql("SELECT pg_switch_wal()", "CREATE TABLE orders AS SELECT 7")
+        self.configure(standby_cluster={"host": "source"})  # as regions/state.py stops a region's writes
+        eventually("it leads as a standby", lambda: primary.status_of("/standby-leader") == 200 and
+                   primary.run("pg_isready", "-h", primary.folder).returncode == 0)
+        self.assertIn("stopping the archiver", primary.read("log"))
+        self.assertNotIn("was interrupted", primary.read("log").partition("stopping the archiver")[2])
+        self.assertEqual([one.sql("TABLE orders") for one in (primary, standby)], ["7", "7"])
 
 
 class OfARewind(Lab):
@@ -115,4 +130,4 @@ class OfACutover(ImportLab):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()
