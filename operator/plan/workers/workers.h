@@ -20,4 +20,6 @@ inline constexpr const char* kWorkersTier = "workers";
 
 Tier workersTier();
 
+std::string workerName(const api::ScalableApp& app, const api::Worker& worker);
+
 }  // namespace plan
