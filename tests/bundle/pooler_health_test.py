@@ -117,7 +117,7 @@ class FalseAlarms(Poolers):
             self.primary.session(URL, "BEGIN; SELECT 1;")
         self.primary.sql("ALTER ROLE app_pooler CONNECTION LIMIT 1")
         for _ in range(100):
-            self.enterContext(socket.create_connection((FIRST, 5432)))
+            self.enterContext(socket.create_connection((FIRST, 5432))).send(b"\0")  # PgBouncer accepts it at the first byte
         self.assertIn("max_client_conn", self.primary.run("psql", URL, "-c", "SELECT").stderr)
         self.assertTrue(self.poolers[1].evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.admin('PAUSE app', 60)"))
         self.assert_no_alarm()
