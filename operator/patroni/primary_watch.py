@@ -6,8 +6,8 @@ import threading
 import time
 from typing import Any
 
+import patroni.global_config as global_config
 import psycopg2
-from patroni import global_config
 from patroni.exceptions import PatroniException
 
 from . import agent, contract, duties, primary_health, step_down

@@ -91,9 +91,9 @@ class MemberLab(ApiLab):
         return self.await_whole()
 
     def await_whole(self) -> list[Member]:
-        eventually("all members serve", lambda: all(one.status_of("/health") == 200 for one in self.members), 300)
         eventually("all standbys stream", lambda: sum(self.published(one).get("replication_state") == "streaming"
-                                                      for one in self.members) == len(self.members) - 1)
+                                                      for one in self.members) == len(self.members) - 1, 300)
+        eventually("all members serve", lambda: all(one.status_of("/health") == 200 for one in self.members), 300)
         primary = eventually("a member leads", self.leader)
         synchronous = len(self.members) > 1 and eventually("a standby is synchronous", self.synchronous)
         return sorted(self.members, key=lambda one: (one is not primary, one is not synchronous))
