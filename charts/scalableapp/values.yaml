@@ -57,6 +57,7 @@ chaos:
   operatorKill: false  # allows OperatorKill: the chaos controller may delete the operator's pods
   networkPolicies: false  # allows NetworkPartition; enable only if the cluster's network enforces NetworkPolicies
   containerKill: false  # allows ContainerKill: the chaos controller may change the image of pods
+  freeze: false  # allows Freeze: the chaos controller may add its injector to pods, as an ephemeral container
   powerCommand: ""     # called with "off NODE" and "on NODE"; needs nodeFaults, and an image that contains the command
   networkCommand: ""   # called with "cut NODE" and "heal NODE"; same requirements
   sharedNodes: false   # lets experiments with safety.allowSharedNodes take down nodes that run other workloads

@@ -10,6 +10,7 @@ from typing import Any
 
 TREE = pathlib.Path(__file__).resolve().parents[2]
 ABOVE_LIMIT = "`requests` must not be greater than `limits`"
+CHAOS_ACCOUNT = "system:serviceaccount:scalableapp-system:scalableapp-chaos"
 
 
 def attempt(*command: str, text: str = "") -> "subprocess.CompletedProcess[str]":
@@ -36,7 +37,7 @@ def install(tool: str) -> None:
     for _ in range(2):
         if tool == "helm":
             run("helm", "upgrade", "--install", "scalableapp", "charts/scalableapp", "-n", "scalableapp-system", "--create-namespace",
-                "--set", "chaos.nodeFaults=true,admission.podTemplatePatch=true,admission.annotations={example.com/}")
+                "--set", "chaos.nodeFaults=true,chaos.freeze=true,admission.podTemplatePatch=true,admission.annotations={example.com/}")
         else:
             run("kubectl", "apply", "-f", "crds/", "-f", "charts/plain/operator.yaml")
     run("kubectl", "wait", "--for=condition=Established", "crd", "--all")
@@ -52,6 +53,57 @@ def check_policies_deny() -> None:
     run("kubectl", "create", "rolebinding", "author", "--role=author", "--user=author")
     said = attempt("kubectl", "create", "--dry-run=server", "--as=author", "-f", "examples/chaos/pod-kill.yaml").stderr
     assert "requires permission to delete pods" in said, said
+
+
+def check_headers_need_their_secret() -> None:
+    run("kubectl", "create", "role", "tester", "--verb=create,delete", "--resource=pods,chaosexperiments,chaosschedules,chaosruns")
+    run("kubectl", "create", "role", "reader", "--verb=get", "--resource=secrets", "--resource-name=own")
+    for role in ("tester", "reader"):
+        run("kubectl", "create", "rolebinding", role, f"--role={role}", "--user=tester")
+
+    def create(user: str, secret: str, *kinds: str) -> str:
+        spec = {"app": "shop", "fault": {"type": "PodKill"},
+                "load": {"headersFrom": {"secretName": secret, "headers": [{"name": "Cookie", "key": "cookie"}]}}}
+        manifests = [{**app("try", {"schedule": "@daily", "experiment": spec} if kind == "ChaosSchedule" else spec), "kind": kind}
+                     for kind in kinds]
+        return attempt("kubectl", "create", "--dry-run=server", f"--as={user}", "-f", "-",
+                       text="\n".join(map(json.dumps, manifests))).stderr
+
+    said = create("tester", "foreign", "ChaosExperiment", "ChaosSchedule", "ChaosRun")
+    assert said.count("requires permission to read that Secret") == 3, said
+    said = create("tester", "own", "ChaosExperiment", "ChaosSchedule") + create(CHAOS_ACCOUNT, "foreign", "ChaosRun")
+    assert not said, said
+
+
+def check_only_the_injector_is_added() -> None:
+    image = run("kubectl", "get", "deployment", "scalableapp-chaos", "-n", "scalableapp-system", "-o",
+                "jsonpath={.spec.template.spec.containers[0].image}")
+    attempt("kubectl", "create", "serviceaccount", "default")
+    run("kubectl", "run", "web", "--image=shop:1", "--labels=scalableapp.dev/app=shop")
+    run("kubectl", "run", "other", "--image=shop:1")
+    security = {"allowPrivilegeEscalation": False, "runAsNonRoot": True, "capabilities": {"drop": ["ALL"]}}
+
+    def add(name: str, change: dict[str, Any], *flags: str) -> str:
+        pod = json.loads(run("kubectl", "get", "pod", name, "-o", "json"))
+        containers = pod["spec"].setdefault("ephemeralContainers", [])
+        containers.append({"name": f"added-{len(containers)}", "image": image, "command": ["scalableapp-ledger", "freeze"],
+                           "args": ["--part=Server"], "securityContext": security, **change})
+        return attempt("kubectl", "replace", f"--raw=/api/v1/namespaces/default/pods/{name}/ephemeralcontainers", "-f", "-", *flags,
+                       text=json.dumps(pod)).stderr
+
+    assert run("kubectl", "auth", "can-i", "patch", "pods", "--subresource=ephemeralcontainers", f"--as={CHAOS_ACCOUNT}") == "yes\n"
+    # kubectl cannot patch this subresource. Admission treats an update alike, and the group only passes RBAC.
+    chaos = (f"--as={CHAOS_ACCOUNT}", "--as-group=system:masters")
+    said = add("web", {}, *chaos) + add("web", {"image": "debugger:1"}) + add("web", {}, *chaos)
+    assert not said, said
+    refused: list[tuple[str, dict[str, Any], str]] = [
+        ("other", {}, "only pods of a ScalableApp"),
+        ("web", {"image": "debugger:1"}, "only the injector"),
+        ("web", {"command": ["scalableapp-ledger"]}, "only the injector"),
+        ("web", {"env": [{"name": "A", "value": "b"}]}, "no environment variables"),
+        ("web", {"securityContext": {**security, "capabilities": {"add": ["NET_ADMIN"]}}}, "no privileges")]
+    for name, change, message in refused:
+        assert message in (said := add(name, change, *chaos)), f"{change}: {said}"
 
 
 def check_manifests() -> None:
@@ -126,4 +178,6 @@ if __name__ == "__main__":
     check_manifests()
     check_requests_fit_limits_everywhere()
     if sys.argv[1] == "helm":
+        check_headers_need_their_secret()
+        check_only_the_injector_is_added()
         check_patches_are_forbidden_everywhere()

@@ -112,7 +112,7 @@ installOperator() {
     # shellcheck disable=SC2046  # a command of several words
     $(helmCommand) upgrade --install scalableapp charts/scalableapp --namespace "$system" --create-namespace \
         --set-string "image.repository=${operatorImage%:*}" --set-string "image.tag=${operatorImage##*:}" \
-        $(localImageValues) --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true \
+        $(localImageValues) --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true,chaos.freeze=true \
         --set resources.limits.cpu=null,chaos.resources.limits.cpu=null,chaos.resources.requests.cpu=400m \
         --set-string "podAnnotations.build=$1" --wait --timeout 180s
 }

@@ -171,11 +171,19 @@ spec:
       expression: "object.spec.?experiment.?fault.?type.orValue(object.spec.?fault.?type.orValue(''))"
     - name: mayTouchNodes
       expression: "namespaceObject.metadata.?labels['scalableapp.dev/node-faults'].orValue('') == 'allowed'"
+    - name: secret
+      expression: >-
+        string(object.spec.?experiment.?load.?headersFrom.?secretName.orValue(object.spec.?load.?headersFrom.?secretName.orValue('')))
     - name: isDryRun  # it touches nothing
       expression: "object.spec.?experiment.?safety.?dryRun.orValue(object.spec.?safety.?dryRun.orValue(false))"
   validations:
     - expression: "variables.isDryRun || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('delete').allowed()"
       message: "an experiment requires permission to delete pods in its namespace"
+    # The chaos controller reads no Secret. It only copies a spec that has passed this check into a ChaosRun.
+    - expression: >-
+        variables.secret == '' || request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:{{ $name }}-chaos'
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.secret).check('get').allowed()
+      message: "`load.headersFrom` requires permission to read that Secret"
     - expression: >-
         variables.isDryRun || !(variables.fault in ['NodeDrain', 'NodeStop', 'ZoneOutage'])
         || variables.mayTouchNodes

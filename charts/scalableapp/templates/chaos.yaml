@@ -6,6 +6,7 @@
 {{- if .Values.chaos.operatorKill }}{{ $args = append $args "--operator-kill" }}{{ end -}}
 {{- if .Values.chaos.networkPolicies }}{{ $args = append $args "--network-policies" }}{{ end -}}
 {{- if .Values.chaos.containerKill }}{{ $args = append $args "--container-kill" }}{{ end -}}
+{{- if .Values.chaos.freeze }}{{ $args = append $args "--freeze" }}{{ end -}}
 {{- if .Values.chaos.sharedNodes }}{{ $args = append $args "--shared-nodes" }}{{ end -}}
 {{- if and (or .Values.chaos.powerCommand .Values.chaos.networkCommand) (not .Values.chaos.nodeFaults) }}
 {{- fail "chaos.powerCommand and chaos.networkCommand switch nodes: set chaos.nodeFaults=true as well" }}
@@ -16,7 +17,7 @@
 ---
 {{ include "scalableapp.account" (dict "root" $ "component" "chaos") }}
 {{ include "scalableapp.grant" (dict "root" $ "component" "chaos" "rules" "scalableapp.chaosRules") }}
-{{- if or .Values.chaos.nodeFaults .Values.chaos.networkPolicies }}
+{{- if or .Values.chaos.nodeFaults .Values.chaos.networkPolicies .Values.chaos.freeze }}
 {{- $ends := dict "root" $ "component" "chaos-end" "program" "chaos" "restartPolicy" "OnFailure" "resources" .Values.chaos.resources "own" .Values.chaos }}
 ---
 # Before the release goes: nobody would be left to take back what a fault holds.
@@ -139,6 +140,11 @@ subjects:
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
+{{- end }}
+{{- if .Values.chaos.freeze }}
+- apiGroups: [""]
+  resources: [pods/ephemeralcontainers]  # confined by the policy in chaos-freeze.yaml
+  verbs: [patch]
 {{- end }}
 {{- if .Values.chaos.networkPolicies }}
 - apiGroups: [networking.k8s.io]
