@@ -10,7 +10,7 @@ import struct
 import time
 
 CHUNK_BYTES = 128 << 10
-SEGMENT_BYTES = 8 << 10
+SEGMENT_BYTES = 7000
 LINGER_SECONDS = 5  # of silence, after one side has stopped sending
 KEEPALIVE_SECONDS = 15
 
@@ -87,7 +87,7 @@ def connect(address: tuple[str, int]) -> socket.socket:
     out.setblocking(False)
     out.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
     # With the defaults of loopback, each paused download would hold megabytes of the pod's memory.
-    out.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, CHUNK_BYTES // 2)
+    out.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, CHUNK_BYTES // 4)
     out.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, SEGMENT_BYTES)
     out.connect_ex(address)  # a failure shows in the first read
     return out

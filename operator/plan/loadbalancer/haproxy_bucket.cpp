@@ -17,7 +17,8 @@ std::string bucketRequestRules(const HaproxyBucket& bucket) {
 std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
     // The last quarter of the server's capacity is left for the application's own calls.
     const int64_t connections = kBucketMostRequests * 3 / 4 / balancers;
-    constexpr int64_t kMostDownloads = 1024;
+    // A paused download holds about 1 MiB of socket buffers, and the pod has 1 GiB by default.
+    constexpr int64_t kMostDownloads = 640;
     return filled(withoutComments(kLoadbalancerBucketCfg),
                   {{"address", bucket.address},
                    {"connections", std::to_string(connections)},
