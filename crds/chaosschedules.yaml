@@ -259,6 +259,8 @@ spec:
                     required:
                     - type
                     x-kubernetes-validations:
+                    - rule: "self.type == 'Freeze' || !(has(self.part) || has(self.percent))"
+                      message: "`part` and `percent` may only be set when `type` is `Freeze`"
                     - rule: "!has(self.graceSeconds) || self.type in ['PodKill', 'NodeDrain', 'ZoneOutage', 'OperatorKill']"
                       message: "`graceSeconds` may only be set when `type` is `PodKill`, `NodeDrain`, `ZoneOutage` or `OperatorKill`"
                     - rule: "!has(self.durationSeconds) || !(self.type in ['PodKill', 'ContainerKill', 'OperatorKill'])"
@@ -275,7 +277,7 @@ spec:
                       message: "`method` may only be set when `type` is `ZoneOutage`"
                     properties:
                       type:
-                        description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until latency or errors exceed a bound. `QueueBurst` publishes messages to one of the application's queues and times its workers."
+                        description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until latency or errors exceed a bound. `QueueBurst` publishes messages to one of the application's queues and times its workers. `Freeze` stops processes inside the pods. `CacheFlush` empties the cache. `External` injects nothing, and measures a fault that you cause."
                         type: string
                         enum:
                         - PodKill
@@ -288,6 +290,23 @@ spec:
                         - LoadStep
                         - LoadRamp
                         - QueueBurst
+                        - Freeze
+                        - CacheFlush
+                        - External
+                      part:
+                        description: "What a `Freeze` stops. `Server` (the default) is the pod's server process. In a database, `Commits` is the primary's WAL flush, `Replication` a standby's WAL receiver, and `Replay` a standby's WAL replay."
+                        type: string
+                        enum:
+                        - Server
+                        - Commits
+                        - Replication
+                        - Replay
+                      percent:
+                        description: "Percentage of each second for which a `Freeze` stops its target. Defaults to 100."
+                        type: integer
+                        format: int32
+                        minimum: 10
+                        maximum: 100
                       graceSeconds:
                         description: "Termination grace period of the pods, in seconds. Defaults to their own, as in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is equivalent to a crash."
                         type: integer
@@ -414,6 +433,11 @@ spec:
                     description: Traffic that the run generates from inside the cluster before, during and after the fault.
                     type: object
                     minProperties: 0
+                    x-kubernetes-validations:
+                    - rule: "!has(self.body) || (has(self.method) && self.method != 'GET')"
+                      message: "`body` needs a `method` other than `GET`: set `method: POST`, for example"
+                    - rule: "!has(self.expectStatus) || self.expectStatus != 429"
+                      message: "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of the application"
                     properties:
                       requestsPerSecond:
                         description: "HTTP requests per second to the application's public address."
@@ -491,6 +515,74 @@ spec:
                                 message: "`value` may not contain line breaks or other control characters"
                         x-kubernetes-list-map-keys:
                         - name
+                      method:
+                        description: "HTTP method of the requests. Defaults to `GET`."
+                        type: string
+                        enum:
+                        - GET
+                        - POST
+                        - PUT
+                        - PATCH
+                        - DELETE
+                      body:
+                        description: Body of every request. Visible to anyone who can read the experiment or its pods.
+                        type: string
+                        minLength: 1
+                        maxLength: 4096
+                      expectStatus:
+                        description: The only status code that counts as success. Defaults to any below 400.
+                        type: integer
+                        format: int32
+                        minimum: 200
+                        maximum: 499
+                      expectBody:
+                        description: Text that the body of a successful response must contain.
+                        type: string
+                        minLength: 1
+                        maxLength: 1024
+                      headersFrom:
+                        description: Additional headers whose values come from a Secret.
+                        type: object
+                        required:
+                        - secretName
+                        - headers
+                        properties:
+                          secretName:
+                            description: "Name of the Secret. The experiment's author needs permission to read it."
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          headers:
+                            description: The headers.
+                            type: array
+                            minItems: 0
+                            maxItems: 16
+                            x-kubernetes-list-type: map
+                            items:
+                              type: object
+                              required:
+                              - name
+                              - key
+                              properties:
+                                name:
+                                  description: Name of the header.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 128
+                                  x-kubernetes-validations:
+                                  - rule: "self.matches('^[A-Za-z0-9_-]+$')"
+                                    message: "`name` may only contain letters, digits, '-' and '_'"
+                                  - rule: "self.lowerAscii() != 'host'"
+                                    message: "`name` may not be `Host`: set `load.host` instead"
+                                  - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
+                                    message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
+                                key:
+                                  description: "Key of the Secret that holds the header's value."
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                            x-kubernetes-list-map-keys:
+                            - name
                     default: {}
                   expectations:
                     description: "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are not evaluated."
@@ -517,6 +609,18 @@ spec:
                         maximum: 100
                       maxReadOutageSeconds:
                         description: Maximum time between two successful responses, in seconds.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 3600
+                      maxP99Milliseconds:
+                        description: Maximum 99th percentile of latency during the fault and after it, in milliseconds.
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 2000
+                      reportedWithinSeconds:
+                        description: Maximum time from the start of the fault until the status of the ScalableApp names a target pod, in seconds.
                         type: integer
                         format: int32
                         minimum: 1

@@ -86,14 +86,14 @@ spec:
               message: "a second region may not be combined with `sharding`, `import`, `restore` or `upgradeTo` of `database`: remove that field, or keep one entry in `geo.regions`"
             - rule: "!has(self.web.canary) || !has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'SourceIPHash'"
               message: "`web.canary` may not be combined with `loadBalancer.algorithm: SourceIPHash`, because visitors would lose their pod: choose another algorithm"
-            - rule: "!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions)"
-              message: "`web.canary` may not be combined with `geo.regions`, because requests with a cookie go to the writable region: remove `web.canary`"
+            - rule: "!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
+              message: "`web.canary` may not be combined with a second region: remove `web.canary`, or keep one entry in `geo.regions`"
             - rule: "!has(self.web.autoscaling) || !has(self.web.autoscaling.targetConcurrentRequests) || !has(self.resilience) || !has(self.resilience.bulkhead) || self.web.autoscaling.targetConcurrentRequests <= self.resilience.bulkhead.maxConcurrentRequests"
               message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of that"
-            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions)"
-              message: "`geo.regions` needs `bucket.external`: the operator's bucket is not copied to the other region"
-            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || !self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
-              message: "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that rule, or choose another `bucket.path`"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
+              message: "a second entry in `geo.regions` needs `bucket.external`: the operator's bucket is not copied to the other region"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || (has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || !self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
+              message: "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that rule, or set `bucket.publicPrefixes`"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || !(self.loadBalancer.healthPath + '/').startsWith(self.bucket.path + '/')"
               message: "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them"
             - rule: has(self.copy) == has(oldSelf.copy)
@@ -1345,6 +1345,10 @@ spec:
                     minimum: 2
                     maximum: 32
                     default: 2
+                  outlierDetection:
+                    description: Replaces web and HAProxy pods that serve far worse than their peers.
+                    type: boolean
+                    default: true
                   resources:
                     description: "Resource requests and limits of each HAProxy pod. Same fields as `spec.web.initContainers.resources`."
                     type: object
@@ -1507,6 +1511,10 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 253
+                  externalTLS:
+                    description: "Whether the platform ends TLS for `host`."
+                    type: boolean
+                    default: false
                   annotations:
                     description: Annotations for the controller that exposes the application.
                     type: array
@@ -2378,6 +2386,7 @@ spec:
                           - max_wal_size
                           - max_worker_processes
                           - min_wal_size
+                          - pg_stat_statements.max
                           - random_page_cost
                           - seq_page_cost
                           - shared_buffers
@@ -4024,6 +4033,8 @@ spec:
                 description: "An S3 bucket for the application's files."
                 type: object
                 x-kubernetes-validations:
+                - rule: "!has(self.external) || !has(self.publicPrefixes)"
+                  message: "remove `publicPrefixes`: an `external` bucket has its provider's policy"
                 - rule: "!has(self.external) || !(has(self.resources) || has(self.overrides))"
                   message: "an `external` bucket has no pod: remove `resources` and `overrides`"
                 properties:
@@ -4050,6 +4061,21 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.matches('^/[a-z0-9][-a-z0-9]+[a-z0-9]$')"
                       message: "`path` must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', such as /uploads"
+                  publicPrefixes:
+                    description: "Folders, such as `media/`, whose files anyone may read."
+                    type: array
+                    maxItems: 16
+                    x-kubernetes-list-type: set
+                    items:
+                      type: string
+                      maxLength: 64
+                      x-kubernetes-validations:
+                      - rule: "self.matches('^([A-Za-z0-9_][-A-Za-z0-9_.]*/)+$')"
+                        message: "`publicPrefixes` must be folders such as media/, without a leading '/' or a '*'"
+                  publicEndpoint:
+                    description: Sets BUCKET_ENDPOINT to the public URL.
+                    type: boolean
+                    default: false
                   storage:
                     description: The PVC with the files.
                     type: object
@@ -7353,6 +7379,8 @@ spec:
         x-kubernetes-validations:
         - rule: "(has(self.spec.database) && has(self.spec.database.__import__)) || !has(oldSelf.status) || !has(oldSelf.status.database) || !has(oldSelf.status.database.__import__) || !has(oldSelf.status.database.__import__.slot)"
           message: "`database.import` may not be removed while it replicates, because the source would keep its WAL forever: run `kubectl scalableapp import cutover` or `import cancel` first"
+        - rule: "!has(self.spec.database) || has(self.spec.database.restore) || !has(oldSelf.spec.database) || !has(oldSelf.spec.database.restore) || !has(oldSelf.status) || !has(oldSelf.status.operations) || !oldSelf.status.operations.exists(one, has(one.step) && one.step == 'Restoring')"
+          message: "`database.restore` may not be removed during the restore: wait for `DatabaseReady`"
         - rule: "!has(self.spec.database) || !has(self.spec.database.upgradeTo) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.clusters) || size(oldSelf.status.sharding.clusters) <= 1"
           message: "`database.upgradeTo` may only be added when the further clusters are gone: wait until `status.sharding.clusters` has one entry"
         - rule: "!has(self.spec.database) || has(self.spec.database.sharding) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.holdsData)"
