@@ -7,8 +7,8 @@
 
 #include "cli/stub_cluster.h"
 #include "plan/common/maintenance.h"
+#include "plan/release/release_record.h"
 #include "plan/release/stored.h"
-#include "plan/release_record.h"
 
 namespace release_verbs_test {
 namespace {

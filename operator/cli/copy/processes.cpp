@@ -5,6 +5,7 @@
 
 #include "cli/copy/addresses.h"
 #include "plan/database/names.h"
+#include "plan/plan.h"
 #include "plan/tier.h"
 
 namespace cli::copying {

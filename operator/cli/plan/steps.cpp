@@ -4,6 +4,7 @@
 
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/plan.h"
 #include "plan/stateful/retention.h"
 
 namespace cli {

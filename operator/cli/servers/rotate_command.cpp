@@ -15,10 +15,10 @@
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
-#include "plan/common/canary.h"
 #include "plan/common/job_runs.h"
 #include "plan/database/bundle.h"
 #include "plan/pooler/binding.h"
+#include "plan/release/candidate.h"
 #include "reconcile/passwords.h"
 
 namespace cli {
