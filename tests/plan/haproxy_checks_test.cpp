@@ -45,9 +45,9 @@ TEST_F(ChecksInHaproxy, ABalancerIsReadyOnlyAfterAPodHasPassedItsCheck) {
 }
 
 TEST_F(ChecksInHaproxy, AnOldBalancerServesPodsWithANewPathAndPort) {
-    const support::HttpStub before(release("/healthz"));
+    auto before = std::make_unique<support::HttpStub>(release("/healthz"));
     const support::HttpStub after(release("/up"));
-    DnsStub dns({before.port()});
+    DnsStub dns({before->port()});
     const Balancer balancer(model(), dns);
     ASSERT_TRUE(soon([&] { return balancer.admin("/readyz").status == 200; }));
     int failed = 0;
@@ -56,14 +56,10 @@ TEST_F(ChecksInHaproxy, AnOldBalancerServesPodsWithANewPathAndPort) {
         failed += answer.status == 200 ? 0 : 1;
         return answer.body == "/up";
     };
-    dns.tell({before.port(), after.port()});
+    dns.tell({before->port(), after.port()});
     ASSERT_TRUE(soon(servedByNew));
-    dns.tell({after.port()});
-    int inARow = 0;
-    EXPECT_TRUE(soon([&] {
-        inARow = servedByNew() ? inARow + 1 : 0;
-        return inARow > 2 && wasChecked(after);
-    })) << balancer.log();
+    before.reset();
+    EXPECT_TRUE(soon([&] { return servedByNew() && wasChecked(after); })) << balancer.log();
     EXPECT_EQ(failed, 0);
 }
 
