@@ -110,6 +110,10 @@ std::optional<Json> Releases::store() const {
         (releaseStoreOf(observed_) == nullptr && liveWebDeployments(observed_).empty())) {
         return std::nullopt;
     }
+    // A release whose pods cannot be built does not replace the one that serves.
+    if (!serving().web.overrides.podTemplatePatch.empty() && !webTemplate(serving(), "")) {
+        return std::nullopt;
+    }
     Json out = childOf(candidate_, "apps/v1", kReleaseStoreKind, releaseStoreName(candidate_.name),
                        kReleaseStoreTier);
     out["revision"] = 1;

@@ -23,7 +23,7 @@ using testing::Not;
 constexpr const char* kServing = R"({
     "web":{"image":"shop:1","ports":[{"name":"grpc","port":9090}],
            "envFrom":[{"configMapRef":{"name":"settings"}}]},
-    "loadBalancer":{"algorithm":"RoundRobin","host":"shop.example"},
+    "loadBalancer":{"algorithm":"RoundRobin","exposure":"Ingress","host":"shop.example"},
     "database":{},"cache":{},"bucket":{},
     "workers":[{"name":"old","replicas":3},{"name":"keda","scaling":{"mode":"External"}}],
     "jobs":[{"name":"old","schedule":"@daily","command":["x"]}]})";
