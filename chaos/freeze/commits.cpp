@@ -3,6 +3,7 @@
 #include <libpq-fe.h>
 
 #include <array>
+#include <filesystem>
 #include <sstream>
 #include <string>
 
@@ -39,6 +40,20 @@ bool startQuery(PGconn* session, const std::string& sql) {
     return queryEnds(session, milliseconds(1000)) && PQsendQuery(session, sql.c_str()) == 1;
 }
 
+// This container mounts no volume, but may look into the root of a process of its own user. The
+// kernel would resolve an absolute link there, such as Debian's /var/run, in the wrong container.
+std::string pathInContainerOf(pid_t pid, const std::filesystem::path& path) {
+    const auto root = "/proc/" + std::to_string(pid) + "/root";
+    std::filesystem::path resolved = "/";
+    for (const auto& part : path.relative_path()) {
+        std::error_code noLink;
+        const auto target =
+            std::filesystem::read_symlink(root + (resolved / part).string(), noLink);
+        resolved /= noLink ? part : target;
+    }
+    return root + resolved.lexically_normal().string();
+}
+
 }  // namespace
 
 base::Status CommitStall::connect(pid_t postmaster) {
@@ -50,8 +65,7 @@ base::Status CommitStall::connect(pid_t postmaster) {
     if (lines[4].empty()) {
         return base::fail("cannot read PostgreSQL's socket directory from postmaster.pid");
     }
-    // This container mounts no volume, but may follow the links of a process of its own user.
-    const auto host = "/proc/" + std::to_string(postmaster) + "/root" + lines[4];
+    const auto host = pathInContainerOf(postmaster, lines[4]);
     for (auto* session : {&holder_, &witness_, &observer_}) {
         const auto options =
             std::string("-c synchronous_commit=local -c idle_session_timeout=0") +

@@ -72,6 +72,10 @@ class InContainer(Case):
         os.chown(self.folder, NOBODY, NOBODY)
         os.chmod(self.folder, 0o755)
         self.program = shutil.copy(LEDGER, self.folder)  # other users may not be able to read the checkout
+        # Like /var/run, an absolute link to a volume that the injector does not mount.
+        self.sockets = f"{self.folder}/run"
+        os.symlink(tempfile.mkdtemp(dir=self.folder), self.sockets)
+        os.chown(self.sockets, NOBODY, NOBODY)
 
     def container(self, *command: str) -> int:
         """Returns the outer PID of its PID 1, once the command has printed a line."""
@@ -81,7 +85,8 @@ class InContainer(Case):
 
     def inject(self, init: int, *flags: str, seconds: int = 600, user: int = NOBODY, via: tuple[str, ...] = ()) -> "subprocess.Popen[str]":
         until = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)
-        return self.start("nsenter", f"--target={init}", "--pid", "--mount", *as_user(user), *via, self.program, "freeze",
+        own_mounts = ["unshare", "--mount-proc", "sh", "-c", 'mount -t tmpfs none "$0" && exec "$@"', self.sockets]
+        return self.start("nsenter", f"--target={init}", "--pid", *own_mounts, *as_user(user), *via, self.program, "freeze",
                           "--run=a", "--run-uid=b", f"--until={until:%Y-%m-%dT%H:%M:%S.%fZ}", *flags,
                           *([] if any(flag.startswith("--container") for flag in flags) else ["--container=unknown"]))
 
@@ -149,7 +154,7 @@ class Injector(InContainer):
 
 class PostgresInjector(InContainer):
     def psql(self, port: int, sql: str) -> "subprocess.Popen[str]":
-        return self.start(f"{self.bin}/psql", "-h", self.folder, "-p", str(port), "-U", "postgres", "-XAtqc", sql)
+        return self.start(f"{self.bin}/psql", "-h", self.sockets, "-p", str(port), "-U", "postgres", "-XAtqc", sql)
 
     def ask(self, port: int, sql: str) -> str:
         return self.psql(port, sql).communicate(timeout=90)[0].strip()
@@ -157,7 +162,7 @@ class PostgresInjector(InContainer):
     def server(self, port: int, create: str) -> int:
         data = f"{self.folder}/{port}"
         return self.container("bash", "-ec", f"""PATH={self.bin}:$PATH; {create} -U postgres --no-sync -D {data} >/dev/null
-            pg_ctl start -s -t 120 -D {data} -l {data}.log -o '-p {port} -k {self.folder} -c listen_addresses= -c cluster_name=shop-pg'
+            pg_ctl start -s -t 120 -D {data} -l {data}.log -o '-p {port} -k {self.sockets} -c listen_addresses= -c cluster_name=shop-pg'
             echo; sleep 600 & wait""")
 
     def test_each_part(self) -> None:
@@ -167,12 +172,13 @@ class PostgresInjector(InContainer):
         self.bin = versions[-1].parent
         primary = self.server(1, "initdb --auth=trust --locale=C")
         self.ask(1, "CREATE TABLE t (); CREATE TABLE busy ()")
-        standby = self.server(2, f"pg_basebackup -R -c fast -h {self.folder} -p 1")
+        standby = self.server(2, f"pg_basebackup -R -c fast -h {self.sockets} -p 1")
 
         self.psql(1, "DO $$ BEGIN LOOP INSERT INTO busy DEFAULT VALUES; COMMIT; PERFORM pg_sleep(0.02); END LOOP; END $$")
         self.freeze(primary, "--server=postgres", "--part=Commits")
         insert = self.psql(1, "INSERT INTO t DEFAULT VALUES")
-        eventually("a commit waits", lambda: self.ask(1, "SELECT wait_event FROM pg_stat_activity WHERE query LIKE 'INSERT%'") == "WALWrite")
+        eventually("a commit waits",
+                   lambda: self.ask(1, "SELECT wait_event FROM pg_stat_activity WHERE query LIKE 'INSERT%'") == "WALWrite")
         self.assertEqual(self.ask(1, "SELECT count(*) FROM t"), "0")
         self.thaw(primary)
         self.assertEqual(insert.wait(90), 0)
@@ -208,10 +214,12 @@ class CacheFlush(Case):
         self.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--requirepass", "right")
 
         def redis(*words: str) -> str:
-            return subprocess.run(["redis-cli", "-p", port, "-a", "right", *words], capture_output=True, text=True, check=False).stdout.strip()
+            return subprocess.run(["redis-cli", "-p", port, "-a", "right", *words],
+                                  capture_output=True, text=True, check=False).stdout.strip()
 
         def flush(password: str = "right") -> str:
-            return next_line(self.start("env", "CACHE_HOST=127.0.0.1", f"CACHE_PORT={port}", f"CACHE_PASSWORD={password}", LEDGER, "flush-cache"))
+            return next_line(self.start("env", "CACHE_HOST=127.0.0.1", f"CACHE_PORT={port}", f"CACHE_PASSWORD={password}",
+                                        LEDGER, "flush-cache"))
 
         eventually("Redis answers", lambda: redis("SET", "page", "1") == "OK")
         redis("-n", "1", "SET", "job", "1")
