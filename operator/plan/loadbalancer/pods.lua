@@ -170,7 +170,8 @@ core.register_fetches("passed_checks", function()
     local passed = 0
     each_web_server(function(_, _, server)
         local stats = server:get_stats()
-        if (stats.check_status or ""):find("L[47]OK") and (stats.check_code or 0) < 400 then
+        -- While a check runs, its code is 0 and the status begins with an asterisk.
+        if stats.check_status == "L4OK" or (stats.check_status == "L7OK" and stats.check_code < 400) then
             passed = passed + 1
         end
     end)
