@@ -11,12 +11,12 @@
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/tier_lists.h"
-#include "cli/regions/view.h"
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
 #include "plan/common/job_runs.h"
 #include "plan/database/bundle.h"
+#include "plan/database/regions/regions.h"
 #include "plan/pooler/binding.h"
 #include "plan/release/candidate.h"
 #include "reconcile/passwords.h"
@@ -292,11 +292,13 @@ std::string whyRegionsCannotRotate(const Target& target, bool hasPeer) {
         return target.app.name +
                " has no second region: leave out --peer-context and --peer-namespace";
     }
-    const Json reported{{"status", target.app.lastStatus}};
-    return regions::isInSync(reported)
-               ? ""
-               : "the regions are not in sync, so a new password would not reach both: " +
-                     regions::regionMessage(reported);
+    const auto* sync = api::findCondition(target.app.conditions, plan::kRegionsCondition);
+    if (sync != nullptr && sync->status == api::kTrue) {
+        return "";
+    }
+    return "the regions are not in sync, so a new password would not reach both: see `kubectl "
+           "scalableapp region status " +
+           target.app.name + "`";
 }
 
 int rotateIn(const std::vector<const Target*>& targets, const Globals& globals,

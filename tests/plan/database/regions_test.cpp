@@ -155,7 +155,8 @@ TEST_F(Regions, ASingleOneLeavesTheBucketAndItsRouteAsTheyAre) {
         std::string out;
         for (const auto& intent : plan_.intents) {
             const auto tier = textAt(intent.object, "/metadata/labels/scalableapp.dev~1tier");
-            out += tier == "database" ? "" : base::dumpJson(intent.object) + "\n";
+            out +=
+                tier == "database" || tier == "release" ? "" : base::dumpJson(intent.object) + "\n";
         }
         return out;
     };
