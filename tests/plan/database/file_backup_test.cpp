@@ -179,9 +179,9 @@ TEST_F(FileBackups, ARestoreGoesOnWithoutItsFieldUntilItEndsOrIsAbandoned) {
             EXPECT_THAT(nextWarnings(), HasSubstr("RestoreUnfinished"));
         }
         const auto held = next();
-        EXPECT_EQ(conditionOf(held, "BucketReady"), "Restoring");
         auto& annotations = (*find(seen, "StatefulSet", "shop-bucket"))["metadata"]["annotations"];
         annotations = find(held, "StatefulSet", "shop-bucket")->at("metadata").at("annotations");
+        EXPECT_EQ(conditionOf(next(), "BucketReady"), "Restoring");
         if (abandoned) {
             annotations["scalableapp.dev/abandon-restore"] = "true";
         } else {
