@@ -42,8 +42,11 @@ class Leaving : public ::testing::TestWithParam<FaultCase> {
 
     Cluster cluster;
     kube::Client client{cluster.server, {.fieldManager = "end", .mayWrite = {}, .observe = {}}};
-    Farewell farewell{
-        client, cluster.clock, {}, {}, {.power = &cluster.power, .cable = &cluster.cable}};
+    Farewell farewell{client,
+                      cluster.clock,
+                      {},
+                      {.thawImage = "scalableapp:test"},
+                      {.power = &cluster.power, .cable = &cluster.cable}};
 };
 
 TEST_P(Leaving, TheChaosProcessEndsItsRunItself) {
@@ -55,6 +58,7 @@ TEST_P(Leaving, TheChaosProcessEndsItsRunItself) {
 
 TEST_P(Leaving, WithoutAChaosProcessItIsTakenBackAllTheSame) {
     EXPECT_EQ(leave([&] { cluster.clock.advance(1s); }), Farewell::kPatience);
+    cluster.moveInjectors();
     EXPECT_EQ(phase(), "Observing") << "nobody was there to go on";
     expectNothingHeld();
 }

@@ -122,7 +122,9 @@ TEST_P(Foretold, IsWhatBecomesOfTheCluster) {
     cluster.settle();
     std::set<std::string> became;
     for (const auto& child : cluster.seen.children) {
-        if (child["kind"] != "ReplicaSet" && child["kind"] != "Pod") {
+        // The record of the serving release is the operator's state, which `plan` leaves out.
+        if (child["kind"] != "ReplicaSet" && child["kind"] != "Pod" &&
+            child["kind"] != "ControllerRevision") {
             became.insert(cli::identityOf(child));
         }
     }

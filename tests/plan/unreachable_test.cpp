@@ -52,7 +52,7 @@ class Unreachable : public testing::Test {
         seen_.silentSince.clear();
         polled_.clear();
         for (const auto& poll : plan::pollsOf(app_, seen_)) {
-            if (poll.hasCounts) {
+            if (poll.hasCounts || poll.id.find("/outliers/") != std::string::npos) {
                 continue;
             }
             polled_.push_back(poll.id.substr(poll.id.find('/') + 1));

@@ -118,6 +118,9 @@ class Cluster {
     std::atomic<int> writes = 0;
     runtime::Metrics metrics;
 
+    // What the kubelets do with ephemeral containers, also while no chaos process runs.
+    void moveInjectors();
+
   private:
     struct Process;
 
@@ -135,7 +138,6 @@ class Cluster {
     void moveContainers();
     // support/injectors.cpp
     kube::HttpResponse addInjector(const kube::HttpRequest& request);
-    void moveInjectors();
     std::string injectorLog(const topology::Injector& injector) const;
     void replace();
     void addPod(const std::string& app);

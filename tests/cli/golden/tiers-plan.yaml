@@ -370,6 +370,8 @@ metadata:
     app.kubernetes.io/managed-by: scalableapp-operator
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
+  annotations:
+    scalableapp.dev/rendering: "1"
 spec:
   selector:
     matchLabels:
@@ -403,6 +405,8 @@ spec:
               tune.http.maxhdr 500
               hard-stop-after 30s
               set-var proc.seen int(0)
+              setenv OUTLIERS remove
+              set-var proc.sample_at int(0)
           .if feature(LUA)
           .if version_atleast(3.1)
               tune.lua.bool-sample-conversion normal
@@ -562,6 +566,9 @@ spec:
               maxconn 9900
               option forwardfor
               use_backend retry unless { stopping }
+          .if feature(LUA)
+              use_backend %[var(txn.trial_backend)] if { date(0,ms),sub(proc.sample_at) -m int ge 0 } { lua.draw_sample -m int gt 0 }
+          .endif
               use_backend %[var(txn.zone)] if { var(txn.zone) -m found }
               default_backend zone-z1
 
@@ -615,6 +622,9 @@ spec:
               http-request set-var(txn.place) var(txn.place),sub(200) if !{ var(txn.zone) -m found } { nbsrv(zone-z1) gt 0 }
               http-request set-var(txn.zone) str(zone-z2) if !{ var(txn.zone) -m found } { nbsrv(zone-z2) gt 0 } { var(txn.place) -m int lt 100 }
               http-request set-var(txn.place) var(txn.place),sub(100) if !{ var(txn.zone) -m found } { nbsrv(zone-z2) gt 0 }
+          .if feature(LUA)
+              use_backend %[var(txn.trial_backend)] if { date(0,ms),sub(proc.sample_at) -m int ge 0 } { lua.draw_sample -m int gt 0 }
+          .endif
               use_backend %[var(txn.zone)] if { var(txn.zone) -m found }
               default_backend zone-z1
 
@@ -622,7 +632,7 @@ spec:
               balance roundrobin
               option httpchk
               http-check send meth GET uri "/healthz" ver HTTP/1.1 hdr Host shop
-              http-check expect status 200-399
+              http-check expect status 200-499
               retry-on conn-failure empty-response 500 502 503 504
           .if feature(LUA)
               http-request lua.wait_to_retry 50 1000 zone-z1 if { sc0_http_req_cnt gt 1 }
@@ -632,6 +642,13 @@ spec:
               http-request set-var(txn.refused) int(1) if { be_conn_free(zone-z1) eq 0 } { queue(zone-z1) ge 25 }
               http-request return status 503 default-errorfiles if { var(txn.refused) -m found }
               use-server %[var(txn.other)] if { var(txn.other) -m found }
+          .if feature(LUA)
+              acl sampled var(txn.sample) -m found
+              http-after-response set-var(txn.sample_status) status if sampled
+              http-after-response set-var-fmt(txn.sample_retries) %rc if sampled
+              http-after-response set-var(txn.sample) lua.end_sample if sampled
+              use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
+          .endif
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
               server-template zone-z1- 1-8 _http._tcp.shop-web-z1.here.svc.cluster.local
               server zone-z1:1 127.0.0.1:1 disabled
@@ -647,7 +664,7 @@ spec:
               balance roundrobin
               option httpchk
               http-check send meth GET uri "/healthz" ver HTTP/1.1 hdr Host shop
-              http-check expect status 200-399
+              http-check expect status 200-499
               retry-on conn-failure empty-response 500 502 503 504
           .if feature(LUA)
               http-request lua.wait_to_retry 50 1000 zone-z2 if { sc0_http_req_cnt gt 1 }
@@ -657,6 +674,13 @@ spec:
               http-request set-var(txn.refused) int(1) if { be_conn_free(zone-z2) eq 0 } { queue(zone-z2) ge 25 }
               http-request return status 503 default-errorfiles if { var(txn.refused) -m found }
               use-server %[var(txn.other)] if { var(txn.other) -m found }
+          .if feature(LUA)
+              acl sampled var(txn.sample) -m found
+              http-after-response set-var(txn.sample_status) status if sampled
+              http-after-response set-var-fmt(txn.sample_retries) %rc if sampled
+              http-after-response set-var(txn.sample) lua.end_sample if sampled
+              use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
+          .endif
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
               server-template zone-z2- 1-8 _http._tcp.shop-web-z2.here.svc.cluster.local
               server zone-z2:1 127.0.0.1:1 disabled
@@ -675,10 +699,17 @@ spec:
           .endif
               option dontlog-normal
               http-request return status 200 if { path /healthz }
+          .if feature(LUA)
+              http-request set-var(proc.seen) lua.passed_checks if { path /readyz } { var(proc.seen) -m int eq 0 }
+          .else
               http-request set-var(proc.seen) int(1) if { nbsrv(zone-z1) gt 0 }
               http-request set-var(proc.seen) int(1) if { nbsrv(zone-z2) gt 0 }
+          .endif
               http-request return status 200 if { path /readyz } { var(proc.seen) -m int gt 0 }
               http-request return status 503 if { path /readyz }
+          .if feature(LUA)
+              http-request return status 200 content-type text/plain lf-string %[lua.outliers] if { path /outliers }
+          .endif
               http-request use-service prometheus-exporter if { path /metrics }
               http-request set-var(txn.state) int(0) if { path /circuit }
               http-request set-var(txn.state) int(1) if { var(proc.open_until) -m int gt 0 }
@@ -703,7 +734,9 @@ spec:
                   return came, going
               end
               local now = core.now().sec
+              local held = false
               for line in file:lines() do
+                  held = held or line == "hold"
                   local pool, ip, port, since = line:match("^(%S+) (%S+) (%d+) (%-?%d+)$")
                   if pool ~= nil then
                       local address = ip .. ":" .. port
@@ -719,11 +752,11 @@ spec:
               for address in pairs(going) do
                   came[address] = nil
               end
-              return came, going
+              return came, going, held
           end
 
           local function is_up(server)
-              return server:get_stats().status:sub(1, 2) == "UP"
+              return server:get_weight() > 0 and server:get_stats().status:sub(1, 2) == "UP"
           end
 
           -- Somebody who stays: nothing is taken from the last ones.
@@ -825,15 +858,347 @@ spec:
               forget_names_of_others(came)
           end
 
-          core.register_task(function()
-              while true do
-                  local done, problem = pcall(follow)
-                  if not done then
-                      core.Warning("web pods: " .. tostring(problem))
+          local function repeat_task(name, milliseconds, step)
+              core.register_task(function()
+                  while true do
+                      local done, problem = pcall(step)
+                      if not done then
+                          core.Warning(name .. ": " .. tostring(problem))
+                      end
+                      core.msleep(milliseconds)
                   end
-                  core.msleep(200)
+              end)
+          end
+
+          repeat_task("web pods", 200, follow)
+
+          local function each_web_server(visit)
+              for backend_name, backend in pairs(core.backends) do
+                  if backend_name == "web" or backend_name:find("^zone%-") then
+                      for name, server in pairs(backend.servers) do
+                          local address = server:get_addr()
+                          if address ~= "127.0.0.1:1" and not address:find("<", 1, true) then
+                              visit(backend_name, name, server, address)
+                          end
+                      end
+                  end
               end
+          end
+
+          -- HAProxy counts a server as up before its first check. A 4xx keeps a pod in service, but does not show that the path is right.
+          core.register_fetches("passed_checks", function()
+              local passed = 0
+              each_web_server(function(_, _, server)
+                  local stats = server:get_stats()
+                  -- While a check runs, its code is 0 and the status begins with an asterisk.
+                  if stats.check_status == "L4OK" or (stats.check_status == "L7OK" and stats.check_code < 400) then
+                      passed = passed + 1
+                  end
+              end)
+              return passed
           end)
+
+          -- Finds web pods that serve far worse than their peers. This continues pods.lua, in the same file.
+          --
+          -- HAProxy's counters only raise a suspicion, because an algorithm can send all requests for a broken URL, or too many
+          -- requests, to one pod. A trial decides: the pod gets at most half of its share, drawn at random.
+          local outlier_mode = os.getenv("OUTLIERS")  -- "remove", "report" or nil
+
+          local warm_up_ms = 120000
+          local shortest_window_ms, longest_window_ms = 1900, 60000
+          local slow_ms = 2000
+          local shortest_trial_ms, longest_trial_ms = 6000, 120000
+          local quiet_ms, retest_requests = 3900, 2
+          local rest_ms = 30000  -- after a trial that found nothing
+          local out_ms = 300000
+          local lasting_ms = 10000  -- a shorter state is not reported
+          -- A sequential test of "fails 50 times as often as its peers". A pod like its peers loses at most one trial in 100,000.
+          local worse_by, proven, disproven = 50, math.log(100000), -6
+
+          local pods = {}  -- by address: those that pass their check
+          local pod_count = 0
+          local on_trial = {}  -- a list of pods; replaced as a whole, because requests interrupt the task that builds it
+          local samples, first_sample, last_sample = {}, 1, 0  -- by number: sampled requests that wait for a response
+          local started_at, window_began, busy_at, reach_changed_at = nil, 0, 0, 0
+          local report = ""
+
+          local function now_ms()
+              local now = core.now()
+              return now.sec * 1000 + now.usec // 1000
+          end
+
+          local function put_back(pod, now)
+              if pod.trial or pod.out_until then
+                  pod.server:set_weight("1")
+                  pod.rests_until = now + rest_ms
+              end
+              pod.trial, pod.out_until, pod.suspected_at = nil, nil, nil
+          end
+
+          local function count(pod, stats, now)
+              local good = stats.hrsp_1xx + stats.hrsp_2xx + stats.hrsp_3xx + stats.hrsp_4xx
+              local unanswered = stats.stot - good - stats.hrsp_5xx - stats.hrsp_other
+              -- `scur` alone would include WebSockets and downloads, and `unanswered` the requests that ended without a response.
+              pod.abandoned = math.max(pod.abandoned, unanswered - stats.scur)
+              pod.quiet_since = good == pod.good and pod.quiet_since or now
+              pod.sent, pod.good = stats.stot, good
+              pod.window = pod.window or { sent = pod.sent, good = good, waited_ms = 0 }
+              pod.window.waited_ms = pod.window.waited_ms + 1000 * math.max(0, unanswered - pod.abandoned)
+          end
+
+          local function read_pods(now, came)
+              local found, number = {}, 0
+              each_web_server(function(backend, name, server, address)
+                  local stats = server:get_stats()
+                  local pod = pods[address]
+                  local same = pod ~= nil and pod.name == name
+                  local withheld = same and (pod.trial or pod.out_until) and stats.status:sub(1, 5) == "DRAIN"
+                  if found[address] or not (stats.status:sub(1, 2) == "UP" or withheld) then
+                      return
+                  end
+                  if not same then
+                      local since = pod and pod.since or (now - started_at < lasting_ms and 0 or now)
+                      pod = { address = address, backend = backend, name = name, server = server, since = since, abandoned = 0, rests_until = 0 }
+                  end
+                  pod.since = came[address] and came[address].since * 1000 or pod.since
+                  count(pod, stats, now)
+                  found[address], number = pod, number + 1
+              end)
+              for address, pod in pairs(pods) do
+                  if found[address] ~= pod then
+                      put_back(pod, now)
+                  end
+              end
+              if (number == 0) ~= (pod_count == 0) then
+                  reach_changed_at = now
+              end
+              pods, pod_count = found, number
+          end
+
+          local function lower_median(values)
+              table.sort(values)
+              return values[(#values + 1) // 2] or 0
+          end
+
+          -- True if a window has ended: it lasts until the pods have had a few requests each.
+          local function update_suspicions(now)
+              local total, shares, waits = 0, {}, {}
+              for _, pod in pairs(pods) do
+                  local window, sent = pod.window, pod.sent - pod.window.sent
+                  window.failed_share = sent > 0 and math.max(0, 1 - (pod.good - window.good) / sent) or 0
+                  window.wait_ms = window.waited_ms / math.max(1, sent)
+                  total = total + sent
+                  if sent > 0 then
+                      table.insert(shares, window.failed_share)
+                      table.insert(waits, window.wait_ms)
+                  end
+              end
+              local enough = total > 0 and total >= 3 * pod_count
+              if now - window_began < (enough and shortest_window_ms or longest_window_ms) then
+                  return false
+              end
+              local failing_from = lower_median(shares) + 0.3
+              local slow_from = math.max(slow_ms, 10 * lower_median(waits))
+              for _, pod in pairs(pods) do
+                  if not pod.trial and not pod.out_until then
+                      local slow = pod.window.wait_ms >= slow_from
+                      local suspect = enough and now >= pod.rests_until and (slow or pod.window.failed_share >= failing_from)
+                      pod.suspected_at = suspect and (pod.suspected_at or now) or nil
+                      pod.fault, pod.slow_from = slow and "slow" or "failing", slow_from
+                  end
+                  pod.window = { sent = pod.sent, good = pod.good, waited_ms = 0 }
+              end
+              window_began, busy_at = now, enough and now or busy_at
+              return true
+          end
+
+          local function oldest_since()
+              local oldest = math.huge
+              for _, pod in pairs(pods) do
+                  oldest = math.min(oldest, pod.since)
+              end
+              return oldest
+          end
+
+          -- A new pod gets as much time as its peers have had.
+          local function warms_up(pod, now)
+              return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
+          end
+
+          local function new_trial(began)
+              return { began = began, evidence = 0, good = 0, failing = 0, slow = 0 }
+          end
+
+          local function settle(number, outcome)
+              local sample = samples[number]
+              samples[number] = nil
+              if sample == nil then
+                  return
+              end
+              local of_peer = math.log((1 + sample.odds) / (1 + worse_by * sample.odds))
+              if sample.trial then
+                  sample.trial.latest = outcome
+                  sample.trial[outcome] = sample.trial[outcome] + 1
+                  sample.trial.evidence = sample.trial.evidence + (outcome == "good" and 0 or of_peer + math.log(worse_by))
+              elseif outcome ~= "good" then
+                  for _, pod in ipairs(on_trial) do
+                      local trial = pod.trial
+                      if trial then
+                          trial.evidence = trial.evidence + of_peer
+                      end
+                  end
+              end
+          end
+
+          local function settle_overdue(now)
+              for number = first_sample, last_sample do
+                  local sample = samples[number]
+                  if sample and now >= sample.slow_at then
+                      settle(number, "slow")
+                  end
+                  if number == first_sample and samples[number] == nil then
+                      first_sample = number + 1
+                  end
+              end
+          end
+
+          local function take_out(pod, now, fault)
+              pod.trial, pod.out_until, pod.fault = nil, now + out_ms, fault
+              core.Warning(("web pod %s is taken out: it is %s, and its peers are not"):format(pod.address, fault))
+          end
+
+          local function judge(pod, now)
+              local trial = pod.trial
+              local bad = trial.failing + trial.slow
+              local cleared_by = trial.retests_left and retest_requests or 6 + 3 * bad
+              if trial.evidence <= disproven or trial.good >= cleared_by or now - trial.began >= longest_trial_ms then
+                  put_back(pod, now)
+              elseif trial.retests_left then
+                  if bad > 0 then
+                      take_out(pod, now, "slow")
+                  end
+              elseif trial.evidence >= proven and trial.latest ~= "good" then
+                  if trial.slow > trial.failing then
+                      -- An overloaded pod is slow only until it has worked off its queue, so it is tested again once it is quiet.
+                      pod.trial, pod.quiet_since = new_trial(trial.began), now
+                      pod.trial.retests_left, pod.trial.evidence = retest_requests, trial.evidence
+                  elseif now - trial.began >= shortest_trial_ms then
+                      take_out(pod, now, "failing")
+                  end
+              end
+          end
+
+          local function run_trials(now, held, window_ended)
+              local room = outlier_mode == "remove" and pod_count // 3 or 0
+              for _, pod in pairs(pods) do
+                  if held or (pod.out_until and now >= pod.out_until) or (room == 0 and (pod.trial or pod.out_until)) then
+                      put_back(pod, now)
+                      pod.rests_until = 0
+                  elseif pod.trial then
+                      judge(pod, now)
+                  end
+                  room = room - ((pod.trial or pod.out_until) and 1 or 0)
+              end
+              local tried = {}
+              for _, pod in pairs(pods) do
+                  local suspected_again = window_ended and pod.suspected_at and pod.suspected_at < now
+                  if room > 0 and suspected_again and not pod.trial and not pod.out_until and not warms_up(pod, now) then
+                      pod.trial = new_trial(now)
+                      pod.server:set_weight("0")
+                      room = room - 1
+                  end
+                  if pod.trial then
+                      table.insert(tried, pod)
+                  end
+              end
+              on_trial = tried
+          end
+
+          -- On one line, because HAProxy 2.6 would escape a line break.
+          local function report_of(now)
+              local findings = {}
+              for address, pod in pairs(pods) do
+                  if pod.out_until then
+                      table.insert(findings, ("out %s %s "):format(address, pod.fault))
+                  elseif pod.suspected_at and (pod.trial and now or window_began) - pod.suspected_at >= lasting_ms and not warms_up(pod, now) then
+                      table.insert(findings, ("suspect %s %s "):format(address, pod.fault))
+                  end
+              end
+              table.sort(findings)
+              local reach = now - reach_changed_at < lasting_ms and "unknown" or pod_count == 0 and "none" or "some"
+              return ("reaches %s %s "):format(reach, now - busy_at < longest_window_ms and "busy" or "idle") .. table.concat(findings)
+          end
+
+          local function compare()
+              local now = now_ms()
+              if started_at == nil then
+                  started_at, window_began, reach_changed_at = now, now, now
+              end
+              local came, _, held = read_file()
+              read_pods(now, came)
+              settle_overdue(now)
+              run_trials(now, held, update_suspicions(now))
+              report = report_of(now)
+          end
+
+          local function admits_sample(pod, now)
+              local left = pod.trial and pod.trial.retests_left
+              if left == nil then
+                  return pod.trial ~= nil
+              end
+              if left == 0 or (left == retest_requests and now - pod.quiet_since < quiet_ms) then
+                  return false
+              end
+              pod.trial.retests_left = left - 1
+              return true
+          end
+
+          -- Returns 1 if the request goes to a pod on trial. `proc.sample_at` keeps all but a few requests out of Lua.
+          local function draw_sample(txn)
+              local now = now_ms()
+              txn:set_var("proc.sample_at", now + (#on_trial == 0 and 250 or 100 // math.max(1, pod_count)))
+              -- A retry has to reach another pod than the one that failed.
+              if #on_trial == 0 or pod_count < 3 or txn:get_var("txn.until") then
+                  return 0
+              end
+              local pod = on_trial[txn.f:rand(2 * pod_count) + 1]
+              if pod and not admits_sample(pod, now) then
+                  return 0
+              end
+              last_sample = last_sample + 1
+              samples[last_sample] = {
+                  trial = pod and pod.trial,
+                  odds = 1 / (2 * pod_count - #on_trial),
+                  -- Peers that are nearly as slow speak for the pod.
+                  slow_at = now + (pod and pod.slow_from or on_trial[1].slow_from / 2),
+              }
+              txn:set_var("txn.sample", last_sample)
+              if pod == nil then
+                  return 0
+              end
+              txn:set_var("txn.trial_backend", pod.backend)
+              txn:set_var("txn.trial_server", pod.name)
+              return 1
+          end
+
+          local function end_sample(txn)
+              local number = txn:get_var("txn.sample")
+              local sample = samples[number]
+              if sample then
+                  local failed = txn:get_var("txn.sample_status") >= 500 or txn:get_var("txn.sample_retries") ~= "0"
+                  settle(number, now_ms() >= sample.slow_at and "slow" or failed and "failing" or "good")
+              end
+              return 0
+          end
+
+          if outlier_mode ~= nil then
+              core.register_fetches("draw_sample", draw_sample)
+              core.register_fetches("end_sample", end_sample)
+              core.register_fetches("outliers", function()
+                  return report
+              end)
+              repeat_task("outliers", 1000, compare)
+          end
         scalableapp.dev/retry.lua: |
           -- Rendered by the ScalableApp operator; a change here does not last.
           local names = {}  -- by backend: those of its servers, in any order
@@ -855,7 +1220,7 @@ spec:
                   return nil
               end
               local stats = server:get_stats()
-              if stats.sid == failed or stats.status:sub(1, 2) ~= "UP" then
+              if stats.sid == failed or stats.weight == 0 or stats.status:sub(1, 2) ~= "UP" then
                   return nil
               end
               return stats.scur
