@@ -34,8 +34,10 @@ class ReleaseAdvice : public VisitedTest {
         }
         std::istringstream line(found[1]);
         const std::vector<std::string> words(std::istream_iterator<std::string>{line}, {});
-        auto done = words.front() == "scalableapp" ? plugin({words.begin() + 1, words.end()})
-                                                   : cluster(words);
+        // plugin() appends the namespace, and the option is refused if it is given twice.
+        const bool ofPlugin = words.front() == "scalableapp";
+        EXPECT_TRUE(!ofPlugin || found.str(1).ends_with(" -n " + ns())) << found[0];
+        auto done = ofPlugin ? plugin({words.begin() + 1, words.end() - 2}) : cluster(words);
         EXPECT_TRUE(done.ok()) << found[0] << ": " << done.err;
         return done;
     }
@@ -50,7 +52,8 @@ class ReleaseAdvice : public VisitedTest {
     }
 
     void rollBack() const {
-        follow("scalableapp release rollback");
+        const auto done = plugin({"release", "rollback", "shop"});
+        ASSERT_TRUE(done.ok()) << done.err;
         ASSERT_TRUE(isSeen());
         ASSERT_TRUE(becomesReady("shop"));
     }
@@ -69,7 +72,8 @@ TEST_F(ReleaseAdvice, ForAMigrationThatHangsOrFails) {
     apply(migrating("trap exit TERM; while sleep 1; do :; done"));
     ASSERT_TRUE(eventually(60s, "the migration runs",
                            [&] { return readyPods("shop", "migration").size() == 1; }));
-    apply(migrating("echo no column in $HOSTNAME; exit 1"));
+    // The whole name of the pod could be redacted as a random string.
+    apply(migrating("echo no column in ${HOSTNAME##*-}; exit 1"));
     ASSERT_TRUE(becomesSo("/status/conditions", "waits for the earlier migration"));
     follow("delete job");
 
@@ -129,7 +133,9 @@ TEST_F(ReleaseAdvice, ForACanaryThatWaitsOrIsWithdrawn) {
     apply(checkedAt("/no-such-path"));
     ASSERT_TRUE(becomesSo("/status/canary/step", "Starting"));
     ASSERT_TRUE(plugin({"release", "abort", "shop"}).ok());
-    ASSERT_NO_FATAL_FAILURE(rollBack());
+    follow("scalableapp release rollback");
+    ASSERT_TRUE(isSeen());
+    ASSERT_TRUE(becomesReady("shop"));
     EXPECT_EQ(field("scalableapp", "shop", "/spec"), good);
     expectNobodyFailed("the advice for a canary");
 }
