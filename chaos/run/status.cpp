@@ -3,6 +3,7 @@
 #include <array>
 
 #include "base/json.h"
+#include "base/text.h"
 
 namespace chaos::run {
 namespace {
@@ -19,7 +20,7 @@ constexpr std::array kStrainKinds{"Restarted", "NotReady", "CPULimit"};
 constexpr size_t kMaxText = 1024;
 
 std::string bounded(const std::string& value) {
-    return value.size() <= kMaxText ? value : value.substr(0, kMaxText - 3) + "...";
+    return value.size() <= kMaxText ? value : base::cutUtf8(value, kMaxText - 3) + "...";
 }
 
 std::string pointer(const char* field) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace reconcile {
 namespace {
 
@@ -9,7 +11,7 @@ constexpr size_t kMaxValue = 80;
 
 std::string shown(const base::Json& value) {
     std::string out = value.is_null() ? "missing" : base::dumpJson(value);
-    return out.size() > kMaxValue ? out.substr(0, kMaxValue) + "..." : out;
+    return out.size() > kMaxValue ? base::cutUtf8(out, kMaxValue) + "..." : out;
 }
 
 std::string hashOf(const base::Json& child) {

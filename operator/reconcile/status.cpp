@@ -5,6 +5,7 @@
 
 #include "api/condition.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "plan/root_cause.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
@@ -34,7 +35,7 @@ void keepTransitionTimes(api::Conditions& conditions, const base::Json& app) {
 
 // All of them in one line: the first is the cause that is told, the others are counted.
 std::string summary(const std::vector<Problem>& problems) {
-    std::string out = problems.front().message.substr(0, kLongest);
+    std::string out = base::cutUtf8(problems.front().message, kLongest);
     if (problems.size() > 1) {
         out += " (and " + std::to_string(problems.size() - 1) + " more)";
     }

@@ -116,7 +116,7 @@ void Meter::fail(std::string_view why) {
     why = kube::trim(why);
     const auto line = base::withoutPasswords(why.substr(0, why.find('\n')));
     const std::lock_guard lock(mutex_);
-    problem_ = line.empty() ? "no answer" : base::oneLine(line.substr(0, kMostProblemBytes));
+    problem_ = line.empty() ? "no answer" : base::oneLine(base::cutUtf8(line, kMostProblemBytes));
 }
 
 }  // namespace cli::load

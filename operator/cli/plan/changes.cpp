@@ -4,6 +4,7 @@
 #include <set>
 #include <sstream>
 
+#include "base/text.h"
 #include "plan/diff.h"
 #include "plan/web/resize.h"
 
@@ -14,7 +15,7 @@ constexpr size_t kLongest = 60;
 
 std::string shown(const base::Json& value) {
     std::string out = base::dumpJson(value);
-    return out.size() <= kLongest ? out : out.substr(0, kLongest) + "...";
+    return out.size() <= kLongest ? out : base::cutUtf8(out, kLongest) + "...";
 }
 
 // The first line of one text that the other has not: whole files begin alike.

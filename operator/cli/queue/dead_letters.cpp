@@ -77,7 +77,7 @@ std::string deadLetterText(const base::Json& letter) {
     }
     const auto body = base::textAt(letter, "/body");
     out += base::textAt(letter, "/bodyEncoding") == "base64" ? "\n  base64: " : "\n  ";
-    out += base::oneLine(body.substr(0, kLongestBody));
+    out += base::oneLine(base::cutUtf8(body, kLongestBody));
     return out + (body.size() > kLongestBody ? "... (-o json shows all)\n" : "\n");
 }
 

@@ -130,7 +130,7 @@ std::string lastLine(const std::string& log) {
     size_t begin = log.rfind('\n', end);
     begin = begin == std::string::npos ? 0 : begin + 1;
     auto line = base::withoutPasswords(std::string_view(log).substr(begin, end + 1 - begin));
-    return base::oneLine(line.substr(0, kMost));
+    return base::oneLine(base::cutUtf8(line, kMost));
 }
 
 // `export dns` writes records for names that are shared with others; a plain one people make.

@@ -151,8 +151,8 @@ std::string whyUpgradeFailed(const Json& job, const Observed& observed) {
     const auto pods = podsOfJob(job, observed);
     const auto* failed = failedContainer(pods, true);
     if (failed != nullptr && base::intAt(*failed, "/state/terminated/exitCode") == kUnchanged) {
-        return base::oneLine(base::textAt(*failed, "/state/terminated/message"))
-            .substr(0, kLongestJobMessage);
+        return base::cutUtf8(base::oneLine(base::textAt(*failed, "/state/terminated/message")),
+                             kLongestJobMessage);
     }
     const auto exit = exitOf(pods);
     return "the Job " + base::textAt(job, "/metadata/name") + " failed" +
