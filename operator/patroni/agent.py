@@ -97,6 +97,7 @@ class Agent:
         self._unreachable = standby.unreachable_members(cluster, server.name) if self._lacks_stream and cluster.leader else None
         if replay.yields_to_query or replay.still_seconds >= ASK_WHY_STILL_SECONDS:
             replay.yields_to_query = standby.yields_to_query(server)
+            replay.note_work(standby.replay_cpu_ticks(server))
         if server.state == "running" and self.progress.stalled:
             self.clone_if_wal_is_gone(ha, now)
 

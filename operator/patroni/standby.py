@@ -67,6 +67,7 @@ class Replay:
         self.lag_seconds = 0.0
         self.still_seconds = 0.0
         self.yields_to_query = False
+        self._cpu_ticks: int | None = None
         self._replayed = 0
         self._updated_at = 0.0
         self._marks: collections.deque[tuple[float, int]] = collections.deque()  # when each position arrived
@@ -84,6 +85,12 @@ class Replay:
         self.lag_seconds = now - self._marks[0][0] if self._marks else 0.0
         self.stalled = (self.lag_seconds if self.stalled else self.still_seconds) >= REPLAY_STALLED_SECONDS
 
+    def note_work(self, cpu_ticks: int | None) -> None:
+        """One record can take minutes on every standby, such as the copy of a database. A stuck process uses no CPU."""
+        if self._cpu_ticks not in (None, cpu_ticks):
+            self.still_seconds = 0.0
+        self._cpu_ticks = cpu_ticks
+
     def coarse_lag(self) -> int | None:
         """In steps, because each change of a tag causes a reconcile."""
         return max((step for step in (LEAST_LAG_SECONDS * 4 ** power for power in range(6)) if step <= self.lag_seconds), default=None)
@@ -95,6 +102,14 @@ def replay_waits_for(postgresql: Any) -> str:
     rows = connection.query("SELECT concat(wait_event_type, '/', wait_event) FROM pg_catalog.pg_stat_activity "
                             "WHERE backend_type = 'startup'")
     return str(rows[0][0]) if rows else ""
+
+
+def replay_cpu_ticks(postgresql: Any) -> int | None:
+    """The user and system time of the process that replays."""
+    rows = postgresql.connection_pool.get("agent").query("SELECT pid FROM pg_catalog.pg_stat_activity WHERE backend_type = 'startup'")
+    with contextlib.suppress(OSError, IndexError), open(f"/proc/{rows[0][0]}/stat", encoding="utf-8") as file:
+        return sum(map(int, file.read().rpartition(")")[2].split()[11:13]))
+    return None
 
 
 def waits_for_wal(postgresql: Any) -> bool:

@@ -1,4 +1,5 @@
 """When a standby serves reads, when it clones the primary again, and when a login problem is published."""
+import subprocess
 import sys
 import unittest
 from types import SimpleNamespace
@@ -78,6 +79,24 @@ class Replay(unittest.TestCase):
     def test_a_slow_replay_and_a_wait_for_a_query_are_only_lag(self) -> None:
         self.assertEqual(self.after(*[(999, second) for second in range(99)]), (False, 60))
         self.assertEqual(self.after(*[(200, 100)] * 300, yields=True), (False, 240))
+
+    def test_one_long_record_is_no_stall_while_the_process_works(self) -> None:
+        for ticks, stalled in ((range(99), False), ([7] * 99, True)):
+            ha, member = mock.MagicMock(), agent.Agent()
+            with mock.patch.multiple(standby, yields_to_query=lambda _: False, replay_cpu_ticks=mock.Mock(side_effect=ticks)):
+                for now in range(30):
+                    member.replay.update(now, 200, 100)
+                    member.check(ha, now)
+            self.assertEqual(member.replay.stalled, stalled)
+
+    def test_work_is_read_from_the_kernel(self) -> None:
+        server = mock.MagicMock()
+        program = "import sys, time\nwhile time.process_time() < 0.1: pass\nprint(flush=True)\nsys.stdin.read()"
+        with subprocess.Popen([sys.executable, "-c", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as busy:
+            assert busy.stdout and busy.stdout.readline()
+            server.connection_pool.get().query.return_value = [(busy.pid,)]
+            self.assertIn(standby.replay_cpu_ticks(server), range(5, 100))
+        self.assertIsNone(standby.replay_cpu_ticks(server))
 
 
 class Login(unittest.TestCase):
