@@ -27,9 +27,10 @@ class Release : public ClusterTest {
         ClusterTest::TearDown();
     }
 
-    RunResult deploy(const std::string& verb, const std::string& image) const {
-        return helm({"-n", ns(), verb, "shop", folder_, "--wait", "--timeout", "120s",
-                     "--set-string", "image=" + image});
+    RunResult deploy(const std::string& verb, const std::string& image,
+                     const std::string& flag = "--wait") const {
+        return helm({"-n", ns(), verb, "shop", folder_, "--timeout", "120s", "--set-string",
+                     "image=" + image, flag});
     }
 
   private:
@@ -59,6 +60,18 @@ TEST_F(Release, IsReadyWhenHelmSaysSoAndFailsWithABrokenImageThen) {
     EXPECT_NE(broken.err.find("registry.invalid/shop:9"), std::string::npos)
         << "the root cause is missing: " << broken.err;
     EXPECT_EQ(readyPods("shop").size(), 1U) << "the old pod serves on";
+}
+
+TEST_F(Release, AfterARollbackHelmDeploysWithTheAdvisedFlag) {
+    ASSERT_TRUE(deploy("install", shopImage()).ok());
+    ASSERT_TRUE(deploy("upgrade", "registry.invalid/shop:8", "--wait=hookOnly").ok());
+    ASSERT_TRUE(isSeen());
+    const auto back = plugin({"release", "rollback", "shop"});
+    ASSERT_TRUE(back.ok()) << back.err;
+    EXPECT_NE((back.out + back.err).find("--force-conflicts"), std::string::npos) << back.out;
+    const auto next = deploy("upgrade", "registry.invalid/shop:9", "--force-conflicts");
+    EXPECT_TRUE(next.ok()) << next.err;
+    EXPECT_EQ(field("scalableapp", "shop", "/spec/web/image"), "registry.invalid/shop:9");
 }
 
 }  // namespace
