@@ -12,6 +12,7 @@
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
+#include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
 
 namespace plan {
