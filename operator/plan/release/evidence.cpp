@@ -30,8 +30,13 @@ void readWebTier(const api::ScalableApp& app, const Observed& observed, CanaryEv
 void readCanaryPods(const api::ScalableApp& app, const Observed& observed, CanaryEvidence& out) {
     const auto release = canaryReleaseId(app);
     const auto children = childrenOf(observed, kCanaryTier);
+    const auto workload = workloadOf(canaryName(app), children);
+    // The id leaves out ports, health checks, resources and volumes. The ReplicaSet does not.
     const auto isCurrent = [&](const Json& pod) {
-        return annotationOf(pod, kReleaseIdAnnotation) == release;
+        const auto owner = base::viewAt(pod, "/metadata/ownerReferences/0/uid");
+        return annotationOf(pod, kReleaseIdAnnotation) == release &&
+               (owner.empty() || workload.current == nullptr ||
+                owner == base::viewAt(*workload.current, "/metadata/uid"));
     };
     out.onlyCurrentPods = true;
     for (const auto* pod : children) {
@@ -63,7 +68,7 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
     const auto* pods =
         out.deployment == nullptr ? nullptr : base::at(*out.deployment, "/spec/template");
     if (pods != nullptr && isCurrent(*pods)) {
-        out.cause = rootCause(workloadOf(canaryName(app), children));
+        out.cause = rootCause(workload);
     }
 }
 

@@ -42,6 +42,11 @@ class CanarySteps {
         } else if (record_.isWithdrawn() && isUnlistedRelease(app_, observed_)) {
             startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
+        // A migration that is added or corrected also keeps the id.
+        if ((record_.step == kStarting || record_.step == kTesting) &&
+            !mayRollOut(app_, observed_)) {
+            reset(kWaiting);
+        }
         if (!followRequest()) {
             advance();
         }
@@ -237,7 +242,8 @@ class CanarySteps {
     }
 
     void test() {
-        if (seen_.nodeLost && !seen_.anyReachesCanary()) {
+        // After an edit that keeps the id, the counts are those of the pods before it.
+        if (!seen_.onlyCurrentPods || (seen_.nodeLost && !seen_.anyReachesCanary())) {
             startAgain(record_.interruptions);
         } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPreviousIsBroken() ||
                    suspendInMaintenance()) {

@@ -1,0 +1,46 @@
+// Edits of a candidate that keep its id: a migration, a port, a health check or a memory limit.
+#include <gtest/gtest.h>
+
+#include "plan/release/canary_cluster.h"
+#include "plan/release/migrated.h"
+
+namespace corrections_test {
+namespace {
+
+using namespace plan_test;
+using namespace std::chrono_literals;
+
+class CanaryCorrections : public CanaryCluster {};
+
+TEST_F(CanaryCorrections, AnAddedMigrationRunsBeforeVisitorsGetTheRelease) {
+    for (const bool withdrawn : {true, false}) {
+        begin();
+        withdrawn ? withdraw() : test();
+        cluster_.app.migration.emplace().command = {"migrate"};
+        steps();
+        EXPECT_EQ(recordedStep() + share(), "Waiting");
+        auto* job = cluster_.find("Job", plan::migrationName(cluster_.app));
+        ASSERT_NE(job, nullptr);
+        (*job)["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+        steps();
+        EXPECT_EQ(recordedStep(), "Testing");
+    }
+}
+
+TEST_F(CanaryCorrections, PodsOfTheTemplateBeforeItEarnNoPromotion) {
+    begin();
+    test();
+    auto older = *cluster_.find("Pod", "canary-0");
+    older["metadata"]["name"] = "older";
+    older["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
+    older["metadata"]["ownerReferences"] = Json::array({{{"kind", "ReplicaSet"}, {"uid", "old"}}});
+    cluster_.seen.children.push_back(older);
+    pass(60s);
+    EXPECT_EQ(recordedStep() + share(), "Starting");
+    (*cluster_.find("Pod", "older"))["status"]["phase"] = "Succeeded";
+    steps();
+    EXPECT_EQ(recordedStep(), "Testing");
+}
+
+}  // namespace
+}  // namespace corrections_test
