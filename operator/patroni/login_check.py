@@ -3,11 +3,15 @@ not work. The result is one of a few fixed words: no error text, which might con
 import contextlib
 import os
 import re
+import socket
+import threading
+from typing import Any
 
 import psycopg2
 
 BINDING = "/bindings/database"
 HOST, PORT = "127.0.0.1", 5432
+TIMEOUT_SECONDS = 5
 TIMED_OUT = "LoginTimedOut"
 WORKS = "Works"
 NOT_CHECKED = "NotChecked"
@@ -29,15 +33,37 @@ def binding_value(key: str) -> str:
         return file.read()
 
 
-def check() -> str:
-    try:
-        login = {"user": binding_value("username"), "password": binding_value("password"), "dbname": binding_value("database")}
-        with contextlib.closing(psycopg2.connect(host=HOST, port=PORT, connect_timeout=5, application_name="scalableapp-check",
-                                                 **login)) as connection:
-            connection.autocommit = True
+def query(connection: Any) -> str:
+    """libpq's timeout ends with the login, and a server process that hangs ignores statement_timeout."""
+    late = threading.Event()
+    with socket.socket(fileno=os.dup(connection.fileno())) as same_socket:
+        def give_up() -> None:
+            late.set()
+            with contextlib.suppress(OSError):
+                same_socket.shutdown(socket.SHUT_RDWR)
+
+        timer = threading.Timer(TIMEOUT_SECONDS, give_up)
+        timer.start()
+        try:
             cursor = connection.cursor()
             cursor.execute("SELECT current_setting('transaction_read_only')::bool AND NOT pg_is_in_recovery()")
             return "ReadOnly" if cursor.fetchone()[0] else WORKS
+        except psycopg2.Error:
+            if late.is_set():
+                return TIMED_OUT
+            raise
+        finally:
+            timer.cancel()
+            timer.join()
+
+
+def check() -> str:
+    try:
+        login = {"user": binding_value("username"), "password": binding_value("password"), "dbname": binding_value("database")}
+        with contextlib.closing(psycopg2.connect(host=HOST, port=PORT, connect_timeout=TIMEOUT_SECONDS,
+                                                 application_name="scalableapp-check", **login)) as connection:
+            connection.autocommit = True
+            return query(connection)
     except psycopg2.Error as error:
         return classify(str(error))
     except (OSError, ValueError):  # a patch has removed the volume, or the Secret is not text

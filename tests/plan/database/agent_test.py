@@ -1,4 +1,5 @@
 """When a standby serves reads, when it clones the primary again, and when a login problem is published."""
+import socket
 import subprocess
 import sys
 import unittest
@@ -109,6 +110,19 @@ class Login(unittest.TestCase):
                 member.check(ha, turn * 10)
                 published.append(member.tags().login)
         self.assertEqual(published, ["Checking", "Works", "Works", "DatabaseMissing", "Works"])
+
+    def test_a_query_that_hangs_has_timed_out(self) -> None:
+        client, server = socket.socketpair()
+
+        def execute(_: str) -> None:
+            client.recv(1)
+            raise ConnectionError("server closed the connection unexpectedly")
+
+        connection = SimpleNamespace(fileno=client.fileno, cursor=lambda: SimpleNamespace(execute=execute))
+        with client, server, mock.patch.object(login_check, "TIMEOUT_SECONDS", 0.01), \
+                mock.patch.object(login_check.psycopg2, "Error", ConnectionError):
+            client.settimeout(10)
+            self.assertEqual(login_check.query(connection), "LoginTimedOut")
 
     def test_an_error_becomes_a_fixed_word(self) -> None:
         self.assertEqual(login_check.classify("FATAL:  sorry, too many clients already"), "TooManyConnections")
