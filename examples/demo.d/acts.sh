@@ -147,18 +147,28 @@ writesOf() {
         awk 'NF == 3 { printf "%.1f s without writes, %d of %d acknowledged writes lost", $1 / 1000, $2, $3 }'
 }
 
-# Inconclusive means that the run could not measure, here usually for lack of CPU. It is repeated once.
-losePrimary() {
-    local run
+# strikePrimary FILE RUN...: Inconclusive means that a run could not measure, here usually for lack of CPU. Then the next one follows.
+strikePrimary() {
+    local file=$1 run
+    shift
     title "$actTitle: $(primaryOf)"
-    for run in lose-the-primary-{1,2}; do
-        plugin chaos run -f examples/demo.d/experiment.yaml 2>&1 | sed -u 's/^/   /'
+    for run; do
+        plugin chaos run -f "examples/demo.d/$file" 2>&1 | sed -u 's/^/   /'
         runDone "$run" || return
         [ "$verdict" = Inconclusive ] || break
     done
     outcome="$verdict; $(writesOf "$run")"
     [ "$verdict" != Resilient ] || good "$outcome"
     [ "$verdict" = Resilient ]
+}
+
+losePrimary() {
+    strikePrimary experiment.yaml lose-the-primary-{1,2}
+}
+
+# Not repeated, because a database allows one such failover in ten minutes.
+freezeCommits() {
+    strikePrimary freeze.yaml freeze-commits-1
 }
 
 settled() {
