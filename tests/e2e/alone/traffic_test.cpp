@@ -92,6 +92,13 @@ TEST_F(Traffic, AWrongHealthPathStallsAndANewPathAndPortFailNobody) {
           "  loadBalancer: {algorithm: RoundRobin}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     sendVisitors({.requestsPerSecond = 50});
+    change(R"({"spec":{"web":{"port":3000}}})");
+    EXPECT_TRUE(throughout(15s, "the old pods stay", [&] {
+        return field("deployment", "shop-web", "/status/readyReplicas") == "2" &&
+               !conditionIs("shop", "Ready", "True");
+    }));
+    becomes(R"({"spec":{"web":{"port":8080}}})");
+    expectNobodyFailed("wrong port");
     change(R"({"spec":{"web":{"health":{"path":"/wrong"}}}})");
     const auto stalls = [&] {
         return field("deployment", "shop-lb", "/status/updatedReplicas") == "1" &&

@@ -392,6 +392,14 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
     EXPECT_EQ(canaryStep(), "Withdrawn");
     EXPECT_EQ(requestFile(), "uploaded");
 
+    const auto warnings = [&] { return field("scalableapp", "shop", "/status/warnings"); };
+    const std::string request = "scalableapp.dev/restart-requested=true";
+    ASSERT_THAT(warnings(), HasSubstr("annotate deployment -n " + ns() + " shop-lb " + request));
+    ASSERT_TRUE(kubectl({"annotate", "deployment", "shop-lb", request}).ok());
+    EXPECT_TRUE(eventually(60s, "the balancers get the new configuration", [&] {
+        return warnings().find("BalancerConfigOutdated") == std::string::npos;
+    }));
+
     ASSERT_TRUE(kubectl({"delete", "deployment", "shop-web"}).ok());
     ASSERT_TRUE(eventually(60s, "the Deployment is recreated",
                            [&] { return exists("deployment", "shop-web"); }));
