@@ -141,6 +141,15 @@ TEST_F(OutlierScenesInHaproxy, ASlowPodIsTakenOut) {
     EXPECT_TRUE(reports(finding("out", ports_[0], "slow"))) << balancer_->log();
 }
 
+TEST_F(OutlierScenesInHaproxy, WithADatabaseAFailingPodStaysUntilFullSlotsWouldBeKnown) {
+    auto spec = comparing();
+    spec.hasDatabase = true;
+    start(spec, firstFails);
+    visit(2);
+    EXPECT_FALSE(reports("out ", 18s)) << balancer_->log();
+    EXPECT_TRUE(reports(finding("out", ports_[0]))) << balancer_->log();
+}
+
 TEST_F(OutlierScenesInHaproxy, RetriesDoNotHideAFailingPod) {
     auto spec = comparing();
     spec.resilience.retry = api::Retry{.baseMilliseconds = 0, .budgetPercent = 100};

@@ -83,6 +83,7 @@ struct HaproxyModel {
     bool reportsLoad = false;
     std::optional<HaproxyBucket> bucket = {};
     bool outlierDetection = false;
+    bool hasDatabase = false;  // of the operator, which reports full connection slots
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -16,7 +16,10 @@ std::string luaRulesIf(bool wanted, const std::string& rules) {
 
 std::string outlierMode(const HaproxyModel& model) {
     if (runsOutlierTrials(model)) {
-        return "    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n";
+        // Full connection slots can fail a single pod too. The operator needs up to 21 s to learn of
+        // them and hold the trial, which begins after 4 s.
+        return std::string("    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n") +
+               (model.hasDatabase ? "    setenv SHORTEST_TRIAL_MS 18000\n" : "");
     }
     return model.outlierDetection ? "    setenv OUTLIERS report\n" : "";
 }

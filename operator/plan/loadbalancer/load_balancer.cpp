@@ -164,7 +164,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, const Ob
                        .behindController =
                            exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
                        .reportsLoad = app.scalesByRequests(),
-                       .outlierDetection = app.loadBalancer.outlierDetection};
+                       .outlierDetection = app.loadBalancer.outlierDetection,
+                       .hasDatabase = app.database.has_value()};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,

@@ -907,7 +907,7 @@ spec:
           local warm_up_ms = 120000
           local shortest_window_ms, longest_window_ms = 1900, 60000
           local slow_ms = 2000
-          local shortest_trial_ms, longest_trial_ms = 6000, 120000
+          local shortest_trial_ms, longest_trial_ms = tonumber(os.getenv("SHORTEST_TRIAL_MS") or 6000), 120000
           local quiet_ms, retest_requests = 3900, 2
           local rest_ms = 30000  -- after a trial that found nothing
           local out_ms = 300000
