@@ -207,6 +207,8 @@ spec:
                     x-kubernetes-validations:
                     - rule: "!has(self.cluster) || self.tier == 'Database'"
                       message: "`cluster` needs `tier: Database`: set the tier, or remove `cluster`"
+                    - rule: "!has(self.worker) || self.tier == 'Workers'"
+                      message: "`worker` needs `tier: Workers`: set the tier, or remove `worker`"
                     properties:
                       tier:
                         description: Tier whose pods are targeted.
@@ -252,6 +254,11 @@ spec:
                         format: int32
                         minimum: 0
                         maximum: 15
+                      worker:
+                        description: "With the tier `Workers`: the name of the worker whose pods are targeted."
+                        type: string
+                        minLength: 1
+                        maxLength: 20
                     default: {}
                   fault:
                     description: The fault to inject.

@@ -78,7 +78,7 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
               message: "`queue` of each of `workers` must be the name of one of `queue.queues`"
               messageExpression: "self.workers.map(worker, has(worker.queue) && (!has(self.queue) || !self.queue.queues.exists(queue, queue.name == worker.queue)), 'worker `%s` has `queue: %s`, which must be the name of one of `queue.queues`'.format([worker.name, worker.queue]))[0]"
-            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests))"
+            - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || (has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || has(w.http.host)))) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests))"
               message: "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: remove it, and let the cloud load balancer check `web.health.path`"
             - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
               message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
@@ -96,6 +96,14 @@ spec:
               message: "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that rule, or set `bucket.publicPrefixes`"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || !(self.loadBalancer.healthPath + '/').startsWith(self.bucket.path + '/')"
               message: "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them"
+            - rule: "!has(self.workers) || self.workers.all(a, !has(a.http) || !(has(a.http.path) || has(a.http.host)) || self.workers.exists_one(b, has(b.http) && (has(a.http.path) ? has(b.http.path) && a.http.path == b.http.path : !has(b.http.path)) && (has(a.http.host) ? has(b.http.host) && a.http.host == b.http.host : !has(b.http.host))))"
+              message: "two workers have the same `http.host` and `http.path`: change one of them"
+            - rule: "!has(self.workers) || !self.workers.exists(w, has(w.http) && (has(w.http.path) ? !has(w.http.host) && (self.web.health.path + '/').startsWith(w.http.path + '/') : has(w.http.host) && has(self.loadBalancer) && has(self.loadBalancer.host) && w.http.host == self.loadBalancer.host))"
+              message: "a worker's `http` takes `web.health.path` or all of `loadBalancer.host` from the web pods: give it another `path` or `host`"
+            - rule: "!has(self.workers) || !has(self.bucket) || has(self.bucket.external) || !self.workers.exists(w, has(w.http) && has(w.http.path) && (w.http.path + '/').startsWith(self.bucket.path + '/'))"
+              message: "a worker's `http.path` may not be under `bucket.path`: change one of them"
+            - rule: "!has(self.workers) || !has(self.loadBalancer) || !has(self.loadBalancer.host) || self.workers.all(w, !has(w.http) || !has(w.http.host) || w.http.host == self.loadBalancer.host || (has(self.loadBalancer.hosts) && self.loadBalancer.hosts.exists(h, h == w.http.host || (h.startsWith('*') && w.http.host.endsWith(h.substring(1))))))"
+              message: "a worker's `http.host` is not served by the Ingress or Gateway: add it to `loadBalancer.hosts`"
             - rule: has(self.copy) == has(oldSelf.copy)
               message: "`copy` can be set only when the resource is created, and may not be removed: make a new one with `kubectl scalableapp copy`"
             - rule: "!has(self.copy) || !(self.copy.streamed || (has(self.copy.mask) && size(self.copy.mask) > 0)) || (has(self.database) && !has(self.database.external) && !has(self.database.sharding) && !has(self.database.__import__))"
@@ -104,7 +112,7 @@ spec:
               message: "`copy.streamed` may not be set together with `database.restore`: remove one of them"
             - rule: "!has(self.migration) || !has(self.migration.guard) || (has(self.database) && !has(self.database.external))"
               message: "`migration.guard` needs a `database` that the operator runs, because it works inside the database's pods: remove `migration.guard`"
-            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests)) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
+            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests)) || (has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || has(w.http.host)))) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
               message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights"
@@ -4228,7 +4236,7 @@ spec:
                         pattern: "^(\\s*\\{|$)"
                         x-kubernetes-preserve-unknown-fields: true
               workers:
-                description: Long-running processes that serve no requests.
+                description: Long-running processes beside the web tier.
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -4253,6 +4261,10 @@ spec:
                     message: "`replicas` of a `singleton` must be 0 or 1: remove one of them"
                   - rule: "!has(self.scaling) || has(self.queue) || has(self.redis) || (has(self.scaling.mode) && self.scaling.mode == 'External')"
                     message: "`scaling` follows the backlog of a queue: set `queue` or `redis.lists`, or use `replicas` or `scaling.mode: External`"
+                  - rule: "!has(self.http) || !(has(self.queue) || has(self.redis) || (has(self.singleton) && self.singleton))"
+                    message: "`http` may not be set together with `queue`, `redis` or `singleton`: use two workers"
+                  - rule: "!has(self.http) || !has(self.http.healthPath) || !has(self.health) || !(has(self.health.port) || (has(self.health.command) && size(self.health.command) > 0))"
+                    message: "`http.healthPath` may not be set together with `health.command` or `health.port`: remove one of them"
                   properties:
                     name:
                       description: Name of the worker, used in the names of its objects.
@@ -5024,6 +5036,47 @@ spec:
                           type: integer
                           minimum: 0
                           maximum: 3600
+                    http:
+                      description: Makes the worker an HTTP server with a Service.
+                      type: object
+                      required:
+                      - port
+                      properties:
+                        port:
+                          description: Port that the worker listens on.
+                          type: integer
+                          minimum: 1
+                          maximum: 65535
+                        path:
+                          description: Routes this path and those below it to the worker.
+                          type: string
+                          minLength: 1
+                          maxLength: 128
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^(/[.]?[-_~A-Za-z0-9][-._~A-Za-z0-9]*)+$')"
+                            message: "`path` must be a path such as /api/v1/streaming, without a final '/' or a '*'"
+                        host:
+                          description: Routes this host to the worker.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')"
+                            message: "`host` must be a DNS name in lower case, without a port or a '*'"
+                        healthPath:
+                          description: Path that must respond to HTTP GET with a status of 200 to 399.
+                          type: string
+                          minLength: 1
+                          maxLength: 1024
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^/[!-~]*$')"
+                            message: "`healthPath` must begin with '/' and have no spaces"
+                    bindings:
+                      description: "`None` withholds the servers' passwords from the worker. Default: `All`."
+                      type: string
+                      enum:
+                      - All
+                      - None
                     overrides:
                       description: "Further settings of the pods. Same fields as `spec.web.overrides`."
                       type: object
@@ -5860,7 +5913,7 @@ spec:
                       maxLength: 1024
               endpoints:
                 type: array
-                maxItems: 16
+                maxItems: 32
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
@@ -7310,7 +7363,7 @@ spec:
                     minimum: 0
               singlePointsOfFailure:
                 type: array
-                maxItems: 16
+                maxItems: 32
                 items:
                   type: object
                   required:
@@ -7387,6 +7440,8 @@ spec:
           message: "`database.sharding` may not be removed while shards hold data: put it back, with `clusters: 1` to use a single cluster"
         - rule: "!has(oldSelf.spec.geo) || !has(oldSelf.spec.geo.regions) || (has(self.spec.geo) && has(self.spec.geo.regions) && self.spec.geo.region == oldSelf.spec.geo.region)"
           message: "`geo.regions` may not be removed, and `geo.region` may not change with it: to leave the other region, remove only its entry"
+        - rule: "!has(self.spec.workers) || self.spec.workers.all(w, !has(w.http) || size(self.metadata.name) + size(w.name) <= 55)"
+          message: "the names of the application and of a worker with `http` may have 55 characters together: shorten the worker's"
         - rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
           message: "metadata.name must be at most 40 lower-case letters, digits or '-', begin with a letter and end with a letter or digit: names of Services are derived from it"
         - rule: "!has(self.spec.jobs) || self.spec.jobs.all(job, size(self.metadata.name) + size(job.name) <= 47)"

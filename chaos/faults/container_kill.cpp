@@ -36,7 +36,7 @@ class ContainerKill final : public Fault {
     Plan plan(const Scene& scene, uint64_t seed) const override {
         const auto& target = scene.run.spec.target;
         auto pods = tierPods(scene);
-        auto from = candidates(pods, target.zone, target.role);
+        auto from = candidates(pods, target);
         auto there = from.size();
         std::erase_if(from, [](const topology::Pod& pod) {
             return !respelled(pod.container.image, pod.container.imageId);

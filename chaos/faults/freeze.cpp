@@ -58,7 +58,7 @@ class ProcessFreeze final : public Fault {
         const auto pods = tierPods(scene);
         std::vector<topology::Pod> from;
         std::string excluded;
-        for (auto& pod : candidates(pods, target.zone, target.role)) {
+        for (auto& pod : candidates(pods, target)) {
             if (const auto why = whyNotFreezable(pod, scene.seen.now); why.empty()) {
                 from.push_back(std::move(pod));
             } else {

@@ -11,7 +11,7 @@ namespace {
 std::vector<topology::Node> nodesWithTargets(const Scene& scene) {
     std::set<std::string> names;
     const auto& target = scene.run.spec.target;
-    for (const auto& pod : candidates(tierPods(scene), target.zone, target.role)) {
+    for (const auto& pod : candidates(tierPods(scene), target)) {
         names.insert(pod.node);
     }
     std::vector<topology::Node> out;

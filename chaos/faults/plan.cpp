@@ -91,6 +91,21 @@ void foreseeFailover(Plan& plan, const Scene& scene) {
     }
 }
 
+// The name of a worker with `http` whose last ready pod is a target; empty: there is none. The
+// tier's count does not show that, because other workers do not stand in for it.
+std::string httpWorkerLost(const Plan& plan, const Scene& scene) {
+    const auto rest = without(scene.seen.pods, plan.targets);
+    for (const auto& pod : scene.seen.pods) {
+        const auto standsIn = [&](const Pod& other) {
+            return other.worker == pod.worker && other.serving();
+        };
+        if (pod.isHttpWorker && pod.serving() && std::ranges::none_of(rest, standsIn)) {
+            return pod.worker;
+        }
+    }
+    return "";
+}
+
 void checkNeighbours(Plan& plan, const Scene& scene) {
     auto& out = plan.prediction;
     auto all = effects::neighbours(plan.effects, scene);
@@ -131,6 +146,13 @@ std::vector<Pod> candidates(std::vector<Pod> pods, const std::string& zone,
     });
     std::sort(pods.begin(), pods.end(), [](const Pod& a, const Pod& b) { return a.name < b.name; });
     return pods;
+}
+
+std::vector<Pod> candidates(std::vector<Pod> pods, const api::ChaosTarget& target) {
+    std::erase_if(pods, [&](const Pod& pod) {
+        return !target.worker.empty() && pod.worker != target.worker;
+    });
+    return candidates(std::move(pods), target.zone, target.role);
 }
 
 run::Target targetOf(const Pod& pod) {
@@ -185,6 +207,10 @@ Plan planOf(const Scene& scene, std::vector<run::Target> targets) {
     }
     out.wholeWithinSeconds = scene.seen.app->startupSeconds;
     out.message = consequence(plan, scene.run.spec.safety.expectOutage);
+    if (const auto worker = httpWorkerLost(plan, scene); !worker.empty()) {
+        out.errorPercent = 100;
+        out.message = "the worker " + worker + " has no other pod: an outage until one is back";
+    }
     foreseeFailover(plan, scene);
     return plan;
 }
@@ -257,6 +283,9 @@ void checkCapacity(Plan& plan, const Scene& scene) {
         if (tier.after < tier.minimum && tier.after < tier.before) {
             refuse(plan, "BelowMinimum", plan.prediction.message + remedy);
         }
+    }
+    if (!httpWorkerLost(plan, scene).empty()) {
+        refuse(plan, "BelowMinimum", plan.prediction.message + remedy);
     }
     auto before = zonesServing(plan.prediction.zones, &run::Remains::before);
     auto after = zonesServing(plan.prediction.zones, &run::Remains::after);

@@ -18,6 +18,9 @@ namespace chaos::faults {
 // in the order of their names, so that a seed means the same pods however the list arrived.
 std::vector<topology::Pod> candidates(std::vector<topology::Pod> pods, const std::string& zone,
                                       const std::string& role);
+// Those of the target's zone, role and worker.
+std::vector<topology::Pod> candidates(std::vector<topology::Pod> pods,
+                                      const api::ChaosTarget& target);
 
 std::vector<run::Target> choose(const std::vector<topology::Pod>& candidates, size_t count,
                                 uint64_t seed);

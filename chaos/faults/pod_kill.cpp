@@ -21,7 +21,7 @@ class PodKill final : public Fault {
     Plan plan(const Scene& scene, uint64_t seed) const override {
         const auto& target = scene.run.spec.target;
         auto pods = tierPods(scene);
-        auto from = candidates(pods, target.zone, target.role);
+        auto from = candidates(pods, target);
         if (static_cast<int64_t>(from.size()) < target.count) {
             auto plan = planOf(scene, {});
             refuse(plan, "NoTarget",
@@ -29,6 +29,7 @@ class PodKill final : public Fault {
                        " pods to choose from" +
                        (target.zone.empty() ? "" : " in zone " + quoted(target.zone)) +
                        (target.role.empty() ? "" : " of role " + quoted(target.role)) +
+                       (target.worker.empty() ? "" : " of worker " + quoted(target.worker)) +
                        ", spec.target.count asks for " + to_string(target.count));
             return plan;
         }

@@ -67,6 +67,14 @@ std::vector<Place> placesOf(const topology::App& app, const std::vector<topology
     return out;
 }
 
+bool goesToWorker(const topology::App& app, const api::ChaosLoad& load) {
+    const auto host = load.host.value_or(app.healthHost);
+    return std::ranges::any_of(app.workerRoutes, [&](const api::WorkerHttp& route) {
+        return (route.host.empty() || route.host == host.substr(0, host.find(':'))) &&
+               api::isUnderPath(load.path.substr(0, load.path.find('?')), route.path);
+    });
+}
+
 std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load) {
     auto out = load.headers;
     if (auto host = load.host.value_or(app.healthHost); !host.empty()) {

@@ -31,6 +31,9 @@ inline constexpr size_t kMostPlaces = 12;
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff = "");
 
+// Whether the load balancer routes the load to a worker, so that web pods could not answer it.
+bool goesToWorker(const topology::App& app, const api::ChaosLoad& load);
+
 // The headers of requests to the public Service and to every place. An application that names a
 // Host for its health check probably rejects other names, so that Host is the default.
 std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load);

@@ -67,6 +67,9 @@ probes::PodRequest Turn::probeRequest() const {
     const bool cutsOff = fault_->takesZone() && !fault_->kills();
     pod.places =
         probes::placesOf(*seen_.app, seen_.pods, spec_.load.path, cutsOff ? spec_.target.zone : "");
+    if (probes::goesToWorker(*seen_.app, spec_.load)) {
+        std::erase_if(pod.places, [](const auto& place) { return place.name.starts_with("web"); });
+    }
     pod.placeRequestsPerSecond = probes::rateOf(pod.requestsPerSecond);
     // Longer than the run may last: its end is never what a run sees last.
     pod.lifetime = seconds(spec_.safety.abortAfterSeconds) + 2 * kProbeStart;

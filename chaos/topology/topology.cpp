@@ -146,6 +146,14 @@ void readTiers(const base::Json& app, App& out) {
     out.startupSeconds = number("/spec/web/health/startupSeconds", out.startupSeconds);
     out.webPort = number("/spec/web/port", out.webPort);
     out.healthHost = healthHostOf(app);
+    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
+        api::WorkerHttp route;
+        route.path = base::textAt(worker, "/http/path");
+        route.host = base::textAt(worker, "/http/host");
+        if (!route.path.empty() || !route.host.empty()) {
+            out.workerRoutes.push_back(std::move(route));
+        }
+    }
     for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
         if (base::intAt(zone, "/weight") != 0) {
             out.zones.push_back(base::textAt(zone, "/name"));
@@ -215,6 +223,8 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     out.zone = zone == zoneOfNode.end() ? "" : zone->second;
     out.zoneLabel = labelOf(pod, api::kZoneLabel);
     out.role = labelOf(pod, api::kRoleLabel);
+    out.worker = out.tier == "workers" ? out.role : "";
+    out.isHttpWorker = !labelOf(pod, api::kHttpLabel).empty();
     if (!out.role.empty()) {  // labels are in lower case, words of the API are not
         out.role[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(out.role[0])));
     }

@@ -19,6 +19,7 @@
 
 #include "api/chaos.h"
 #include "api/condition.h"
+#include "api/workers.h"
 #include "base/clock.h"
 #include "base/json.h"
 #include "chaos/topology/activity.h"
@@ -67,6 +68,8 @@ struct Pod {
     std::optional<base::WallTime> createdAt = {};
     std::optional<base::WallTime> readyChangedAt = {};
     Injection injection = {};
+    std::string worker = {};  // the name of its worker; empty: it is of another tier
+    bool isHttpWorker = false;
 
     bool serving() const { return ready && !deletedAt; }
 };
@@ -142,6 +145,7 @@ struct App {
     int64_t fallbackStatus = 0;  // of resilience.degradation.staticResponse; 0: it has none
     std::string fallbackBody = {};
     std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
+    std::vector<api::WorkerHttp> workerRoutes = {};
 };
 
 // The one among equals that takes the writes, in tiers that have one.
@@ -180,7 +184,7 @@ std::vector<Pod> ofTier(const std::vector<Pod>& pods, const std::string& label);
 // How many pods of a tier must serve after the fault. The application's own disruption budget says
 // so (`desiredHealthy`); where none exists, all but one of what was asked for, and never none at
 // all.
-// Workers have no minimum: their work waits in the queue.
+// Workers without `http` have no minimum: their work waits in the queue.
 int64_t minimumOf(const App& app, const std::string& tier,
                   std::optional<int64_t> budgetDesiredHealthy);
 

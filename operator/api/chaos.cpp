@@ -33,6 +33,11 @@ void readTarget(Fields& spec, ChaosTarget& out) {
             from.rule(!out.cluster || out.tier == "Database",
                       "`cluster` needs `tier: Database`: set the tier, or remove `cluster`",
                       {"!has(self.cluster) || self.tier == 'Database'"});
+            from.text("worker", out.worker, {1, 20},
+                      "With the tier `Workers`: the name of the worker whose pods are targeted.");
+            from.rule(out.worker.empty() || out.tier == "Workers",
+                      "`worker` needs `tier: Workers`: set the tier, or remove `worker`",
+                      {"!has(self.worker) || self.tier == 'Workers'"});
         },
         Absent::AllDefaults);
 }

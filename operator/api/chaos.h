@@ -37,6 +37,7 @@ struct ChaosTarget {
     std::string zone;  // empty: any
     int64_t count = 1;
     std::optional<int64_t> cluster = {};  // of a sharded database; empty: 0
+    std::string worker = {};              // empty: any
     bool operator==(const ChaosTarget&) const = default;
 };
 

@@ -11,6 +11,8 @@ inline constexpr const char* kZoneLabel = "scalableapp.dev/zone";
 inline constexpr const char* kRoleLabel = "scalableapp.dev/role";
 // Tells the sets of a tier apart: those of Redis, or the further clusters of a sharded database.
 inline constexpr const char* kSetLabel = "scalableapp.dev/set";
+// "true" on the pods, the Deployment and the PodDisruptionBudget of a worker with `http`.
+inline constexpr const char* kHttpLabel = "scalableapp.dev/http";
 
 // On a ChaosRun until it is over: the app that it is of.
 inline constexpr const char* kChaosLabel = "scalableapp.dev/chaos-running";

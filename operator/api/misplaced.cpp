@@ -36,6 +36,14 @@ const std::map<std::string, std::string>& others() {
         {"spec.web.runAsUser", "it is `spec.runAsUser`, for every process"},
         {"spec.web.health.httpHeaders", "it is `headers`"},
         {"spec.web.host", "it is `loadBalancer.host`"},
+        {"spec.web.singleton", "web pods always roll out beside the old ones"},
+        {"spec.workers[].port", "it is `http.port`"},
+        {"spec.workers[].ports", "it is `http.port`"},
+        {"spec.workers[].path", "it is `http.path`"},
+        {"spec.workers[].host", "it is `http.host`"},
+        {"spec.workers[].runAsUser",
+         "it is `spec.runAsUser`, or for one worker part of its `overrides.podTemplatePatch`"},
+        {"spec.bucket.public", "it is `publicPrefixes`"},
         {"spec.web.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
         {"spec.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
         {"spec.gateway", "it is `loadBalancer`: `{exposure: Gateway, host: shop.example}`"},
@@ -60,7 +68,9 @@ std::string whereItBelongs(const std::string& path) {
     for (const std::string list : {"workers", "jobs"}) {
         size_t end = path.find("].");
         if (path.starts_with("spec." + list + "[") && end != std::string::npos) {
-            return inOverrides(list + "[]", path.substr(end + 2));
+            const auto field = path.substr(end + 2);
+            const auto ofItem = others().find("spec." + list + "[]." + field);
+            return ofItem != others().end() ? ofItem->second : inOverrides(list + "[]", field);
         }
     }
     for (const std::string tier :

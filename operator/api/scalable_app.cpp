@@ -4,6 +4,7 @@
 #include <set>
 
 #include "api/fields.h"
+#include "api/worker_http.h"
 
 namespace api {
 namespace {
@@ -230,27 +231,34 @@ void readSpec(Fields& spec, ScalableApp& out) {
                     "those of its servers, and chaos probes. A change replaces the pods.");
     addToEveryTier(pullSecrets, out);
     spec.rule(out.loadBalancer.healthPath.empty() || out.loadBalancer.algorithm || out.cdn ||
-                  out.web.canary || out.scalesByRequests() || spec.find("resilience") != nullptr,
+                  out.web.canary || out.scalesByRequests() || out.routesToWorkers() ||
+                  spec.find("resilience") != nullptr,
               "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: "
               "remove it, and let the cloud load balancer check `web.health.path`",
               {"!has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || "
                "has(self.loadBalancer.algorithm) || has(self.cdn) || has(self.resilience) || "
+               "(has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || "
+               "has(w.http.host)))) || "
                "has(self.web.canary) || (has(self.web.autoscaling) && "
                "has(self.web.autoscaling.targetConcurrentRequests))"});
     checkWithRegions(spec, out.geo, out.database, out.loadBalancer);
     checkCanary(spec, out);
     checkAutoscaling(spec, out);
     checkUploads(spec, out);
+    checkWorkerRoutes(spec, out);
     checkCopy(spec, out);
     checkGuard(spec, out.migration, out.database.has_value());
     // Not with `maintenance.enabled`: turning that off must always be accepted.
     spec.rule(out.loadBalancer.algorithm || out.resilience.any() || out.web.canary ||
-                  out.scalesByRequests() || !saysHowBalancersAre(spec, out.loadBalancer),
+                  out.scalesByRequests() || out.routesToWorkers() ||
+                  !saysHowBalancersAre(spec, out.loadBalancer),
               "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, "
               "and there are none: set `loadBalancer.algorithm` too, or remove them",
               {"!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || "
                "has(self.web.canary) || (has(self.web.autoscaling) && "
                "has(self.web.autoscaling.targetConcurrentRequests)) || "
+               "(has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || "
+               "has(w.http.host)))) || "
                "(self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && "
                "!has(self.loadBalancer.overrides)) || (has(self.resilience) && "
                "(has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || "
@@ -292,6 +300,7 @@ void readRoot(Fields& root, ScalableApp& out) {
     protectUnfinishedRestore(root);
     protectShards(root);
     protectRegions(root);
+    limitWorkerServiceNames(root);
     root.serverRule(kNameRule, {"self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"});
     root.serverRule(kLongJobNames, {"!has(self.spec.jobs) || self.spec.jobs.all(job, "
                                     "size(self.metadata.name) + size(job.name) <= 47)"});

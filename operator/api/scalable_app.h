@@ -11,6 +11,7 @@
 // plain values, pure functions.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -120,10 +121,15 @@ struct ScalableApp {
         return web.autoscaling && web.autoscaling->targetConcurrentRequests;
     }
 
+    bool routesToWorkers() const {
+        return std::any_of(workers.begin(), workers.end(),
+                           [](const Worker& worker) { return worker.hasRoute(); });
+    }
+
     // A tier of its own, in front of the web tier.
     bool hasLoadBalancerTier() const {
         return loadBalancer.algorithm.has_value() || resilience.any() || web.canary.has_value() ||
-               maintenance.enabled || scalesByRequests();
+               maintenance.enabled || scalesByRequests() || routesToWorkers();
     }
 
     // The spec that the fields above were parsed from. Null: they were not parsed.

@@ -4,6 +4,7 @@
 
 #include "api/container_bounds.h"
 #include "api/names.h"
+#include "api/worker_http.h"
 
 namespace api {
 namespace {
@@ -135,6 +136,11 @@ void readWorker(Fields& item, Worker& out) {
                  "long to finish.");
     readCount(item, out);
     readHealth(item, out.health);
+    readWorkerHttp(item, out);
+    item.oneOf("bindings", out.withoutBindings, {{"All", false}, {"None", true}},
+               "`None` withholds the servers' passwords from the worker. It then gets no "
+               "bindings, nothing of `spec.env` and `spec.envFrom`, and not the web tier's "
+               "service account.");
     readOverrides(item, out.overrides, kOverridesBesideWeb);
 }
 
@@ -143,7 +149,7 @@ void readWorker(Fields& item, Worker& out) {
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
                  std::vector<Worker>& out) {
     spec.list("workers", {.most = 16, .key = "name"},
-              "Long-running processes that serve no requests. Each runs as a fixed number of pods "
+              "Long-running processes beside the web tier. Each runs as a fixed number of pods "
               "or as a singleton, or scales with the backlog of a queue or of Redis lists.",
               [&](Fields& item) { readWorker(item, out.emplace_back()); });
     spec.rule(hasCache || std::all_of(out.begin(), out.end(),

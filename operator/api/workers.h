@@ -1,4 +1,4 @@
-// What a spec says about workers: long-running processes of the application that take no requests.
+// What a spec says about workers: long-running processes of the application beside the web tier.
 //
 //   api::readQueue(spec, queue);
 //   api::readWorkers(spec, queue, true, workers);   // after the queue, whose names they refer to
@@ -40,6 +40,20 @@ struct WorkerHealth {
     bool operator==(const WorkerHealth&) const = default;
 };
 
+// Whether `path` is `prefix` or lies below it.
+inline bool isUnderPath(const std::string& path, const std::string& prefix) {
+    return (path + "/").starts_with(prefix + "/");
+}
+
+// With neither a path nor a host, the worker has only a Service.
+struct WorkerHttp {
+    int64_t port = 0;
+    std::string path;
+    std::string host;
+    std::string healthPath;  // empty: a TCP connection to the port is enough
+    bool operator==(const WorkerHttp&) const = default;
+};
+
 struct Worker {
     std::string name;
     std::string image;  // empty: the web tier's
@@ -55,6 +69,8 @@ struct Worker {
     std::optional<int64_t> replicas;
     bool singleton = false;
     WorkerHealth health;
+    std::optional<WorkerHttp> http;
+    bool withoutBindings = false;  // and without `spec.env` and `spec.envFrom`
     Overrides overrides;
     bool operator==(const Worker&) const = default;
 
@@ -65,6 +81,7 @@ struct Worker {
         return fixed ? std::optional(replicas.value_or(1)) : std::nullopt;
     }
     bool followsBacklog() const { return !fixedReplicas() && !scaling.external; }
+    bool hasRoute() const { return http && !(http->path.empty() && http->host.empty()); }
 };
 
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,

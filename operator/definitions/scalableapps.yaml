@@ -145,7 +145,7 @@ spec:
                 endpoints:
                   description: "Addresses at which the application is reachable."
                   type: array
-                  maxItems: 16
+                  maxItems: 32
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [name]
                   items:
@@ -701,7 +701,7 @@ spec:
                 singlePointsOfFailure:
                   description: Components whose failure alone takes the application down.
                   type: array
-                  maxItems: 16
+                  maxItems: 32
                   x-kubernetes-list-type: atomic
                   items:
                     type: object

@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
+#include "plan/common/worker_routes.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod_cause.h"
 #include "plan/tier.h"
@@ -67,6 +68,9 @@ int64_t portNamed(const Json& pod, const char* name) {
 }
 
 std::string groupOf(const Tier& tier, const Json& pod) {
+    if (isOfHttpWorker(pod)) {
+        return tier.name + ("/" + pod.at("metadata").at("labels").value(api::kRoleLabel, ""));
+    }
     const bool member = base::viewAt(pod, "/metadata/ownerReferences/0/kind") == "StatefulSet";
     return member ? textAt(pod, "/metadata/ownerReferences/0/name") : tier.name;
 }

@@ -91,7 +91,8 @@ class WiringCheck {
         const auto web = checkProcess("web", app_.web, shared);
         tier_ = "workers";
         for (const auto& worker : app_.workers) {
-            checkProcess("workers[" + worker.name + "]", worker, shared);
+            checkProcess("workers[" + worker.name + "]", worker,
+                         worker.withoutBindings ? VariableScope() : shared);
             checkLists(worker);
         }
         tier_ = "migration";

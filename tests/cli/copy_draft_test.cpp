@@ -331,4 +331,21 @@ TEST(CopyDraft, GivesAMaskAShellOnlyIfItNeedsOne) {
     EXPECT_EQ(cli::copying::maskCommand("LEVEL=all bin/mask").value().front(), "/bin/sh");
 }
 
+TEST(CopyOfHttpWorkers, KeepsThemWithoutTheHostsOfTheSource) {
+    const auto copy = draft(R"yaml(
+  web: {image: "shop:1"}
+  loadBalancer: {exposure: Ingress, host: shop.example, hosts: [admin.example]}
+  workers:
+    - {name: mail}
+    - {name: chat, replicas: 3, http: {port: 4000, host: shop.example, path: /chat}}
+    - {name: admin, http: {port: 3000, host: admin.example}}
+)yaml",
+                            {.host = "pr-12.example"});
+    const auto& workers = base::arrayAt(copy.manifest, "/spec/workers");
+    ASSERT_EQ(workers.size(), 2U);
+    EXPECT_EQ(textAt(workers[0], "/http/host"), "pr-12.example");
+    EXPECT_EQ(workers[0].at("replicas"), 1);
+    EXPECT_EQ(workers[1].at("http"), Json({{"port", 3000}}));
+}
+
 }  // namespace

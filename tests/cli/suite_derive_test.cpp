@@ -317,5 +317,16 @@ TEST(SuiteDerive, LongApplicationNamesStayDistinct) {
     EXPECT_NE(nameFor(std::string(39, 'a') + "b"), nameFor(std::string(39, 'a') + "c"));
 }
 
+TEST(SuiteOfHttpWorkers, EachIsKilledUnderALoadThatReachesIt) {
+    const auto app = appWithTiers(
+        "workers: [{name: chat, replicas: 2, http: {port: 1, path: /chat, healthPath: /chat/up}}, "
+        "{name: search, replicas: 2, http: {port: 1}}, {name: admin, http: {port: 1, host: a}}]");
+    const auto chat = derived(app, "worker-chat-pod");
+    EXPECT_EQ(base::textAt(chat.spec, "/target/worker"), "chat");
+    EXPECT_EQ(base::textAt(chat.spec, "/load/path"), "/chat/up");
+    EXPECT_THAT(derived(app, "worker-search-pod").action, HasSubstr("does not reach"));
+    EXPECT_TRUE(derived(app, "worker-admin-pod").skip);
+}
+
 }  // namespace
 }  // namespace cli::suite

@@ -87,7 +87,7 @@ std::string onLoopback(const std::string& rendered, int port, int adminPort,
     put("server-template member- 1-5 (.*) init-addr none resolvers cluster", "server member $1");
     put(R"(server peer (\S+)(.*) init-addr none resolvers cluster resolve-prefer ipv4)",
         "server peer ipv4@$1$2");
-    put("(server (?:bucket|downloads) .*) init-addr none resolvers cluster", "$1");
+    put("(server (?:bucket|downloads|service) .*) init-addr none resolvers cluster", "$1");
     put("@system-ca", "\"$${TEST_CA_FILE}\"");
     put("    server-template [^\n]*\n", "");
     return config;

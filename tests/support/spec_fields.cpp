@@ -132,6 +132,8 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"zones", {Json::array({{{"name", "a"}}}), Json::array({{{"name", "b"}}})}},
         {"workers[].health.path", {"/a", "/b"}},
         {"workers[].health.startupSeconds", {120, 60}},
+        {"workers[].http.path", {"/a", "/b"}},
+        {"workers[].http.healthPath", {"/a", "/b"}},
         {"zones[].weight", {100, 0}}};
     return kSamples;
 }

@@ -96,10 +96,23 @@ void shrinkBucket(const Flags& flags, Json& bucket, Draft& out) {
     }
 }
 
-void shrinkPrograms(const Source& source, const Flags& flags, Json& spec, Draft& out) {
-    for (const char* part : {"jobs", "workers", "zones"}) {
-        keepIfAsked(spec, part, part, flags, out);
+// Workers with `http` serve a part of the site, so a copy needs them as it needs web pods.
+void keepWorkers(const Flags& flags, Json& spec, Draft& out) {
+    bool leftOut = false;
+    removeItems(spec, "workers", [&](const Json& worker) {
+        const bool goes = !flags.asksFor("workers") && !worker.contains("http");
+        leftOut = leftOut || goes;
+        return goes;
+    });
+    if (leftOut) {
+        out.leaveOut("workers: --with workers");
     }
+}
+
+void shrinkPrograms(const Source& source, const Flags& flags, Json& spec, Draft& out) {
+    keepIfAsked(spec, "jobs", "jobs", flags, out);
+    keepWorkers(flags, spec, out);
+    keepIfAsked(spec, "zones", "zones", flags, out);
     spec["web"].erase("autoscaling");
     spec["web"].erase("canary");
     spec["web"]["replicas"] = 1;

@@ -119,11 +119,31 @@ base::Status setHost(const api::ScalableApp& source, const Flags& flags, Json& b
     return {};
 }
 
-// The copy keeps HAProxy also where only a canary or autoscaling had asked for it.
+// A copy has one host, which stands for the source's first. It cannot serve a further one.
+void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& spec, Draft& out) {
+    for (size_t i = 0; i < base::arrayAt(spec, "/workers").size(); ++i) {
+        auto& worker = spec["workers"][i];
+        const auto host = textAt(worker, "/http/host");
+        if (host.empty()) {
+            continue;
+        }
+        if (host == source.loadBalancer.host && !flags.host.empty()) {
+            worker["http"]["host"] = flags.host;
+            continue;
+        }
+        worker["http"].erase("host");
+        worker["http"].erase("path");
+        out.leaveOut("the route from " + host + " to the worker " + textAt(worker, "/name") +
+                     ": add your own host to the manifest");
+    }
+}
+
+// The copy keeps HAProxy also where only a canary, autoscaling or a route had asked for it.
 void shrinkBalancer(const api::ScalableApp& source, const Flags& flags, Json& balancer) {
     balancer.erase("replicas");
-    const bool lostReason = !balancer.contains("algorithm") && !source.resilience.any() &&
-                            (source.web.canary || source.scalesByRequests());
+    const bool lostReason =
+        !balancer.contains("algorithm") && !source.resilience.any() &&
+        (source.web.canary || source.scalesByRequests() || source.routesToWorkers());
     if (lostReason ||
         (textAt(balancer, "/algorithm") == "WeightedRoundRobin" && !flags.asksFor("zones"))) {
         balancer["algorithm"] = "RoundRobin";
@@ -197,6 +217,7 @@ base::Status separateEntrance(const api::ScalableApp& source, const Flags& flags
     } else {
         spec["loadBalancer"] = std::move(balancer);
     }
+    separateRoutes(source, flags, spec, out);
     if (spec.contains("cdn")) {
         shrinkEdges(spec["cdn"], out);
     }

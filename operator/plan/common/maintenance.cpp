@@ -8,6 +8,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/rollout.h"
+#include "plan/common/worker_routes.h"
 #include "plan/routing.h"
 
 namespace plan {
@@ -55,9 +56,11 @@ std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& obs
                    (count == 1 ? " " : "s ") + until;
         }
     };
-    add(std::ranges::count_if(
-            activePodsOfTier(observed, "workers"),
-            [&](const Json* pod) { return !isScaledByOthers(app.serving(), *pod); }),
+    add(std::ranges::count_if(activePodsOfTier(observed, "workers"),
+                              [&](const Json* pod) {
+                                  return !isOfHttpWorker(*pod) &&
+                                         !isScaledByOthers(app.serving(), *pod);
+                              }),
         "worker pod", "to stop");
     add(std::ranges::count_if(jobsOf(observed, "jobs"),
                               [&](const Json* run) { return isUnderWay(*run, observed); }),

@@ -24,7 +24,7 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
     auto out = app;
     out.jobs.clear();
     if (!writesHere(app)) {
-        out.workers.clear();
+        std::erase_if(out.workers, [](const api::Worker& worker) { return !worker.http; });
     }
     return out;
 }

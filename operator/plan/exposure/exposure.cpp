@@ -167,7 +167,8 @@ Json routeOf(const ScalableApp& app, const Environment& environment) {
     Json rule{{"backendRefs", Json::array({std::move(backend)})}};
     // The load balancer limits the wait for a response. A route's limit would also cut downloads
     // and uploads.
-    if ((app.resilience.timeoutSeconds || !servedBucketPath(app).empty()) &&
+    if ((app.resilience.timeoutSeconds || !servedBucketPath(app).empty() ||
+         app.routesToWorkers()) &&
         environment.gateway.routeTimeouts) {
         rule["timeouts"] = {{"request", "0s"}};
     }

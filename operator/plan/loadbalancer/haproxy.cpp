@@ -18,6 +18,7 @@
 #include "plan/loadbalancer/haproxy_outliers.h"
 #include "plan/loadbalancer/haproxy_pods.h"
 #include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/haproxy_workers.h"
 #include "plan/loadbalancer/maintenance.h"
 
 namespace plan {
@@ -314,17 +315,17 @@ std::string ownHealthRules(const HaproxyModel& model) {
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
     const bool fair = ordersFairly(resilience);
-    std::string out = "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
-                      (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
-                      kStrictHeaderNames + (fair ? fairEdgeRules(model.addressFrom) : "") +
-                      addressRules(model.addressFrom) +
-                      (model.maintenanceRetryAfter
-                           ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
-                           : "") +
-                      (model.forwarding ? forwardingRules(*model.forwarding) : "") +
-                      (model.bucket ? bucketRequestRules(*model.bucket) : "") +
-                      (model.reportsLoad ? loadCountRule(model) : "") +
-                      (fair ? fairRankRules(model) : "");
+    std::string out =
+        "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
+        (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
+        kStrictHeaderNames + (fair ? fairEdgeRules(model.addressFrom) : "") +
+        addressRules(model.addressFrom) +
+        (model.maintenanceRetryAfter
+             ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
+             : "") +
+        (model.forwarding ? forwardingRules(*model.forwarding) : "") +
+        (model.bucket ? bucketRequestRules(*model.bucket) : "") + workerRequestRules(model.routes) +
+        (model.reportsLoad ? loadCountRule(model) : "") + (fair ? fairRankRules(model) : "");
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));
@@ -336,7 +337,8 @@ std::string frontendSection(const HaproxyModel& model) {
         "    http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }\n";
     if (resilience.retry) {
         out += budgetRules(*resilience.retry) + (model.canary ? canaryBudgetRules() : "") +
-               (model.bucket ? kBucketBudgetRule : "");
+               (model.bucket ? kBucketBudgetRule : "") +
+               (model.routes.empty() ? "" : kWorkerBudgetRule);
     }
     if (resilience.staticResponse) {
         std::string marked = std::string("{ res.hdr(") + kDegradedHeader + ") -m found }\n";
@@ -347,6 +349,7 @@ std::string frontendSection(const HaproxyModel& model) {
     std::string backends = backendRules(model);
     const std::string first = std::string(model.forwarding ? kForwardingRoute : "") +
                               (model.bucket ? kBucketRoute : "") +
+                              (model.routes.empty() ? "" : kWorkerRoute) +
                               (model.canary ? canaryFileRoute(resilience) : "");
     if (!waitsToRetry(resilience)) {
         return out + zoneRules(model) + first + backends + "\n";
@@ -507,6 +510,7 @@ std::string haproxyConfig(const HaproxyModel& model) {
     if (model.bucket) {
         out += bucketBackend(*model.bucket, model.balancers);
     }
+    out += workerBackends(model.routes);
     if (ordersFairly(model.resilience)) {
         out += fairClientTable();
     }

@@ -62,6 +62,14 @@ struct HaproxyBucket {
     std::string address;  // "shop-bucket.ns.svc.cluster.local:7070"
 };
 
+// Requests that go to a worker. An empty host or path matches every one.
+struct HaproxyRoute {
+    std::string worker;
+    std::string host;
+    std::string path;
+    std::string address;  // "shop-worker-chat.ns.svc.cluster.local:80"
+};
+
 struct HaproxyModel {
     std::string app;
     std::vector<HaproxyPool> pools;
@@ -84,6 +92,7 @@ struct HaproxyModel {
     std::optional<HaproxyBucket> bucket = {};
     bool outlierDetection = false;
     bool hasDatabase = false;  // of the operator, which reports full connection slots
+    std::vector<HaproxyRoute> routes = {};
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

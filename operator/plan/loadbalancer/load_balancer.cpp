@@ -14,6 +14,7 @@
 #include "plan/common/rollout.h"
 #include "plan/common/timeouts.h"
 #include "plan/common/web_groups.h"
+#include "plan/common/worker_routes.h"
 #include "plan/diff.h"
 #include "plan/loadbalancer/canary_share.h"
 #include "plan/loadbalancer/circuits.h"
@@ -145,7 +146,8 @@ HaproxyCanary canaryPoolOf(const ScalableApp& app) {
             .healthPort = check.port};
 }
 
-std::string configOf(const ScalableApp& app, const ZonesServed& served, const Observed& observed) {
+std::string configOf(const ScalableApp& app, const ZonesServed& served,
+                     const std::vector<WorkerRoute>& routes, const Observed& observed) {
     auto check = healthCheckOf(app);
     const auto exposure = app.loadBalancer.exposure;
     HaproxyModel model{.app = app.name,
@@ -170,6 +172,13 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served, const Ob
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,
             .address = bucketHost(app) + ".cluster.local:" + std::to_string(kBucketPort)};
+    }
+    for (const auto& route : routes) {
+        model.routes.push_back({.worker = route.worker,
+                                .host = route.host,
+                                .path = route.path,
+                                .address = workerName(app, route.worker) + "." + app.namespace_ +
+                                           ".svc.cluster.local:" + std::to_string(kPublicPort)});
     }
     if (app.maintenance.enabled) {
         model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
@@ -248,8 +257,12 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
     }
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
+        const auto routes = routesToWorkers(app, observed);
         (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] =
-            configOf(app, served, observed);
+            configOf(app, served, routes, observed);
+        if (!routes.empty()) {
+            (*done)["metadata"]["annotations"][kRoutesAnnotation] = routesText(routes);
+        }
         (*done)["metadata"]["annotations"][kScriptAnnotation] = podsScript();
         if (app.web.canary) {
             (*done)["metadata"]["annotations"][kCanaryScriptAnnotation] = canaryScript();

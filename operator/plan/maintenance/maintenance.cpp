@@ -26,7 +26,7 @@ TierState maintenanceState(const api::ScalableApp& app, const Observed& observed
                        : "waiting for " + waitsFor;
     out.summary = {{"inForce", out.settled}};
     for (const auto& worker : app.workers) {
-        if (worker.scaling.external) {
+        if (worker.scaling.external && !worker.http) {
             out.warnings.push_back(
                 {.reason = "WorkerNotStopped",
                  .message = "the worker " + worker.name +

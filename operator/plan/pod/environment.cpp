@@ -75,6 +75,10 @@ void addSharedSettings(const api::ScalableApp& app, Json& podTemplate) {
     if (!app.envFrom.empty()) {
         container["envFrom"] = environmentSourcesOf(app.envFrom);
     }
+    setUser(app, podTemplate);
+}
+
+void setUser(const api::ScalableApp& app, Json& podTemplate) {
     if (app.runAsUser) {
         podTemplate["spec"]["securityContext"]["runAsUser"] = *app.runAsUser;
     }

@@ -22,4 +22,7 @@ base::Json mergedEnvironment(base::Json shared, const base::Json& own);
 // application's. Call it before bind() and addParts().
 void addSharedSettings(const api::ScalableApp& app, base::Json& podTemplate);
 
+// Only `spec.runAsUser` of those.
+void setUser(const api::ScalableApp& app, base::Json& podTemplate);
+
 }  // namespace plan

@@ -41,9 +41,15 @@ base::Result<Json> programPod(const ScalableApp& app, ProgramPod pod) {
     if (!zones.empty()) {
         out["spec"]["affinity"].update(zoneAffinity(zones));
     }
-    addSharedSettings(app, out);
-    bind(app, out, pod.direct);
     auto overrides = withPlacementOf(pod.overrides, app.web.overrides);
+    if (pod.withoutBindings) {
+        setUser(app, out);
+        // A cloud may give that account access to a bucket or a database.
+        overrides.serviceAccountName = pod.overrides.serviceAccountName;
+    } else {
+        addSharedSettings(app, out);
+        bind(app, out, pod.direct);
+    }
     if (pod.awaitsServers) {
         awaitServers(app, out);
         addServerPullSecrets(app, overrides);

@@ -1,4 +1,4 @@
-// Pods that run the application's own programs without taking requests: workers, jobs, migrations.
+// Pods that run the application's own programs beside the web tier: workers, jobs, migrations.
 // They are made to fit where the web pods fit, with the same bindings.
 //
 //   auto pod = plan::programPod(app, {.labels = labels, .container = container, .parts = parts});
@@ -26,6 +26,7 @@ struct ProgramPod {
     api::Overrides overrides = {};
     bool direct = false;  // connects past any pooler
     bool awaitsServers = false;
+    bool withoutBindings = false;  // and without the variables that all programs share
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 

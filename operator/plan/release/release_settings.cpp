@@ -170,6 +170,13 @@ Json workerAsInSpec(const api::Worker& worker) {
                                             {"startupSeconds", health.startupSeconds},
                                             {"minReadySeconds", health.minReadySeconds}});
     }
+    if (const auto& http = worker.http) {
+        out["http"] = withoutUnsetFields({{"port", http->port},
+                                          {"path", http->path},
+                                          {"host", http->host},
+                                          {"healthPath", http->healthPath}});
+    }
+    out["bindings"] = worker.withoutBindings ? "None" : "";
     if (const auto& scaling = worker.scaling; scaling != api::WorkerScaling()) {
         out["scaling"] = {{"mode", scaling.external ? "External" : "Backlog"},
                           {"minReplicas", scaling.minReplicas},

@@ -14,6 +14,7 @@
 #include "plan/pod_cause.h"
 #include "plan/queue/backlog.h"
 #include "plan/workers/backlog.h"
+#include "plan/workers/http.h"
 #include "plan/workers/unattended.h"
 #include "plan/workers/workers.h"
 
@@ -153,7 +154,7 @@ WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Obser
     auto workload = correctedWorkload(app, worker, observed, copies, out);
     int64_t least =
         worker.fixedReplicas().value_or(worker.scaling.external ? 0 : worker.scaling.minReplicas);
-    least = app.maintenance.enabled ? 0 : least;
+    least = app.maintenance.enabled && !worker.http ? 0 : least;
     out.wanted = countAt(workload.deployment, "/spec/replicas");
     out.replicas = countAt(workload.deployment, "/status/replicas");
     out.cause = rootCause(workload);
@@ -162,7 +163,9 @@ WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Obser
     }
     if (out.cause) {
         out.cause->part = worker.name;
-        out.cause->detail += out.cause->reason == "NotReady" ? " (`workers[].health`)" : "";
+        if (out.cause->reason == "NotReady") {
+            out.cause->detail += worker.http ? " (`workers[].http`)" : " (`workers[].health`)";
+        }
     }
     bool broken = out.wanted > 0 && out.ready == 0 && out.cause && !out.cause->starting;
     least = broken ? std::max<int64_t>(least, 1) : least;
@@ -241,6 +244,7 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
         out.progress += "; new pods must stay ready for `workers[].health.minReadySeconds`";
     }
     sooner(out.requeueAfter, all.requeueAfter);
+    reportHttpWorkers(app, observed, out);
     warnOfMissingRequests(observed, kWorkersTier, "workers[].resources", out);
     return out;
 }

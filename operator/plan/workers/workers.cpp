@@ -10,13 +10,16 @@
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/requeue.h"
+#include "plan/common/worker_routes.h"
 #include "plan/pod/config.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/pod_parts.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
+#include "plan/pod/web_pods.h"
 #include "plan/queue/backlog.h"
 #include "plan/workers/backlog.h"
+#include "plan/workers/http.h"
 #include "plan/workers/scaling.h"
 #include "plan/workers/state.h"
 #include "plan/workers/unattended.h"
@@ -34,19 +37,23 @@ constexpr const char* kHistoryAnnotation = "scalableapp.dev/workers-needed";
 // On a pod: where there are to be fewer, those with the lowest go first.
 constexpr const char* kCostAnnotation = "controller.kubernetes.io/pod-deletion-cost";
 
-Json selectorOf(const ScalableApp& app, const api::Worker& worker) {
-    Json out = selectorFor(app, kWorkersTier);
-    out[api::kRoleLabel] = worker.name;
+Json workerLabels(const ScalableApp& app, const api::Worker& worker) {
+    Json out = labelsFor(app, kWorkersTier);
+    out.update(workerSelector(app, worker));
+    if (worker.http) {
+        out[api::kHttpLabel] = "true";
+    }
     return out;
 }
 
 // Null: the worker has no health check.
-Json checkOf(const api::WorkerHealth& health) {
+Json checkOf(const ScalableApp& app, const api::Worker& worker) {
+    const auto& health = worker.health;
     if (!health.command.empty()) {
         return {{"exec", {{"command", health.command}}}};
     }
     if (!health.port) {
-        return nullptr;
+        return worker.http ? httpWorkerCheck(app, *worker.http) : Json();
     }
     if (health.path.empty()) {
         return {{"tcpSocket", {{"port", *health.port}}}};
@@ -54,8 +61,9 @@ Json checkOf(const api::WorkerHealth& health) {
     return {{"httpGet", {{"path", health.path}, {"port", *health.port}, {"scheme", "HTTP"}}}};
 }
 
-void addProbes(const api::WorkerHealth& health, Json& container) {
-    const Json check = checkOf(health);
+void addProbes(const ScalableApp& app, const api::Worker& worker, Json& container) {
+    const auto& health = worker.health;
+    const Json check = checkOf(app, worker);
     if (check.is_null()) {
         return;
     }
@@ -86,7 +94,7 @@ Json containerOf(const ScalableApp& app, const api::Worker& worker) {
             out.erase(field);
         }
     }
-    addProbes(worker.health, out);
+    addProbes(app, worker, out);
     return out;
 }
 
@@ -100,28 +108,30 @@ Json onlyPodOf(const Json& selector) {
 }
 
 base::Result<Json> podOf(const ScalableApp& app, const api::Worker& worker) {
-    Json labels = labelsFor(app, kWorkersTier);
-    labels.update(selectorOf(app, worker));
+    Json container = containerOf(app, worker);
     Json further{{"terminationGracePeriodSeconds", worker.maxProcessingSeconds},
                  {"topologySpreadConstraints",
-                  spreadOver({kZoneDomain, kNodeDomain}, selectorOf(app, worker))}};
+                  spreadOver({kZoneDomain, kNodeDomain}, workerSelector(app, worker))}};
     if (worker.singleton) {
-        further["affinity"] = onlyPodOf(selectorOf(app, worker));
+        further["affinity"] = onlyPodOf(workerSelector(app, worker));
     }
-    return programPod(app, {.labels = std::move(labels),
-                            .container = containerOf(app, worker),
+    if (worker.http) {
+        serveHttp(app, *worker.http, container, further);
+    }
+    return programPod(app, {.labels = workerLabels(app, worker),
+                            .container = std::move(container),
                             .parts = worker.parts,
                             .further = std::move(further),
-                            .overrides = worker.overrides});
+                            .overrides = worker.overrides,
+                            .withoutBindings = worker.withoutBindings});
 }
 
 Json deploymentOf(const ScalableApp& app, const api::Worker& worker, Json pod) {
-    Json out = childOf(app, "apps/v1", "Deployment", workerName(app, worker), kWorkersTier);
-    out["metadata"]["labels"].update(selectorOf(app, worker));
+    Json out = workerChild(app, worker, "apps/v1", "Deployment");
     if (worker.followsBacklog()) {
         markLoadCount(out);
     }
-    out["spec"] = {{"selector", {{"matchLabels", selectorOf(app, worker)}}},
+    out["spec"] = {{"selector", {{"matchLabels", workerSelector(app, worker)}}},
                    // The API server wants it greater than minReadySeconds.
                    {"progressDeadlineSeconds",
                     std::max(app.progressDeadlineSeconds, worker.health.minReadySeconds + 1)},
@@ -206,7 +216,7 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
             priceBusy(worker, *unacknowledged, observed, out);
         }
     }
-    auto fixed = app.maintenance.enabled ? 0 : worker.fixedReplicas();
+    auto fixed = app.maintenance.enabled && !worker.http ? 0 : worker.fixedReplicas();
     out.scales.push_back(
         {.apiVersion = "apps/v1",
          .kind = "Deployment",
@@ -217,6 +227,8 @@ void putCount(const ScalableApp& app, const api::Worker& worker, const Observed&
 
 TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
+    out.staying = objectsBehindRoutes(observed);
+    addHttpWorkerObjects(app, observed, out);
     for (const auto& worker : app.workers) {
         const auto* present = findChild(observed, "Deployment", workerName(app, worker));
         auto pod = podOf(app, worker);
@@ -266,14 +278,32 @@ bool workersWanted(const ScalableApp& app) {
     return !app.workers.empty();
 }
 
+std::vector<const Json*> lingeringWorkers(const ScalableApp& /*app*/, const Observed& observed) {
+    return objectsBehindRoutes(observed);
+}
+
 std::vector<TierRow> workersRows(const base::Json& app) {
-    return rowIfReported(app, kWorkersTier, {.title = "Workers", .engine = ""});
+    return rowIfReported(app, kWorkersTier,
+                         {.title = "Workers", .engine = describeHttpWorkers(app)});
 }
 
 }  // namespace
 
 std::string workerName(const ScalableApp& app, const api::Worker& worker) {
-    return app.name + "-worker-" + worker.name;
+    return workerName(app, worker.name);
+}
+
+Json workerSelector(const ScalableApp& app, const api::Worker& worker) {
+    Json out = selectorFor(app, kWorkersTier);
+    out[api::kRoleLabel] = worker.name;
+    return out;
+}
+
+Json workerChild(const ScalableApp& app, const api::Worker& worker, const char* apiVersion,
+                 const char* kind) {
+    Json out = childOf(app, apiVersion, kind, workerName(app, worker), kWorkersTier);
+    out["metadata"]["labels"] = workerLabels(app, worker);
+    return out;
 }
 
 Tier workersTier() {
@@ -285,6 +315,8 @@ Tier workersTier() {
         .wanted = workersWanted,
         .intents = workersIntents,
         .state = workersState,
+        .lingering = lingeringWorkers,
+        .probePort = kWebPort,
         .polls = polls,
         .remedies = {{"BacklogUnknown",
                       "correct `workers[].redis.lists`, or let the operator's pods reach Redis on "

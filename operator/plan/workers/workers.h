@@ -1,6 +1,6 @@
-// The workers: long-running programs of the application that take no requests.
+// The workers: long-running programs of the application beside the web tier.
 //
-//   Deployment <app>-worker-<name> for each
+//   Deployment <app>-worker-<name> for each, and more for one with `http` (http.h)
 //
 // Decisions: for a worker that follows a queue the operator sets the count itself, from what the
 // brokers say every two seconds (scaling.h): an autoscaler of Kubernetes begins late, climbs in steps
@@ -21,5 +21,11 @@ inline constexpr const char* kWorkersTier = "workers";
 Tier workersTier();
 
 std::string workerName(const api::ScalableApp& app, const api::Worker& worker);
+
+base::Json workerSelector(const api::ScalableApp& app, const api::Worker& worker);
+
+// An object with the worker's name and labels.
+base::Json workerChild(const api::ScalableApp& app, const api::Worker& worker,
+                       const char* apiVersion, const char* kind);
 
 }  // namespace plan

@@ -144,6 +144,21 @@ std::optional<Skip> whyNoPodKill(const Subject& subject, const Group& group) {
     return std::nullopt;
 }
 
+// The suite knows only one URL that the worker answers: that of its health check.
+void aimAtWorker(const api::Worker& worker, Experiment& out) {
+    out.spec["target"]["worker"] = worker.name;
+    const auto http = worker.http.value_or(api::WorkerHttp());
+    if (!worker.hasRoute() || http.healthPath.empty() ||
+        !api::isUnderPath(http.healthPath, http.path)) {
+        out.action += ", which the load does not reach directly";
+        return;
+    }
+    out.spec["load"]["path"] = http.healthPath;
+    if (!http.host.empty()) {
+        out.spec["load"]["host"] = http.host;
+    }
+}
+
 Experiment podKillExperiment(const Subject& subject, const Load& load, const Group& group,
                              const std::string& role) {
     const std::string kind = role.empty()                        ? "pod"
@@ -157,6 +172,9 @@ Experiment podKillExperiment(const Subject& subject, const Load& load, const Gro
                    .skip = whyNoPodKill(subject, group)};
     if (!out.skip) {
         out.spec = podKillSpec(subject, load, group, role);
+        if (group.httpWorker) {
+            aimAtWorker(*group.httpWorker, out);
+        }
     }
     return out;
 }
@@ -395,7 +413,8 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     std::string previousTier;
     for (const auto& group : subject.groups) {
         // One pod for each tier, not for each set. A set of one has no replica to kill.
-        if (group.tier != previousTier && !(group.hasPrimary && group.size == 1)) {
+        if ((group.tier != previousTier || group.httpWorker) &&
+            !(group.hasPrimary && group.size == 1)) {
             out.push_back(
                 podKillExperiment(subject, load, group, group.hasPrimary ? "Replica" : ""));
         }

@@ -113,6 +113,18 @@ Group workerGroup(const api::ScalableApp& app, const base::Json& object) {
                           startupSeconds);
 }
 
+Group httpWorkerGroup(const api::Worker& worker, const std::vector<chaos::topology::Pod>& pods) {
+    const int64_t running = std::ranges::count_if(pods, [&](const chaos::topology::Pod& pod) {
+        return pod.worker == worker.name && pod.serving();
+    });
+    return {.name = "worker-" + worker.name,
+            .tier = "Workers",
+            .size = worker.fixedReplicas().value_or(running),
+            .remedy = "set its replicas to 2 or more",
+            .startupSeconds = worker.health.startupSeconds,
+            .httpWorker = worker};
+}
+
 }  // namespace
 
 base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::topology::Pod> pods) {
@@ -129,8 +141,14 @@ base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::top
                 .acceptsTestWrites = seen.hasDatabase && writable};
     addRequestPath(seen, out);
     addServers(seen, out);
-    if (writable && !out.app.workers.empty()) {
+    const auto& workers = out.app.workers;
+    if (writable && std::ranges::any_of(workers, [](const auto& one) { return !one.http; })) {
         out.groups.push_back(workerGroup(out.app, object));
+    }
+    for (const auto& worker : workers) {
+        if (worker.http) {
+            out.groups.push_back(httpWorkerGroup(worker, out.pods));
+        }
     }
     return out;
 }
@@ -145,7 +163,10 @@ std::vector<std::string> zonesWithoutSinglePods(const Subject& subject) {
         if (group.size != 1) {
             continue;
         }
-        const auto pods = chaos::topology::ofTier(subject.pods, podLabelOf(group));
+        auto pods = chaos::topology::ofTier(subject.pods, podLabelOf(group));
+        std::erase_if(pods, [&](const chaos::topology::Pod& pod) {
+            return group.httpWorker && pod.worker != group.httpWorker->name;
+        });
         if (pods.empty()) {
             return {};
         }

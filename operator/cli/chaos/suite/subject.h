@@ -28,6 +28,7 @@ struct Group {
     int64_t startupSeconds = 0;   // how long a new pod may take to serve
     bool hasPrimary = false;
     int64_t cluster = 0;  // of a sharded database
+    std::optional<api::Worker> httpWorker = {};
 };
 
 struct Subject {

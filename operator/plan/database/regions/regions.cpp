@@ -1,4 +1,5 @@
 #include "plan/database/regions/regions.h"
+#include "plan/common/worker_routes.h"
 
 #include <algorithm>
 
@@ -234,18 +235,20 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Only the region that writes has workers and schedules. Empty: the spec has none either.
+// Only the region that writes has schedules, and workers without `http`. Empty: the spec has none either.
 std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& observed) {
     for (const char* tier : {"workers", kJobsTier, kBackupTier}) {
         for (const auto* child : childrenOf(observed, tier)) {
             const auto kind = base::viewAt(*child, "/kind");
-            if (kind == "Deployment" ||
+            if ((kind == "Deployment" && !isOfHttpWorker(*child)) ||
                 (kind == "CronJob" && base::boolAt(*child, "/spec/suspend") != true)) {
                 return true;
             }
         }
     }
-    const bool wouldHave = !app.workers.empty() || !app.jobs.empty() || app.database->backup;
+    const bool wouldHave =
+        std::ranges::any_of(app.workers, [](const api::Worker& one) { return !one.http; }) ||
+        !app.jobs.empty() || app.database->backup;
     return wouldHave ? std::optional(false) : std::nullopt;
 }
 

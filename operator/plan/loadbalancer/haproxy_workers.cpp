@@ -1,0 +1,44 @@
+#include "plan/loadbalancer/haproxy_workers.h"
+
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_breaker.h"
+
+namespace plan {
+namespace {
+
+std::string conditionOfRoute(const HaproxyRoute& route) {
+    std::string out;
+    if (!route.host.empty()) {
+        out += " { req.hdr(host),field(1,:) -i -m str " + asArgument(route.host) + " }";
+    }
+    // With a final slash on both, /chat matches /chat and /chat/1, and not /chatter.
+    if (!route.path.empty()) {
+        out += " { path,concat(/) -m beg " + asArgument(route.path + "/") + " }";
+    }
+    return out;
+}
+
+}  // namespace
+
+std::string workerRequestRules(const std::vector<HaproxyRoute>& routes) {
+    std::string out;
+    for (const auto& route : routes) {
+        out += "    http-request set-var(txn.worker) str(" + route.worker + ") if" +
+               conditionOfRoute(route) +
+               "\n    http-request allow if { var(txn.worker) -m found }\n";
+    }
+    return out;
+}
+
+std::string workerBackends(const std::vector<HaproxyRoute>& routes) {
+    std::string out;
+    for (const auto& route : routes) {
+        out += filled(withoutComments(kLoadbalancerWorkerCfg),
+                      {{"worker", route.worker}, {"address", route.address}}) +
+               "\n";
+    }
+    return out;
+}
+
+}  // namespace plan

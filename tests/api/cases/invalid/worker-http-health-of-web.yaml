@@ -1,0 +1,7 @@
+# a worker's `http` takes `web.health.path`
+apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: "shop:1"}
+  workers: [{name: a, http: {port: 4000, path: /healthz}}]
