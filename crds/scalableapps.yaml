@@ -99,11 +99,11 @@ spec:
             - rule: "!has(self.workers) || self.workers.all(a, !has(a.http) || !(has(a.http.path) || has(a.http.host)) || self.workers.exists_one(b, has(b.http) && (has(a.http.path) ? has(b.http.path) && a.http.path == b.http.path : !has(b.http.path)) && (has(a.http.host) ? has(b.http.host) && a.http.host == b.http.host : !has(b.http.host))))"
               message: "two workers have the same `http.host` and `http.path`: change one of them"
             - rule: "!has(self.workers) || !self.workers.exists(w, has(w.http) && (has(w.http.path) ? !has(w.http.host) && (self.web.health.path + '/').startsWith(w.http.path + '/') : has(w.http.host) && has(self.loadBalancer) && has(self.loadBalancer.host) && w.http.host == self.loadBalancer.host))"
-              message: "a worker's `http` takes `web.health.path` or all of `loadBalancer.host` from the web pods: give it another `path` or `host`"
+              message: "a worker's `http` may not take `web.health.path` or all of `loadBalancer.host` from the web pods: give it another `path` or `host`"
             - rule: "!has(self.workers) || !has(self.bucket) || has(self.bucket.external) || !self.workers.exists(w, has(w.http) && has(w.http.path) && (w.http.path + '/').startsWith(self.bucket.path + '/'))"
               message: "a worker's `http.path` may not be under `bucket.path`: change one of them"
             - rule: "!has(self.workers) || !has(self.loadBalancer) || !has(self.loadBalancer.host) || self.workers.all(w, !has(w.http) || !has(w.http.host) || w.http.host == self.loadBalancer.host || (has(self.loadBalancer.hosts) && self.loadBalancer.hosts.exists(h, h == w.http.host || (h.startsWith('*') && w.http.host.endsWith(h.substring(1))))))"
-              message: "a worker's `http.host` is not served by the Ingress or Gateway: add it to `loadBalancer.hosts`"
+              message: "a worker's `http.host` must be served by the Ingress or Gateway: add it to `loadBalancer.hosts`"
             - rule: has(self.copy) == has(oldSelf.copy)
               message: "`copy` can be set only when the resource is created, and may not be removed: make a new one with `kubectl scalableapp copy`"
             - rule: "!has(self.copy) || !(self.copy.streamed || (has(self.copy.mask) && size(self.copy.mask) > 0)) || (has(self.database) && !has(self.database.external) && !has(self.database.sharding) && !has(self.database.__import__))"

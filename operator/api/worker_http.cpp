@@ -17,12 +17,12 @@ constexpr const char* kLongWorkerNames =
 constexpr const char* kSameRoute =
     "two workers have the same `http.host` and `http.path`: change one of them";
 constexpr const char* kRouteTakesWeb =
-    "a worker's `http` takes `web.health.path` or all of `loadBalancer.host` from the web pods: "
-    "give it another `path` or `host`";
+    "a worker's `http` may not take `web.health.path` or all of `loadBalancer.host` from the web "
+    "pods: give it another `path` or `host`";
 constexpr const char* kRouteInBucket =
     "a worker's `http.path` may not be under `bucket.path`: change one of them";
 constexpr const char* kHostNotServed =
-    "a worker's `http.host` is not served by the Ingress or Gateway: add it to "
+    "a worker's `http.host` must be served by the Ingress or Gateway: add it to "
     "`loadBalancer.hosts`";
 
 bool isServedHost(const std::string& host, const LoadBalancer& balancer) {
@@ -51,7 +51,7 @@ void checkWorkerRoute(Fields& spec, const ScalableApp& app, const Worker& worker
     const auto hasSameRoute = [&](const Worker& other) {
         return other.http && other.http->host == route.host && other.http->path == route.path;
     };
-    require(std::ranges::count_if(app.workers, hasSameRoute) == 1, kSameRoute);
+    require(&*std::ranges::find_if(app.workers, hasSameRoute) == &worker, kSameRoute);
     require(!takesRequestsOfWeb(route, app), kRouteTakesWeb);
     require(!app.bucket || !app.bucket->isOwn() || !isUnderPath(route.path, app.bucket->path),
             kRouteInBucket);

@@ -1,4 +1,4 @@
-# a worker's `http` takes `web.health.path`
+# a worker's `http` may not take `web.health.path`
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}
