@@ -83,11 +83,13 @@ pkg_check_modules(LIBRABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 target_link_libraries(queue-client PRIVATE PkgConfig::LIBRABBITMQ CLI11::CLI11 Threads::Threads)
 target_include_directories(queue-client PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 
-# Their first runs build what they test: earlier releases from the git history, the images with buildah, and Traefik's image.
-file(GLOB installations CONFIGURE_DEPENDS upgrade/*_test.cpp images/*_test.cpp platforms/*_test.cpp)
+# Their first runs build what they test: earlier releases from the git history, the images with buildah, Traefik's and NetBox's.
+file(GLOB installations CONFIGURE_DEPENDS upgrade/*_test.cpp images/*_test.cpp platforms/*_test.cpp examples/*_test.cpp)
 sa_test(e2e_installations LABEL e2e SOURCES ${installations} LINK e2e_support PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release"
                                                      E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build"
-                                                     E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik")
+                                                     E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik"
+                                                     E2E_NETBOX_IMAGE="${CMAKE_CURRENT_SOURCE_DIR}/examples/netbox-image"
+                                                     E2E_NETBOX_CLIENT="${CMAKE_CURRENT_SOURCE_DIR}/examples/netbox_client.py")
 add_test(NAME e2e.BuiltImages.ThePluginAndTheTestsRun COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/images/build tools)
 set_tests_properties(e2e.BuiltImages.ThePluginAndTheTestsRun PROPERTIES LABELS e2e TIMEOUT 3600 RUN_SERIAL TRUE)
