@@ -57,6 +57,16 @@ bool webTierIsAtZero(const Observed& observed) {
     });
 }
 
+// The higher count may be meant for the candidate, as with the web tier (Hold::staysAtZero).
+void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving) {
+    for (auto& worker : serving.workers) {
+        const auto before = std::ranges::find(recorded.workers, worker.name, &api::Worker::name);
+        if (before != recorded.workers.end() && before->replicas == 0) {
+            worker = *before;
+        }
+    }
+}
+
 }  // namespace
 
 Releases::Releases(const ScalableApp& spec, const Observed& observed)
@@ -99,7 +109,11 @@ void Releases::serve(const ScalableApp& spec, ScalableApp app) {
 }
 
 void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorded) {
-    serve(spec, withServingRelease(spec, recorded));
+    auto app = withServingRelease(spec, recorded);
+    if (heldBy_ == HeldBy::Migration) {
+        keepStoppedWorkersAtZero(recorded, app);
+    }
+    serve(spec, std::move(app));
     bound_ = withBoundTiersOnly(serving_, recorded);
     serving_.hold.bound = &bound_;
     recorded_ = recorded;

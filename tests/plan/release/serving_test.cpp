@@ -236,6 +236,11 @@ TEST_P(ServingRelease, StartsFromZeroOnlyAfterTheMigration) {
     }
 }
 
+TEST_P(ServingRelease, StartsAStoppedWorkerOnlyAfterTheMigration) {
+    serve(R"({"workers":[{"name":"old","replicas":0}]})");
+    EXPECT_EQ(effects(held({kNewImage}))["scale shop-worker-old"], byCanary() ? 3 : 0);
+}
+
 TEST_P(ServingRelease, IsRecoveredFromWhatAnEarlierOperatorLeft) {
     serve();
     deleteAll(plan::kReleaseStoreKind);
