@@ -42,6 +42,19 @@ TEST_F(DataGuards, AnEditToRetainThatRemovesTheDatabaseKeepsItsPvc) {
     EXPECT_TRUE(throughout(5s, "the PVC stays", [&] { return exists("pvc", "data-shop-pg-0"); }));
 }
 
+TEST_F(DataGuards, ARestoreThatRunsCannotBeRemoved) {
+    apply(withPendingDatabase(", restore: {from: {application: earlier}}"));
+    ASSERT_TRUE(isSeen());
+    // No pod runs, so the test writes that step, and the operator may take it back at any time.
+    EXPECT_TRUE(eventually(60s, "the edit is refused", [&] {
+        kubectl({"patch", "scalableapp", "shop", "--subresource=status", "--type=merge", "-p",
+                 R"({"status":{"operations":[{"kind":"Restore","set":"shop-pg/restore",
+                     "step":"Restoring"}]}})"});
+        const auto edit = kubectl({"apply", "--dry-run=server", "-f", "-"}, withPendingDatabase());
+        return edit.err.find("may not be removed during the restore") != std::string::npos;
+    }));
+}
+
 TEST_F(DataGuards, ANameOfThePoolerAndADatabaseWithoutTlsBetweenRegionsAreRefused) {
     EXPECT_THAT(tryApply(withPendingDatabase(", databases: [{name: app_ro}]")).err,
                 HasSubstr("reserved for the pooler"));
