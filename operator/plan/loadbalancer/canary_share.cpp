@@ -1,10 +1,12 @@
 #include "plan/loadbalancer/canary_share.h"
 
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
@@ -86,6 +88,16 @@ std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
                        .draw = base::intAt(*body, "/draw/id"),
                        .ofDraw = {.ofNew = visitorCountsAt(*body, "/draw/new"),
                                   .ofOld = visitorCountsAt(*body, "/draw/old")}};
+}
+
+bool terminatingBalancerHasShare(const Observed& observed) {
+    return std::ranges::any_of(childrenOf(observed, kBalancerTier), [&](const base::Json* pod) {
+        const auto share = annotationOf(*pod, kShareAnnotation);
+        int64_t expiry = 0;
+        std::from_chars(share.data(), share.data() + share.size(), expiry);
+        return expiry > std::chrono::system_clock::to_time_t(observed.now) &&
+               base::at(*pod, "/metadata/deletionTimestamp") != nullptr && isActivePod(*pod);
+    });
 }
 
 std::vector<PodRequest> sharePolls(const Observed& observed) {

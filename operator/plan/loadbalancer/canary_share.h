@@ -66,6 +66,9 @@ struct ShareReport {
 // Empty: it is not the answer of a balancer with the canary's rules.
 std::optional<ShareReport> shareReportIn(const PodAnswer& answer);
 
+// A terminating balancer learns of no change and is not polled, but serves until its drain ends.
+bool terminatingBalancerHasShare(const Observed& observed);
+
 std::vector<PodRequest> sharePolls(const Observed& observed);
 std::vector<ShareReport> shareReports(const Observed& observed);
 

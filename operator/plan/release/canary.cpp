@@ -89,8 +89,10 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
         out.annotations.push_back(annotationPatch(*seen.deployment, kCanaryRequestAnnotation, ""));
     }
     // Pods go, or become those of a third release, only when no visitor is sent to them.
-    if (!share && seen.shareInForce() && seen.deployment != nullptr) {
+    if (!share && seen.deployment != nullptr &&
+        (seen.shareInForce() || terminatingBalancerHasShare(observed))) {
         out.staying.push_back(seen.deployment);
+        out.requeueAfter = kShareRenewal;  // a share may end by its expiry
         return out;
     }
     if (record.replicas == 0 && !record.isParked()) {

@@ -1,4 +1,5 @@
-// Edits of a candidate that keep its id: a migration, a port, a health check or a memory limit.
+// Edits of a candidate that keep its id, such as a migration or a port, and balancers that roll out
+// during its test.
 #include <gtest/gtest.h>
 
 #include "plan/release/canary_cluster.h"
@@ -40,6 +41,22 @@ TEST_F(CanaryCorrections, PodsOfTheTemplateBeforeItEarnNoPromotion) {
     (*cluster_.find("Pod", "older"))["status"]["phase"] = "Succeeded";
     steps();
     EXPECT_EQ(recordedStep(), "Testing");
+}
+
+using CanaryDrain = CanaryCorrections;
+
+TEST_F(CanaryDrain, ItsPodsOutlastATerminatingBalancerThatHasTheShare) {
+    begin();
+    test();
+    auto old = *cluster_.find("Pod", "lb-0");
+    old["metadata"]["name"] = "lb-old";
+    old["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 60s);
+    cluster_.seen.children.push_back(old);
+    request("abort");
+    EXPECT_EQ(recordedStep() + share(), "Withdrawn");
+    EXPECT_EQ(replicas("shop-canary"), 2);
+    pass(60s);
+    EXPECT_EQ(replicas("shop-canary"), 0);
 }
 
 }  // namespace
