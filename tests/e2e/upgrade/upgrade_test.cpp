@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -64,7 +65,7 @@ class EarlierRelease : public DatabaseTest {
         ClusterTest::TearDown();
     }
 
-    void installRelease(const std::string& moreValues = "") {
+    void installRelease() {
         auto built = run({E2E_BUILD_RELEASE, commit_}, "", 1500s);
         ASSERT_TRUE(built.ok()) << built.err;
         const std::string folder = built.out.substr(0, built.out.find('\n'));
@@ -80,7 +81,7 @@ class EarlierRelease : public DatabaseTest {
             helm({"-n", kSystemNamespace, "upgrade", "scalableapp",
                   folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
                   "image.tag=" + commit_ + ",database.patroniImage=scalableapp-patroni:" + commit_,
-                  "--set", "chaos.enabled=false,resources.limits.cpu=null" + moreValues, "--wait"});
+                  "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
         ASSERT_TRUE(installed.ok()) << installed.err;
     }
 
@@ -319,23 +320,22 @@ class ThirdRelease : public EarlierRelease {
   protected:
     ThirdRelease() : EarlierRelease("e03de7d") {}
 
-    // The checkout's installation has the same, and a changed default would restart the servers.
-    static std::string defaultImageValues() {
-        std::istringstream lines(power({"images"}).out);
-        std::string out;
-        for (std::string server, image; lines >> server >> image;) {
-            out += ",defaultImages." + server + "=" + image;
-        }
-        return out;
+    // The release's build has the cluster's images as its defaults, which get full names. The
+    // checkout gets short ones as chart values, and that change would restart the servers.
+    static std::string imageIn(const char* variable) {
+        const char* image = std::getenv(variable);
+        return image == nullptr ? "" : image;
     }
 
     // The worker belongs to the release, and is the test's client of the bucket.
     static std::string withVersion(const std::string& version) {
         return appYaml("shop",
                        "replicas: 1, drainSeconds: 1, canary: {seconds: 30, promotion: Manual}") +
-               "  env: [{name: APP_VERSION, value: " + version + "}]" + R"(
+               "  env: [{name: APP_VERSION, value: " + version + "}]" +
+               "\n  loadBalancer: {image: '" + imageIn("HAPROXY_IMAGE") + "'}" +
+               "\n  database: {image: '" + imageIn("POSTGRES_IMAGE") +
+               R"(', replicas: 0, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
   runAsUser: 1000
-  database: {replicas: 0, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
   bucket: {storage: {sizeGiB: 1}}
   migration: {command: [/usr/bin/shop, --help]}
   workers:
@@ -368,7 +368,7 @@ class ThirdRelease : public EarlierRelease {
 };
 
 TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
-    ASSERT_NO_FATAL_FAILURE(installRelease(defaultImageValues()));
+    ASSERT_NO_FATAL_FAILURE(installRelease());
     apply(withVersion("serving"));
     ASSERT_TRUE(becomesReady("shop", 300s));
     requestFile("-X PUT -H 'Content-Type: text/plain' --data-binary uploaded");
