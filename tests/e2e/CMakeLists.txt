@@ -1,7 +1,7 @@
 # Each test has a namespace of its own. Those that switch nodes off, kill the operator or count the requests
 # that failed run alone: visitors who get no processor in time say nothing about the product.
 add_library(e2e_support STATIC support/reader.cpp support/cluster.cpp support/faults.cpp support/inside.cpp support/visitors.cpp
-                               support/browser.cpp servers/writer.cpp regions/two_regions.cpp)
+                               support/advice.cpp support/browser.cpp servers/writer.cpp regions/two_regions.cpp)
 sa_batch(e2e_support)
 target_link_libraries(e2e_support PUBLIC test_processes crowd GTest::gtest PRIVATE sa_kube)
 target_compile_definitions(

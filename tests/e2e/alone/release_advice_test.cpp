@@ -1,9 +1,6 @@
 // The commands that the status of a release advises, run as they are printed, under traffic.
 #include <gmock/gmock.h>
 
-#include <regex>
-#include <sstream>
-
 #include "e2e/support/visitors.h"
 
 namespace release_advice_test {
@@ -16,30 +13,8 @@ class ReleaseAdvice : public VisitedTest {
   protected:
     void start(const std::string& manifest) {
         apply(manifest);
-        ASSERT_TRUE(becomesReady("shop"));
+        ASSERT_TRUE(becomesReady("shop", 240s));
         sendVisitors({.requestsPerSecond = 20, .timeoutMilliseconds = 5000});
-    }
-
-    // Waits until `status` or `release status` prints a command that begins so, and runs it.
-    RunResult follow(const std::string& beginning) const {
-        const std::regex command("kubectl (" + beginning + "( [-a-z0-9/=]+)*)");
-        std::string text;
-        std::smatch found;
-        const auto printed = eventually(120s, "the advice: kubectl " + beginning, [&] {
-            text = plugin({"status", "shop"}).out + plugin({"release", "status", "shop"}).out;
-            return std::regex_search(text, found, command);
-        });
-        if (!printed) {
-            throw std::runtime_error(printed.message() + ("\n" + text));
-        }
-        std::istringstream line(found[1]);
-        const std::vector<std::string> words(std::istream_iterator<std::string>{line}, {});
-        // plugin() appends the namespace, and the option is refused if it is given twice.
-        const bool ofPlugin = words.front() == "scalableapp";
-        EXPECT_TRUE(!ofPlugin || found.str(1).ends_with(" -n " + ns())) << found[0];
-        auto done = ofPlugin ? plugin({words.begin() + 1, words.end() - 2}) : cluster(words);
-        EXPECT_TRUE(done.ok()) << found[0] << ": " << done.err;
-        return done;
     }
 
     testing::AssertionResult becomesSo(const std::string& pointer, const std::string& text) const {
@@ -75,12 +50,12 @@ TEST_F(ReleaseAdvice, ForAMigrationThatHangsOrFails) {
     // The whole name of the pod could be redacted as a random string.
     apply(migrating("echo no column in ${HOSTNAME##*-}; exit 1"));
     ASSERT_TRUE(becomesSo("/status/conditions", "waits for the earlier migration"));
-    follow("delete job");
+    followAdvice("delete job");
 
     ASSERT_TRUE(becomesSo("/status/migration/lastLogLines/0", "no column"));
     const auto first = field("scalableapp", "shop", "/status/migration/lastLogLines/0");
-    EXPECT_THAT(follow("logs").out, HasSubstr(first));
-    follow("delete job");
+    EXPECT_THAT(followAdvice("logs").out, HasSubstr(first));
+    followAdvice("delete job");
     ASSERT_TRUE(eventually(60s, "the migration has failed in another pod", [&] {
         const auto line = field("scalableapp", "shop", "/status/migration/lastLogLines/0");
         return line.starts_with("no column") && line != first;
@@ -89,6 +64,36 @@ TEST_F(ReleaseAdvice, ForAMigrationThatHangsOrFails) {
     ASSERT_NO_FATAL_FAILURE(rollBack());
     EXPECT_EQ(field("scalableapp", "shop", "/spec"), good);
     expectNobodyFailed("the advice for a migration");
+}
+
+TEST_F(ReleaseAdvice, ForAMigrationThatFailsInOneShard) {
+    const auto sharded = appYaml("shop", "replicas: 1, drainSeconds: 3") +
+                         "  database: {replicas: 0, storage: {sizeGiB: 1}, pooler: {replicas: 1}, "
+                         "sharding: {logicalShards: 2, clusters: 1}}\n";
+    const auto inShard = [&](const std::string& shard, const std::string& sql) {
+        return plugin({"psql", "shop", "--as-app", "--shard=" + shard, "--", "-Atc", sql});
+    };
+    ASSERT_NO_FATAL_FAILURE(start(sharded));
+    ASSERT_TRUE(inShard("1", "create table notes ()").ok());
+
+    // It would also fail if it ran again in the shard that is done.
+    apply(sharded + R"yaml(  env: [{name: APP_VERSION, value: next}]
+  migration:
+    command: [psql, "$(DATABASE_URL)", -c, "create table notes (id int primary key)"]
+    overrides:
+      podTemplatePatch:
+        spec: {containers: [{name: task, image: "postgres:17", securityContext: {runAsUser: 999}}]}
+)yaml");
+    ASSERT_TRUE(becomesSo("/status/conditions", "to resume there"));
+    EXPECT_THAT(followAdvice("logs").out, HasSubstr("already exists"));
+    ASSERT_TRUE(inShard("1", "drop table notes").ok());
+    followAdvice("delete job");
+    ASSERT_TRUE(becomesReady("shop", 180s));
+    for (const char* shard : {"0", "1"}) {
+        EXPECT_EQ(inShard(shard, "select count(id) from notes").out, "0\n");
+    }
+    EXPECT_THAT(field("deployment", "shop-web", "/spec/template"), HasSubstr("\"next\""));
+    expectNobodyFailed("the advice for a shard");
 }
 
 TEST_F(ReleaseAdvice, WorksAfterTheWebDeploymentWasDeletedDuringAHold) {
@@ -123,9 +128,9 @@ TEST_F(ReleaseAdvice, ForACanaryThatWaitsOrIsWithdrawn) {
 
     apply(checkedAt("/"));
     ASSERT_NO_FATAL_FAILURE(abortTest());
-    follow("scalableapp release retry");
+    followAdvice("scalableapp release retry");
     ASSERT_TRUE(becomesSo("/status/canary/step", "Testing"));
-    follow("scalableapp release promote");
+    followAdvice("scalableapp release promote");
     ASSERT_TRUE(becomesSo("/status/canary/step", "Promoted"));
     ASSERT_TRUE(becomesReady("shop"));
     const auto good = field("scalableapp", "shop", "/spec");
@@ -133,7 +138,7 @@ TEST_F(ReleaseAdvice, ForACanaryThatWaitsOrIsWithdrawn) {
     apply(checkedAt("/no-such-path"));
     ASSERT_TRUE(becomesSo("/status/canary/step", "Starting"));
     ASSERT_TRUE(plugin({"release", "abort", "shop"}).ok());
-    follow("scalableapp release rollback");
+    followAdvice("scalableapp release rollback");
     ASSERT_TRUE(isSeen());
     ASSERT_TRUE(becomesReady("shop"));
     EXPECT_EQ(field("scalableapp", "shop", "/spec"), good);

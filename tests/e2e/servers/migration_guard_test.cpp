@@ -21,6 +21,14 @@ base::Json migrationOf(const std::string& sql) {
          sql});
 }
 
+// The guard would wait for a transaction that began before the attempt, so these attempts sleep
+// until the test has begun one.
+std::string sleepInFirst(int attempts) {
+    return "DO $body$ BEGIN IF nextval('attempts') <= " + std::to_string(attempts) +
+           " THEN PERFORM pg_sleep(600); END IF; "
+           "EXCEPTION WHEN query_canceled THEN NULL; END $body$; ";
+}
+
 class MigrationGuard : public VisitedTest {
   protected:
     void SetUp() override {
@@ -105,6 +113,28 @@ spec:
                   "t\n");
     }
 
+    bool retryWaits() const {
+        return guard("step") == "Waiting" && guard("findings/0/reason") == "MigrationBlocked";
+    }
+
+    // Lets the next attempt run into a long report.
+    void blockAttemptUntil(const std::function<bool()>& wasEnded) const {
+        ASSERT_TRUE(migrationSleeps());
+        const auto report = std::async(std::launch::async, [&] {
+            return onPrimary(
+                {"psql", "-d", "app", "-c", "SELECT count(*), pg_sleep(240) FROM words_total"},
+                300s);
+        });
+        ASSERT_TRUE(eventually(60s, "the report runs", [&] {
+            return query("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") ==
+                   "2\n";
+        }));
+        wake("app-migration");
+        EXPECT_TRUE(eventually(120s, "the guard has ended the attempt", wasEnded));
+        wake("postgres");
+        report.wait();
+    }
+
     // expectNobodyFailed() would wait for almost a minute at this rate.
     void expectNoFailedRequest(const std::string& what) const {
         const auto until = tally().lastSecond + 3;
@@ -150,31 +180,32 @@ TEST_F(MigrationGuard, RefusesToDropAUsedColumnAndDropsAnUnusedOne) {
               true);
 }
 
+TEST_F(MigrationGuard, ItsAdviceAfterTheLastRetryWorks) {
+    ASSERT_NO_FATAL_FAILURE(start(0));
+    ASSERT_EQ(query("SET ROLE app; CREATE SEQUENCE attempts"), "SET\nCREATE SEQUENCE\n");
+    migrate(sleepInFirst(4) + "ALTER TABLE words_total ADD note text");
+    for (int retry = 1; retry <= 3; ++retry) {
+        ASSERT_NO_FATAL_FAILURE(blockAttemptUntil([&] { return retryWaits(); }));
+    }
+    ASSERT_NO_FATAL_FAILURE(
+        blockAttemptUntil([&] { return migrated("reason") == "MigrationBlocked"; }));
+    EXPECT_THAT(migrated("message"), HasSubstr("no retry is left"));
+
+    followAdvice("delete job");
+    ASSERT_TRUE(succeeds());
+    EXPECT_EQ(query("SELECT last_value, (SELECT count(note) FROM words_total) FROM attempts"),
+              "5|0\n");
+    expectNoFailedRequest("four blocked attempts and the advice");
+}
+
 TEST_F(MigrationGuard, RetriesBehindALongTransactionAndCleansUpAfterAFailover) {
     ASSERT_NO_FATAL_FAILURE(start(1));
 
-    // The first attempt sleeps until the report has begun, which the guard would wait for.
     ASSERT_EQ(query("SET ROLE app; CREATE SEQUENCE attempts"), "SET\nCREATE SEQUENCE\n");
-    const std::string firstSleeps =
-        "DO $body$ BEGIN IF nextval('attempts') = 1 THEN PERFORM pg_sleep(600); END IF; "
-        "EXCEPTION WHEN query_canceled THEN NULL; END $body$; ";
+    const auto firstSleeps = sleepInFirst(1);
     migrate(firstSleeps + "ALTER TABLE words_total ADD note text");
-    ASSERT_TRUE(migrationSleeps());
     const auto primary = field("scalableapp", "shop", "/status/database/primary");
-    auto report = std::async(std::launch::async, [&] {
-        return kubectl({"exec", primary, "-c", "postgres", "--", "psql", "-d", "app", "-c",
-                        "SELECT count(*), pg_sleep(240) FROM words_total"},
-                       "", 300s);
-    });
-    ASSERT_TRUE(eventually(60s, "the report runs", [&] {
-        return query("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") == "2\n";
-    }));
-    wake("app-migration");
-    EXPECT_TRUE(eventually(120s, "the retry waits for the report", [&] {
-        return guard("step") == "Waiting" && guard("findings/0/reason") == "MigrationBlocked";
-    }));
-    wake("postgres");
-    report.wait();
+    ASSERT_NO_FATAL_FAILURE(blockAttemptUntil([&] { return retryWaits(); }));
     ASSERT_TRUE(succeeds());
     EXPECT_EQ(query("SELECT last_value FROM attempts"), "2\n");
     expectNoFailedRequest("a migration behind a long transaction");

@@ -11,11 +11,11 @@
 #include <set>
 #include <string>
 
-#include "e2e/support/cluster.h"
+#include "e2e/support/visitors.h"
 
 namespace e2e {
 
-class DatabaseTest : public ClusterTest {
+class DatabaseTest : public VisitedTest {
   protected:
     struct Acknowledged {
         std::set<int> numbers;

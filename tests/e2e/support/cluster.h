@@ -62,6 +62,8 @@ class ClusterTest : public testing::Test {
                       std::chrono::seconds timeout = 60s) const;
     // `kubectl scalableapp ARGS...` in this test's namespace, the plugin being the one just built.
     RunResult plugin(std::vector<std::string> args, std::chrono::seconds timeout = 60s) const;
+    // Waits until `status` or `release status` prints a kubectl command that begins so, and runs it.
+    RunResult followAdvice(const std::string& beginning) const;
     // kubectl without a namespace of its own.
     static RunResult cluster(std::vector<std::string> args, const std::string& input = "",
                              std::chrono::seconds timeout = 60s);

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <set>
 #include <sstream>
 
@@ -334,7 +335,7 @@ class ThirdRelease : public EarlierRelease {
                "  env: [{name: APP_VERSION, value: " + version + "}]" +
                "\n  loadBalancer: {image: '" + imageIn("HAPROXY_IMAGE") + "'}" +
                "\n  database: {image: '" + imageIn("POSTGRES_IMAGE") +
-               R"(', replicas: 0, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
+               R"(', replicas: 1, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
   runAsUser: 1000
   bucket: {storage: {sizeGiB: 1}}
   migration: {command: [/usr/bin/shop, --help]}
@@ -393,12 +394,18 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
     EXPECT_EQ(requestFile(), "uploaded");
 
     const auto warnings = [&] { return field("scalableapp", "shop", "/status/warnings"); };
-    const std::string request = "scalableapp.dev/restart-requested=true";
-    ASSERT_THAT(warnings(), HasSubstr("annotate deployment -n " + ns() + " shop-lb " + request));
-    ASSERT_TRUE(kubectl({"annotate", "deployment", "shop-lb", request}).ok());
-    EXPECT_TRUE(eventually(60s, "the balancers get the new configuration", [&] {
-        return warnings().find("BalancerConfigOutdated") == std::string::npos;
+    sendVisitors({.requestsPerSecond = 100, .timeoutMilliseconds = 5000});
+    const auto balancers = readyPods("shop", "loadBalancer");
+    ASSERT_FALSE(balancers.empty());
+    followAdvice("annotate deployment");
+    EXPECT_TRUE(eventually(180s, "the balancers are replaced", [&] {
+        return std::ranges::all_of(balancers, [&](const base::Json& pod) {
+            return gone("pod", base::textAt(pod, "/metadata/name"));
+        });
     }));
+    EXPECT_THAT(warnings(), testing::Not(HasSubstr("BalancerConfigOutdated")));
+    expectNobodyFailed("the advised restart of the balancers");
+    ASSERT_TRUE(kubectl({"delete", "pod", "visitors"}).ok());
 
     ASSERT_TRUE(kubectl({"delete", "deployment", "shop-web"}).ok());
     ASSERT_TRUE(eventually(60s, "the Deployment is recreated",
@@ -413,7 +420,17 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
     EXPECT_EQ(podsOf("scalableapp.dev/tier=migration"), migrations);
 
     ASSERT_NO_FATAL_FAILURE(restart("bucket"));
+    sendVisitors({.requestsPerSecond = 100, .timeoutMilliseconds = 5000});
+    startWriter();
+    ASSERT_TRUE(eventually(60s, "writes begin", [&] { return !acknowledged().numbers.empty(); }));
     ASSERT_NO_FATAL_FAILURE(restart("database"));
+    const auto beforeEnd = acknowledged().numbers.size();
+    expectNobodyFailed("the advised restart of the database");
+    const auto written = acknowledged();
+    std::cout << written.numbers.size() << " writes, longest gap " << written.longestGapMs
+              << " ms\n";
+    EXPECT_GT(written.numbers.size(), beforeEnd);
+    EXPECT_EQ(missing(stored(), written.numbers), 0U);
     EXPECT_EQ(requestFile(), "uploaded");
     EXPECT_EQ(ask(primary(), "select count(*), sum(n) from kept"), "1000|500500\n");
     ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
