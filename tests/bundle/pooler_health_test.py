@@ -49,7 +49,7 @@ class Poolers(TwoPoolers):
     def assert_no_alarm(self) -> None:
         deadline = time.monotonic() + LONGER_THAN_ANY_VERDICT_SECONDS
         while time.monotonic() < deadline:
-            self.assertEqual([(passes(pod), findings(pod)) for pod in PODS], [(True, set())] * 2)
+            self.assertEqual([(passes(pod), findings(pod) - {"full"}) for pod in PODS], [(True, set())] * 2)
             time.sleep(0.3)
 
 
@@ -121,6 +121,14 @@ class FalseAlarms(Poolers):
         self.assertIn("max_client_conn", self.primary.run("psql", URL, "-c", "SELECT").stderr)
         self.assertTrue(self.poolers[1].evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.admin('PAUSE app', 60)"))
         self.assert_no_alarm()
+        self.assertEqual([findings(pod) for pod in PODS], [{"full"}, set()])
+
+    def test_a_pool_is_reported_as_full_once_a_client_waits(self) -> None:
+        for _ in range(5):
+            self.primary.session(URL, "BEGIN; SELECT 1;")
+        self.assertEqual(findings(FIRST), set())
+        self.primary.start("psql", URL, "-c", "SELECT")
+        eventually("it is reported", lambda: findings(FIRST) == {"full"})
 
     def test_a_pgbouncer_that_hardly_gets_a_cpu(self) -> None:
         starved = self.pgbouncer(0)

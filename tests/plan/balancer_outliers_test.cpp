@@ -112,6 +112,24 @@ TEST_F(BalancerOutliers, FullConnectionSlotsHoldIt) {
     expectHeld();
 }
 
+TEST_F(BalancerOutliers, AFullPoolerHoldsIt) {
+    seen_.answers["pooler/findings/shop-pooler-a"] = {200, R"({"full":true})"};
+    expectHeld();
+}
+
+TEST_F(BalancerOutliers, AnImportHoldsItUntilTheCutover) {
+    shop_.database.emplace().import.emplace();
+    EXPECT_TRUE(plan::holdsOutliers(shop_, seen_));
+    shop_.remembered.clusters[0].database.importStep = "Done";
+    EXPECT_FALSE(plan::holdsOutliers(shop_, seen_));
+}
+
+TEST_F(BalancerOutliers, WithAnExternalDatabasePodsAreOnlyNamed) {
+    shop_.externalDatabase.emplace();
+    seen_ = plan_test::seenAfter(shop_);
+    EXPECT_THAT(base::dumpJson(child("Deployment", "shop-lb")), HasSubstr("OUTLIERS report"));
+}
+
 TEST_F(BalancerOutliers, ABalancerThatIsCutOffGoesUnlessAllAre) {
     const char* none = "reaches none idle\n";
     EXPECT_THAT(deleted(none, none), IsEmpty());

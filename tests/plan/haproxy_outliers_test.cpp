@@ -39,6 +39,11 @@ class OutliersInHaproxy : public plan_test::Balancing {
         return index == 0 ? 500 : 200;
     }
 
+    static int firstIsSlow(size_t index, const std::string& /*path*/) {
+        sleep_for(index == 0 ? 4s : 0s);
+        return 200;
+    }
+
     void start(const plan::HaproxyModel& spec, const Behavior& behavior, size_t count = 3) {
         for (size_t i = 0; i < count; ++i) {
             servers_.push_back(std::make_unique<support::HttpStub>(
@@ -133,10 +138,7 @@ TEST_F(OutliersInHaproxy, EveryCombinationIsValid) {
 using OutlierScenesInHaproxy = OutliersInHaproxy;
 
 TEST_F(OutlierScenesInHaproxy, ASlowPodIsTakenOut) {
-    start(comparing(), [](size_t index, const std::string& /*path*/) {
-        sleep_for(index == 0 ? 4s : 0s);
-        return 200;
-    });
+    start(comparing(), firstIsSlow);
     visit(60);
     EXPECT_TRUE(reports(finding("out", ports_[0], "slow"))) << balancer_->log();
 }
@@ -148,6 +150,15 @@ TEST_F(OutlierScenesInHaproxy, WithADatabaseAFailingPodStaysUntilFullSlotsWouldB
     visit(2);
     EXPECT_FALSE(reports("out ", 18s)) << balancer_->log();
     EXPECT_TRUE(reports(finding("out", ports_[0]))) << balancer_->log();
+}
+
+TEST_F(OutlierScenesInHaproxy, WithADatabaseASlowPodStaysUntilFullSlotsWouldBeKnown) {
+    auto spec = comparing();
+    spec.hasDatabase = true;
+    start(spec, firstIsSlow);
+    visit(60);
+    EXPECT_FALSE(reports("out ", 21s)) << balancer_->log();
+    EXPECT_TRUE(reports(finding("out", ports_[0], "slow"))) << balancer_->log();
 }
 
 TEST_F(OutlierScenesInHaproxy, RetriesDoNotHideAFailingPod) {

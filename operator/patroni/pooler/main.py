@@ -8,7 +8,7 @@ import time
 
 from .. import certificates, contract, http_api, logins, paths, waits
 from ..shards import number_of
-from . import failover, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, supervisor
+from . import failover, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
 
 REFRESH_EVERY_SECONDS = 3
 
@@ -75,6 +75,7 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: process.stop())
     configuration, held = Configuration(settings), holds.Holds()
     state, clients = health.Health(settings.write_host, process), sessions.Sessions()
+    free = slots.Slots(settings.max_client_connections)
 
     def on_peers(found: list[str]) -> None:
         state.peers = found
@@ -90,11 +91,12 @@ def main() -> None:
     if settings.mode == "Transaction":
         threading.Thread(target=clients.follow, daemon=True).start()
     threading.Thread(target=await_first_login, args=(state.has_served, shards), daemon=True).start()
+    threading.Thread(target=free.follow, daemon=True).start()
     threading.Thread(target=state.follow, daemon=True).start()
     threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if state.is_ready() else 503, {}),
                     "GET /serves": lambda _: (200 if state.serves() else 503, {}),
-                    "GET /findings": lambda _: (200, {**state.findings(), **clients.findings()}),
+                    "GET /findings": lambda _: (200, {**state.findings(), **clients.findings(), **free.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
                     "POST /pause": pauses.begin, "POST /resume": pauses.end,

@@ -92,6 +92,7 @@ struct HaproxyModel {
     std::optional<HaproxyBucket> bucket = {};
     bool outlierDetection = false;
     bool hasDatabase = false;  // of the operator, which reports full connection slots
+    bool hasExternalDatabase = false;
     std::vector<HaproxyRoute> routes = {};
 };
 

@@ -3,9 +3,11 @@
 namespace plan {
 namespace {
 
-// A trial would move clients off their pod, and without one a hot client looks like a bad pod.
+// A trial would move clients off their pod, and without one a hot client looks like a bad pod. So
+// does a pod that gets no connection to an external database, whose slots nothing reports.
 bool runsOutlierTrials(const HaproxyModel& model) {
-    return model.outlierDetection && model.algorithm != api::Algorithm::SourceIPHash;
+    return model.outlierDetection && model.algorithm != api::Algorithm::SourceIPHash &&
+           !model.hasExternalDatabase;
 }
 
 std::string luaRulesIf(bool wanted, const std::string& rules) {

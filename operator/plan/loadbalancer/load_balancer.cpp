@@ -167,7 +167,8 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served,
                            exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
                        .reportsLoad = app.scalesByRequests(),
                        .outlierDetection = app.loadBalancer.outlierDetection,
-                       .hasDatabase = app.database.has_value()};
+                       .hasDatabase = app.database.has_value(),
+                       .hasExternalDatabase = app.externalDatabase.has_value()};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,

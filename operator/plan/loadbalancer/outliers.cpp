@@ -13,6 +13,7 @@
 #include "plan/loadbalancer/haproxy.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
 #include "plan/release/candidate.h"
 
 namespace plan {
@@ -210,8 +211,11 @@ bool holdsOutliers(const api::ScalableApp& app, const Observed& observed) {
         return base::viewAt(*child, "/kind") == "Deployment" &&
                countAt(child, "/status/updatedReplicas") < countAt(child, "/status/replicas");
     };
+    // Nothing reports the connection slots of an import's source.
+    const bool imports = app.database && app.database->import &&
+                         app.remembered.cluster(0).database.importStep != "Done";
     return app.loadBalancer.outlierDetection &&
-           (troubledDependency(app) != nullptr ||
+           (troubledDependency(app) != nullptr || poolerIsFull(observed) || imports ||
             countAt(findChild(observed, "Deployment", canaryName(app)), "/spec/replicas") > 0 ||
             std::ranges::any_of(childrenOf(observed, kWebTier), rollsOut));
 }

@@ -1,4 +1,4 @@
-// What sharding needs of the pooler: its names, and the connections that it leaves free.
+// What other tiers need of the pooler: its names, and the connections that it leaves free.
 //
 // Thread safety: pure functions.
 #pragma once
@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "api/scalable_app.h"
 #include "plan/database/bundle.h"
+#include "plan/types.h"
 
 namespace plan {
 
@@ -23,5 +24,8 @@ inline std::string poolerPeersName(const api::ScalableApp& app) {
 inline std::string poolerSelector(const api::ScalableApp& app) {
     return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + "=" + kPoolerTier;
 }
+
+// In the last minute, a pod had no client slot left, or a client waited a second for a full pool.
+bool poolerIsFull(const Observed& observed);
 
 }  // namespace plan

@@ -79,6 +79,10 @@ std::vector<PodRequest> poolerPolls(const api::ScalableApp& /*app*/, const Obser
         {.id = kPoolerFindingsPoll, .port = kPatroniPort, .path = "/findings", .reusable = true});
 }
 
+bool poolerIsFull(const Observed& observed) {
+    return !poolersReporting("/full", observed).empty();
+}
+
 void addPoolerFindings(const api::ScalableApp& app, const Observed& observed, TierState& state) {
     addPoolerFaults(observed, state.warnings);
     addPooledSessionState(app, observed, state.warnings);
