@@ -105,6 +105,7 @@ RememberedRegion regionIn(const Json& status) {
             .drainingSince = wallTimeAt(*geo, "/drainingSince"),
             .migrated = textAt(*geo, "/migrated"),
             .peerPurge = textAt(*geo, "/peerPurge"),
+            .peerReleases = textAt(*geo, "/peerReleases"),
             .summary = *geo};
 }
 

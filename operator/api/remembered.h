@@ -86,6 +86,7 @@ struct RememberedRegion {
     std::optional<base::WallTime> drainingSince;
     std::string migrated;  // the migration that has arrived with the data
     std::string peerPurge;
+    std::string peerReleases;  // the verdicts of the other region's canary
     base::Json summary = base::Json::object();
 };
 

@@ -40,13 +40,15 @@ class BalancingOfRegions : public Balancing {
     std::atomic<bool> writes_ = true;
     std::atomic<bool> reads_ = true;
     std::atomic<bool> fenced_ = false;
+    std::atomic<bool> testing_ = false;
     std::unique_ptr<Pod> east_ = std::make_unique<Pod>("east");
     support::HttpStub member_{
         [this](const support::StubRequest& request, support::StubReply& reply) {
             const auto& path = request.target;
-            reply.send((path == "/writes"  ? writes_
-                        : path == "/reads" ? reads_
-                                           : fenced_)
+            reply.send((path == "/writes"    ? writes_
+                        : path == "/reads"   ? reads_
+                        : path == "/testing" ? testing_
+                                             : fenced_)
                            ? 200
                            : 503,
                        "");
@@ -76,6 +78,23 @@ TEST_F(BalancingOfRegions, AVisitorCannotAskAFencedRegionForItsOwnData) {
         return ask(balancer.port(), claimed).status == 503 &&
                ask(balancer.port(), {}).body == "east";
     }));
+}
+
+TEST_F(BalancingOfRegions, ForwardsFilesAndTheCanarysVisitorsOnlyDuringItsTest) {
+    writes_ = false;
+    auto spec = forwarding(model());
+    spec.forwarding->canary = true;
+    spec.canary = plan::HaproxyCanary{.pool = {.name = "canary", .service = "shop-canary.ns"}};
+    const Balancer balancer(spec, {{"web", pods(1)}});
+    const std::string cookie = "Cookie: scalableapp-canary=1.2.0";
+    for (const bool tested : {true, false}) {
+        testing_ = tested;
+        const std::string side = tested ? "east" : "p1";
+        EXPECT_TRUE(soon([&] { return balancer.get("/app.js").body == side; }));
+        EXPECT_EQ(ask(balancer.port(), {.headers = cookie + "\r\n"}).body, side);
+        EXPECT_EQ(ask(balancer.port(), {.headers = cookie + "; a=b\r\n"}).body, "east");
+        EXPECT_TRUE(routesBecome(balancer, "p1 east east p1 "));
+    }
 }
 
 TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {

@@ -12,9 +12,6 @@
 namespace plan {
 namespace {
 
-constexpr const char* kStaticFileEndings =
-    ".js .mjs .css .map .wasm .woff .woff2 .ttf .otf .png .jpg .jpeg .gif .svg .webp .avif .ico";
-
 // A condition: shared caches may store the response.
 constexpr const char* kPubliclyCacheable =
     "{ res.hdr(cache-control) -m reg -i '^(public|(max-age|s-maxage)=0*[1-9])' } "

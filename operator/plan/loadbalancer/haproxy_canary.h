@@ -15,6 +15,9 @@ inline constexpr const char* kCanaryBackend = "canary";
 inline constexpr const char* kCanaryShareFile = "/etc/scalableapp/canary";
 inline constexpr const char* kCanaryScriptFile = "/etc/scalableapp/canary.lua";
 
+inline constexpr const char* kStaticFileEndings =
+    ".js .mjs .css .map .wasm .woff .woff2 .ttf .otf .png .jpg .jpeg .gif .svg .webp .avif .ico";
+
 // For `global`.
 std::string canaryVariables(const api::Resilience& resilience);
 

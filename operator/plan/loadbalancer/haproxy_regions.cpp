@@ -4,6 +4,7 @@
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy_canary.h"
 
 namespace plan {
 
@@ -18,12 +19,16 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
                       .peer = peer->web,
                       .members = hostOf(app, databaseName(app)) +
                                  ".cluster.local:" + std::to_string(kPatroniPort),
-                      .all = app.geo->forwardsAll};
+                      .all = app.geo->forwardsAll,
+                      .canary = app.web.canary.has_value()};
 }
 
 std::string forwardingRules(const Forwarding& forwarding) {
+    const auto canary =
+        filled(withoutComments(kLoadbalancerForwardCanaryCfg), {{"files", kStaticFileEndings}});
     return filled(withoutComments(kLoadbalancerForwardCfg),
-                  {{"region", forwarding.region},
+                  {{"canary", forwarding.canary ? canary : ""},
+                   {"region", forwarding.region},
                    {"readers", forwarding.all ? "region.writes" : "region.reads"}});
 }
 
@@ -31,7 +36,8 @@ std::string forwardingBackends(const Forwarding& forwarding) {
     const bool tls = forwarding.peer.starts_with("https:");
     const auto address = forwarding.peer.substr(forwarding.peer.find("//") + 2);
     const auto host = address.substr(0, address.find(':'));
-    return filled(withoutComments(kLoadbalancerRegionsCfg),
+    return filled((forwarding.canary ? withoutComments(kLoadbalancerRegionsCanaryCfg) : "") +
+                      withoutComments(kLoadbalancerRegionsCfg),
                   {{"members", forwarding.members},
                    {"peer", address != host ? address : host + (tls ? ":443" : ":80")},
                    {"tls", tls ? " ssl verify required ca-file @system-ca sni str(" + host +

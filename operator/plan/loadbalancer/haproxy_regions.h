@@ -18,6 +18,7 @@ struct Forwarding {
     std::string peer;     // the other region's URL
     std::string members;  // their address: "shop-pg.ns.svc.cluster.local:8008"
     bool all = false;     // also requests that only read
+    bool canary = false;
 };
 
 // Empty without a second region, and while running members do not know of it yet.

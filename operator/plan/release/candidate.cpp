@@ -4,16 +4,30 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/region.h"
 #include "plan/common/web_groups.h"
 #include "plan/diff.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/record.h"
 #include "plan/release/stored.h"
 
 namespace plan {
 namespace {
 
 using base::Json;
+
+constexpr size_t kReleaseIdDigits = 10;
+
+std::string programId(const api::ScalableApp& app) {
+    return intentHash(Json::array({app.web.image, app.web.command, app.web.args}))
+        .substr(0, kReleaseIdDigits);
+}
+
+bool hasNewProgram(const api::ScalableApp& app, const Observed& observed) {
+    const auto stored = servingReleaseIn(releaseStoreOf(observed));
+    return stored ? programId(*stored) != programId(app) : liveWebDeployments(observed).empty();
+}
 
 bool startsSameProgram(const Json& wanted, const Json& running) {
     const auto same = [&](const char* name) {
@@ -39,7 +53,6 @@ std::string canaryName(const api::ScalableApp& app) {
 }
 
 std::string canaryReleaseId(const api::ScalableApp& app) {
-    constexpr size_t kIdDigits = 10;
     return intentHash({{"image", app.web.image},
                        {"command", app.web.command},
                        {"args", app.web.args},
@@ -47,7 +60,7 @@ std::string canaryReleaseId(const api::ScalableApp& app) {
                        {"envFrom", environmentSourcesOf(app.web.parts.envFrom)},
                        {"sharedEnv", environmentOf(app.env)},
                        {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}})
-        .substr(0, kIdDigits);
+        .substr(0, kReleaseIdDigits);
 }
 
 std::vector<const Json*> liveWebDeployments(const Observed& observed) {
@@ -74,7 +87,7 @@ bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {
     const auto deployments = liveWebDeployments(observed);
     if (deployments.empty()) {
         const auto stored = servingReleaseIn(releaseStoreOf(observed));
-        return stored && canaryReleaseId(*stored) != canaryReleaseId(app);
+        return stored ? canaryReleaseId(*stored) != canaryReleaseId(app) : !writesHere(app);
     }
     return std::ranges::none_of(deployments, [&](const Json* deployment) {
         return runsRequestedRelease(app, *deployment);
@@ -88,6 +101,31 @@ bool heldByCanary(const api::ScalableApp& app, const Observed& observed) {
     const auto& recorded = app.remembered.canary;
     return base::viewAt(recorded, "/release") != canaryReleaseId(app) ||
            !canary_step::isAccepted(base::viewAt(recorded, "/step"));
+}
+
+std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed) {
+    const auto record = canaryRecordIn(app.remembered.canary);
+    const auto release = canaryReleaseId(app);
+    const auto verdict = !heldByCanary(app, observed) ? RegionVerdict::Accepted
+                         : record.release == release && record.isWithdrawn()
+                             ? RegionVerdict::Withdrawn
+                             : RegionVerdict::Undecided;
+    const auto word = [](RegionVerdict of, const std::string& id) {
+        return static_cast<char>(of) + id;
+    };
+    const bool servesAnother = !record.stableRelease.empty() && record.stableRelease != release;
+    return word(verdict, release) + word(verdict, programId(app)) +
+           (servesAnother ? word(RegionVerdict::Accepted, record.stableRelease) : "");
+}
+
+RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed) {
+    const auto& verdicts = app.remembered.region.peerReleases;
+    size_t found = verdicts.find(canaryReleaseId(app), 1);
+    if (found == std::string::npos && hasNewProgram(app, observed)) {
+        found = verdicts.find(programId(app), 1);
+    }
+    return found == std::string::npos ? RegionVerdict::Undecided
+                                      : static_cast<RegionVerdict>(verdicts[found - 1]);
 }
 
 bool canaryTakesVisitors(const api::ScalableApp& app) {

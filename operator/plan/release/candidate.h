@@ -31,7 +31,8 @@ inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
 // The values of `status.canary.step`.
 namespace canary_step {
 inline constexpr const char* kIdle = "Idle";
-inline constexpr const char* kWaiting = "Waiting";  // for the migration
+inline constexpr const char* kWaiting = "Waiting";                // for the migration
+inline constexpr const char* kAwaitingRegion = "AwaitingRegion";  // the primary region tests it
 inline constexpr const char* kStarting = "Starting";
 inline constexpr const char* kTesting = "Testing";
 inline constexpr const char* kSuspended = "Suspended";  // during maintenance
@@ -57,10 +58,20 @@ std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
 bool runsRequestedRelease(const api::ScalableApp& app, const base::Json& webDeployment);
 
 // All web Deployments run another release than the spec's. Without any, the stored release counts.
+// In a region that follows, the first release is new too.
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
 
 // The status does not yet record that a new release was accepted.
 bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
+
+// What the members pass on to the other region, in the form of `status.geo.peerReleases`.
+std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed);
+
+enum class RegionVerdict : char { Accepted = '+', Withdrawn = '-', Undecided = '?' };
+
+// On the spec's release. The regions may have different environments, so the verdict on a new image,
+// command or arguments counts whatever its environment was.
+RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
 // Visitors may return from the canary at any moment, so the web tier must not shrink.
 bool canaryTakesVisitors(const api::ScalableApp& app);

@@ -64,7 +64,7 @@ bool CanaryRecord::isInDoubt() const {
 }
 
 bool CanaryRecord::isParked() const {
-    return isWithdrawn() || step == kSuspended;
+    return isWithdrawn() || step == kSuspended || step == kAwaitingRegion;
 }
 
 CanaryRecord canaryRecordIn(const Json& summary) {
@@ -129,7 +129,8 @@ std::string countsText(const CanaryRecord& record) {
 
 bool canaryRequestApplies(const std::string& verb, const std::string& step) {
     const bool undecided = step == kStarting || step == kTesting || step == kSuspended;
-    return (verb == "promote" && (undecided || step == kWithdrawing || step == kWithdrawn)) ||
+    return (verb == "promote" &&
+            (undecided || step == kWithdrawing || step == kWithdrawn || step == kAwaitingRegion)) ||
            (verb == "abort" && undecided) || (verb == "retry" && step == kWithdrawn);
 }
 

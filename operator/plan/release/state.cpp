@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/release/steps.h"
@@ -77,7 +78,8 @@ void describeWithdrawal(const ScalableApp& app, const CanaryRecord& record, Tier
                       .needsHelp = true,
                       .fix =
                           "the previous release serves; apply a corrected release or the "
-                          "previous one, or test this one again: " +
+                          "previous one, or test this one again" +
+                          std::string(writesHere(app) ? ": " : " in the primary region: ") +
                           releaseCommand(app, "retry")};
 }
 
@@ -86,6 +88,10 @@ void describeStep(const ScalableApp& app, const CanaryRecord& record, const Cana
     if (record.step == kWaiting) {
         out.doing = "WaitingForMigration";
         out.progress = record.image + " is tested after its migration";
+    } else if (record.step == kAwaitingRegion) {
+        out.doing = kTestingRelease;
+        out.progress = "waiting until the primary region has accepted " + record.image +
+                       "; for a change of this region alone: " + releaseCommand(app, "promote");
     } else if (record.step == kStarting) {
         describeStart(record, seen, out);
         const auto deadline = record.since + std::chrono::seconds(app.progressDeadlineSeconds);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "plan/common/region.h"
 #include "plan/release/draws.h"
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
@@ -47,7 +48,10 @@ class CanarySteps {
             !mayRollOut(app_, observed_)) {
             reset(kWaiting);
         }
-        if (!followRequest()) {
+        const bool requested = followRequest();
+        if (!writesHere(app_) && seen_.isNew && !isAccepted(record_.step)) {
+            followPrimaryRegion();
+        } else if (!requested) {
             advance();
         }
         rememberStableRelease();
@@ -59,6 +63,8 @@ class CanarySteps {
         const auto step = record_.step;
         if (step == kWaiting && mayRollOut(app_, observed_)) {
             begin();
+        } else if (step == kAwaitingRegion) {
+            reset(kWaiting);
         } else if (step == kStarting) {
             start();
         } else if (step == kTesting) {
@@ -70,6 +76,23 @@ class CanarySteps {
         } else if (step == kWithdrawing && !seen_.shareInForce()) {
             enter(kWithdrawn);
             record_.replicas = 0;
+        }
+    }
+
+    void followPrimaryRegion() {
+        if (skipIfRollback()) {
+            return;
+        }
+        const auto verdict = verdictOfOtherRegion(app_, observed_);
+        if (verdict == RegionVerdict::Accepted) {
+            skip("AcceptedByPrimaryRegion", "the primary region has accepted it");
+        } else if (record_.isWithdrawn()) {
+            advance();
+        } else if (verdict == RegionVerdict::Withdrawn) {
+            withdraw("WithdrawnByPrimaryRegion", "the primary region has withdrawn it");
+            record_.replicas = 0;
+        } else if (record_.step != kAwaitingRegion) {
+            reset(kAwaitingRegion);
         }
     }
 
@@ -149,10 +172,18 @@ class CanarySteps {
         return app_.maintenance.enabled;
     }
 
-    void begin() {
+    bool skipIfRollback() {
         if (release_ == record_.stableRelease || release_ == record_.previousRelease) {
             skip("Rollback", "it is a return to the last good release");
-        } else if (seen_.readyWebPods == 0) {
+        }
+        return record_.step == kSkipped;
+    }
+
+    void begin() {
+        if (skipIfRollback()) {
+            return;
+        }
+        if (seen_.readyWebPods == 0) {
             skip("NoReadyPods", "the previous release has no ready pod");
         } else if (app_.maintenance.enabled) {
             skip("Maintenance", "the application is in maintenance");

@@ -5,6 +5,7 @@
 //      `-> Skipped
 //
 // Maintenance leads from Starting and Testing to Suspended, and its end back to Starting.
+// A region that follows tests nothing: it goes from AwaitingRegion to Skipped or Withdrawn.
 //
 // Other tiers act on the recorded step, so a promotion is in the status before any pod is
 // replaced. Thread safety: pure functions.
