@@ -129,6 +129,15 @@ class Sharding:
     hold: str  # the migration that moves wait for; empty: none
     backups: bool
     connections: int  # of one pooler to one cluster
+    two_regions: bool = False
+
+
+@dataclass(frozen=True)
+class Sibling:
+    """Another cluster of shards in this region."""
+    scope: str  # in Patroni
+    host: str  # of its twin in the other region
+    port: int
 
 
 @dataclass(frozen=True)
@@ -145,6 +154,10 @@ class Regions:
     purge: str = ""
     release: str = ""
     migrated: bool = False
+    cluster: int | None = None  # only with sharding
+    siblings: Mapping[str, Sibling] | None = None  # by number
+    outdated: bool = False  # a member's bundle cannot have shards in two regions
+    releases: str = ""  # the canary's verdicts, for the other region
 
 
 @dataclass(frozen=True)
@@ -236,6 +249,7 @@ class UpgradeSettings(Settings):
     primary: str
     backup: str  # the backup pod's host
     volume_gib: int
+    follows: bool = False  # the data is copied from the other region instead of converted
 
 
 # Tags.
@@ -363,6 +377,9 @@ class RegionTag:
     forced: int | None = None
     peer_purge: str | None = None
     release: str | None = None
+    no_data: bool | None = None
+    peer_releases: str | None = None
+    peer_major: int | None = None  # of the data that has replaced this region's there
 
 
 @dataclass(frozen=True)

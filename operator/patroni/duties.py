@@ -1,6 +1,7 @@
 """What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
 shards, the guard of a migration. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also
 while the operator is down. Results are tags."""
+import functools
 import logging
 import math
 import os
@@ -22,8 +23,9 @@ from .guard.member import Guard
 from .mover import importer
 from .patching import add_route, after_start
 from .pooler import member as poolers
-from .shards import coordinator, load
+from .shards import coordinator, follower, load
 from .shards import member as shard_member
+from .shards.poolers import ask_all
 from .upgrade import kept
 
 CERTIFICATES_EVERY_SECONDS = 10
@@ -75,6 +77,7 @@ class Duties:
         self._importer = importer.Importer()
         self._shard_member = shard_member.Member(data)
         self._shard_load = load.Load()
+        self._follower = follower.Follower()
         self._guard = Guard(os.path.dirname(data))
         self._masking = Masking()
         self._coordinator: coordinator.Coordinator | None = None
@@ -93,10 +96,11 @@ class Duties:
         return "InvalidCertificate" if self._certificates.users_is_invalid else "On"
 
     def tags(self) -> list[contract.Tags]:
+        mover = self._coordinator.tag if self._coordinator else None
         # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
-                            import_=self._importer.tag(), shards=self._coordinator.tag if self._coordinator else None,
+                            import_=self._importer.tag(), shards=self._follower.tag or mover,
                             shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag)
         return [own, kept.tags(self._data), self._collation.tags()]
 
@@ -147,10 +151,21 @@ class Duties:
         if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
             self._shard_member.follow(settings.cluster is not None, is_primary(ha))
 
-    def move_shards(self, ha: Any, _: contract.MemberSettings) -> None:
-        self._coordinator = self._coordinator or coordinator.Coordinator(
-            lambda: sharding_of(ha), lambda: poolers.addresses(self._namespace, self._pooler_selector(ha)))
+    def move_shards(self, ha: Any, settings: contract.MemberSettings) -> None:
+        server, find_poolers = ha.state_handler, functools.partial(self._find_poolers, ha)
+        self._follower.follow(settings.sharding if server.state == "running" and server.role == "standby_leader" else None, find_poolers)
+        self._coordinator = self._coordinator or coordinator.Coordinator(lambda: sharding_of(ha), find_poolers)
         self._coordinator.follow()
+
+    def hold_poolers(self, ha: Any, forced_term: int) -> None:
+        """A pooler that misses this finds the term by itself, a second later."""
+        try:
+            ask_all(list(self._find_poolers(ha)), "/forced", {"term": forced_term})
+        except (OSError, contract.MissingKey) as error:
+            logger.warning("cannot find the poolers: %s", error)
+
+    def _find_poolers(self, ha: Any) -> dict[str, bool]:
+        return poolers.addresses(self._namespace, self._pooler_selector(ha))
 
     @staticmethod
     def _pooler_selector(ha: Any) -> str:

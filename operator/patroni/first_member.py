@@ -30,7 +30,7 @@ def ask_server(settings, method="GET", change=None):
     return call(f"namespaces/{settings['kubernetes']['namespace']}/endpoints/{settings['scope']}-config", method, change)
 
 
-def read_notes(settings):
+def read_notes(settings: dict[str, Any]) -> Any:
     try:
         return ask_server(settings)["metadata"].get("annotations", {})
     except urllib.error.HTTPError as error:

@@ -49,9 +49,14 @@ def poolers_password() -> str:
     return paths.secret("regions", "pooler") or hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
 
 
+def replication_password() -> str:
+    """With regions, that of the one which created the database. Only Patroni's own process has it in its environment."""
+    return paths.secret("regions", "replication") or os.environ["REPLICATION_PASSWORD"]
+
+
 def movers_password() -> str:
     """Of all its logins (mover/access.py). Only members have the variable, and all clusters have the same."""
-    return hmac.new(os.environ["REPLICATION_PASSWORD"].encode(), MOVER.encode(), "sha256").hexdigest()
+    return hmac.new(replication_password().encode(), MOVER.encode(), "sha256").hexdigest()
 
 
 def report_applied(binding: Binding) -> None:

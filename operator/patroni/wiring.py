@@ -22,7 +22,7 @@ from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
 from .pooler import member as poolers
-from .regions import hooks
+from .regions import hooks, routes
 from .regions.member import Member
 from .shards import key_gate
 
@@ -96,13 +96,13 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
 
     region = None
     if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # with `geo.regions`, its optional Secret is a folder in every region
-        region = Member(volume, checks)
+        region = Member(volume, checks, own_duties.hold_poolers)
         hooks.use_shared_passwords()
         hooks.secure_link(RemoteMember, ConfigHandler)
         hooks.guard_rewind(Rewind, region, data)
         hooks.guard_bootstrap(Ha, region)
         hooks.keep_lock_in_handover(Ha)
-        hooks.serve_routes(RestApiHandler, region)
+        routes.serve(RestApiHandler, region)
         hooks.fence(Postgresql, Ha, region)
         hooks.start(Ha, region)
     publish_tags(volume, unknown_time_zone, checks, own_duties, watch, region)

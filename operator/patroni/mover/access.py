@@ -7,7 +7,7 @@ import contextlib
 import dataclasses
 from typing import Any
 
-from .. import logins, paths, sql
+from .. import certificates, logins, paths, sql
 from . import source
 
 # The application's settings for its database must not affect these sessions.
@@ -27,10 +27,12 @@ def replicator_of(owner: str) -> str:
 
 
 def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> source.Source:
-    """Every member writes this password file, because a subscription names it."""
+    """Every member writes this password file, because a subscription names it. With a second region, the superuser also needs a
+    member's certificate."""
+    certificate = dict.fromkeys(("sslcert", "sslkey"), certificates.OWN) if user == logins.MOVER else {}
     return source.Source("shards", {"host": host, "dbname": database, "user": user, "password": logins.movers_password(),
                                     "options": " ".join(f"-c {name}={value}" for name, value in NEUTRAL.items()),
-                                    "connect_timeout": "3", "tcp_user_timeout": "15000"}, host)
+                                    "connect_timeout": "3", "tcp_user_timeout": "15000", **certificate}, host)
 
 
 def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:

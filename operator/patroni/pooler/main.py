@@ -8,7 +8,7 @@ import time
 
 from .. import certificates, contract, http_api, logins, paths, waits
 from ..shards import number_of
-from . import failover, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
+from . import failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
 
 REFRESH_EVERY_SECONDS = 3
 
@@ -83,6 +83,8 @@ def main() -> None:
 
     shards = routes.Routes(settings, configuration.apply)
     pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held)
+    region = forced.ForcedFailover(shards, held)
+    shards.after_refresh = region.follow
     threading.Thread(target=shards.follow, daemon=True).start()
     threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
@@ -99,7 +101,7 @@ def main() -> None:
                     "GET /findings": lambda _: (200, {**state.findings(), **clients.findings(), **free.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
-                    "POST /pause": pauses.begin, "POST /resume": pauses.end,
+                    "POST /pause": pauses.begin, "POST /resume": pauses.end, "POST /forced": region.announce,
                     "POST /routes": moving.refresh, "POST /moves/pause": moving.pause, "POST /moves/resume": moving.resume})
     sys.exit(process.run())
 

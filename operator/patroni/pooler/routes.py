@@ -4,6 +4,7 @@ import collections
 import concurrent.futures
 import contextlib
 import logging
+import os
 import threading
 import time
 from collections.abc import Callable
@@ -11,7 +12,8 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, resolver
+from .. import contract, paths, resolver
+from ..regions import state
 from ..shards import number_of, records
 from ..shards.records import Record
 from . import pgbouncer
@@ -32,6 +34,7 @@ class Reader:
         self._connection: Any = None
         self.routing: dict[str, Any] | None = None  # None: it has never answered
         self.records: list[Record] = []
+        self.forced_term = 0
 
     def _row(self, query: str, deadline: float) -> Any:
         cursor = self._connection.cursor()
@@ -50,6 +53,8 @@ class Reader:
                     if not pgbouncer.finishes(self._connection, deadline):
                         raise TimeoutError
                 routing, rows = self._row(records.READ, deadline) if self._row(records.EXISTS, deadline)[0] else ({}, [])
+                if records.REPAIRED in routing:
+                    self.forced_term = state.forced_term(self._row(state.READ_CLAIM, deadline)[0]) or 0
                 self.routing, self.records = routing, records.parse(self._number, rows)
                 if routing:
                     return
@@ -66,6 +71,11 @@ class Routes:
         self.routing: dict[str, Any] = {}
         self.located: dict[str, Record] = {}
         self.is_known = False  # a cluster has answered, and PgBouncer has what it said
+        self.after_refresh: Callable[[], None] = lambda: None
+
+    @property
+    def forced_term(self) -> int:
+        return max(reader.forced_term for reader in list(self._readers.values()))
 
     def hosts_of(self, cluster: int) -> dict[str, str]:
         first = {"write": self._settings.write_host, "read": self._settings.read_host}
@@ -78,6 +88,13 @@ class Routes:
         """With the application's own database, which is on the first cluster."""
         return self.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
 
+    def _in_own_namespace(self, routing: dict[str, Any]) -> dict[str, Any]:
+        """A region that follows has the primary region's hosts."""
+        if "hosts" not in routing or not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
+            return routing
+        domain = "".join(self._settings.write_host.partition(".")[1:])
+        return {**routing, "hosts": records.hosts_in(routing, domain)}
+
     def _is_own(self, routing: dict[str, Any]) -> bool:
         """A restored cluster has the hosts of the original application until the mover has replaced them."""
         return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings.write_host)
@@ -85,7 +102,7 @@ class Routes:
     def _merge(self) -> bool:
         """True if there is a new cluster to read."""
         with self._lock:
-            answers = (reader.routing or {} for _, reader in sorted(self._readers.items()))
+            answers = (self._in_own_namespace(reader.routing or {}) for _, reader in sorted(self._readers.items()))
             routing = next(filter(self._is_own, answers), self.routing)
             hosts = {int(number): one["write"] for number, one in routing.get("hosts", {}).items()}
             new = hosts.keys() - self._readers.keys()
@@ -105,6 +122,7 @@ class Routes:
             list(pool.map(Reader.read, readers))
         if self._merge():
             self.refresh()
+        self.after_refresh()
         self.is_known |= any(reader.routing is not None for reader in readers)
 
     def follow(self) -> None:

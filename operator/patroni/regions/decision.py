@@ -1,10 +1,13 @@
 """Decides what a region does next. Two regions cannot tell a dead peer from a cut link, so only a person's higher term moves the
-primary, and every step needs evidence from the other region unless that person forces it. Pure functions."""
-import dataclasses
+primary, and every step needs evidence from the other region unless that person forces it. Pure functions.
+
+With shards, each cluster follows its twin. Only cluster 0 begins a term, and the others adopt it. A handover has two barriers: no
+cluster stops until all are `prepared`, and none is promoted until all are `complete`. So one region always has every write."""
 from dataclasses import replace
 from typing import NamedTuple
 
-from .state import Claim, Mode, Server, Wish, bytes_past_fork
+from .state import Claim, Mode, Server
+from .view import Problem, View
 
 IN_SYNC_SECONDS = 20  # longer than a failover inside a region
 HANDOVER_LAG_SECONDS = 5  # writes stop until the standby has caught up
@@ -12,62 +15,6 @@ HANDOVER_LAG_SECONDS = 5  # writes stop until the standby has caught up
 # to this many bytes automatically. A larger divergence fences it, because the rewind could delete committed transactions.
 HARMLESS_REWIND_BYTES = 16 << 20
 LED_LATELY_SECONDS = 30
-
-
-class Problem(NamedTuple):
-    reason: str
-    message: str
-
-
-@dataclasses.dataclass(frozen=True)
-class View:
-    wish: Wish
-    claim: Claim | None
-    mode: Mode
-    system: str  # the identifier of this region's data; empty: it has none yet
-    major: int
-    limits: dict[str, int]
-    own: Server | None  # None unless this member leads and runs
-    answer: Server | Problem  # of the other region
-    lag_seconds: float | None = None  # since the standby had all that the primary had then; None: not seen yet
-
-    @property
-    def problem(self) -> Problem | None:
-        """Why the answer is no evidence."""
-        answer, peer = self.answer, self.wish.peer
-        if isinstance(answer, Problem):
-            return answer
-        if answer.claim and answer.claim.name != peer:
-            return Problem("WrongPeer", f"the `database` address of {peer} leads to the region {answer.claim.name}")
-        if self.system and answer.system != self.system:
-            return Problem("ForeignData", f"{peer} has another database than this region, and neither overwrites the other")
-        if answer.claim is None:
-            return Problem("PeerNotPrepared", f"the database of {peer} does not have `geo.regions` yet")
-        if answer.major != self.major:
-            return Problem("VersionMismatch", f"{peer} runs PostgreSQL {answer.major}, and this region {self.major}")
-        return None
-
-    @property
-    def peer(self) -> Server | None:
-        return self.answer if isinstance(self.answer, Server) and not self.problem else None
-
-    @property
-    def theirs(self) -> Claim | None:
-        return self.peer.claim if self.peer else None
-
-    @property
-    def is_forced(self) -> bool:
-        return self.wish.force_term == self.wish.term
-
-    @property
-    def own_bytes(self) -> int:
-        """Of WAL that only this region has."""
-        return bytes_past_fork(self.own.history, self.own.position, self.peer.history) if self.own and self.peer else 0
-
-    @property
-    def peer_bytes(self) -> int:
-        """Bytes of WAL that the other region wrote after its timeline diverged from this region's."""
-        return bytes_past_fork(self.peer.history, self.peer.position, self.own.history) if self.own and self.peer else 0
 
 
 class Step(NamedTuple):
@@ -84,17 +31,28 @@ def low_limit(view: View) -> Problem | None:
 
 
 def in_term(claim: Claim, primary: str, term: int, forced: int = 0) -> Claim:
-    return replace(claim, primary=primary, term=term, alone=False, end=None, forced=max(forced, claim.forced))
+    return replace(claim, primary=primary, term=term, alone=False, end=None, prepared=0, forced=max(forced, claim.forced))
+
+
+def forced_in(claim: Claim, term: int) -> Step:
+    return Step(replace(in_term(claim, claim.name, term, term), alone=True), Mode.WRITES)
 
 
 def take_over(view: View, claim: Claim) -> Step:
-    wish = view.wish
-    return Step(replace(in_term(claim, wish.name, wish.term, wish.term), alone=True), Mode.WRITES)
+    return forced_in(claim, view.wish.term)
+
+
+def first_claim(view: View) -> Claim | None:
+    """For data that begins in this region. None unless this is the primary region."""
+    wish, first = view.wish, view.leading_first
+    if wish.cluster:
+        return first and Claim(wish.name, wish.name, first.term, alone=True, forced=first.forced)
+    return Claim(wish.name, wish.name, wish.term, alone=True) if wish.primary == wish.name else None
 
 
 def may_initialize(view: View) -> bool:
     """A region that is rebuilt from an old manifest must not start an empty database beside the real one."""
-    return view.wish.primary == view.wish.name and isinstance(view.answer, Problem) and view.answer.reason == "PeerUnreachable"
+    return first_claim(view) is not None and isinstance(view.answer, Problem) and view.answer.reason == "PeerUnreachable"
 
 
 def without_data(view: View) -> Step:
@@ -105,42 +63,51 @@ def without_data(view: View) -> Step:
         return Step(view.claim, view.mode, view.problem)
     if peer.standby:
         return Step(view.claim, view.mode, Problem("NoPrimaryRegion", f"{wish.peer} has the data and takes no writes"))
-    if problem := low_limit(view):
+    if problem := view.older_bundle or low_limit(view):
         return Step(view.claim, view.mode, problem)
     return Step(Claim(wish.name, theirs.primary, theirs.term, forced=theirs.forced), Mode.FOLLOWS)
 
 
 def without_claim(view: View) -> Step:
     wish = view.wish
-    if wish.primary == wish.name:
-        return Step(Claim(wish.name, wish.name, wish.term, alone=True), view.mode)
+    if (claim := first_claim(view)) or wish.primary == wish.name:  # a further cluster waits for cluster 0
+        return Step(claim, view.mode)
     return Step(None, view.mode, Problem("ForeignData", f"this region has a database of its own, which {wish.primary} may not overwrite"))
 
 
-def hand_over(view: View, claim: Claim) -> Step:
-    wish, peer, theirs = view.wish, view.peer, view.theirs
-    stop = Step(in_term(claim, wish.primary, wish.term), Mode.DETACHED)
-    if view.is_forced:
-        return stop
-    if view.problem:
-        why = view.problem.message
+def handover_refusal(view: View) -> Problem | None:
+    peer, theirs = view.peer, view.theirs
+    if problem := view.problem or view.older_bundle:
+        why = problem.message
     elif theirs and theirs.unfit:
         why = theirs.unfit
+    elif theirs and theirs.clusters != sorted(view.siblings):
+        why = "it has another number of clusters"
     elif not peer or not peer.standby or view.lag_seconds is None or view.lag_seconds > HANDOVER_LAG_SECONDS:
         why = "it has not caught up"
     else:
-        return stop if wish.drained and view.own else Step(claim, view.mode)
-    return Step(claim, view.mode, Problem("HandoverRefused", f"this region goes on writing, because {wish.peer} cannot take over: {why}"))
+        return None
+    return Problem("HandoverRefused", f"this region goes on writing, because {view.wish.peer} cannot take over: {why}")
+
+
+def hand_over(view: View, claim: Claim) -> Step:
+    wish, refusal = view.wish, handover_refusal(view)
+    is_ready = not refusal and wish.drained and view.own is not None
+    if wish.cluster:
+        return Step(replace(claim, prepared=wish.term if is_ready else 0), view.mode, refusal)
+    if view.is_forced or (is_ready and all(one.claim and one.claim.prepared == wish.term for one in view.siblings.values())):
+        return Step(in_term(claim, wish.primary, wish.term), Mode.DETACHED)
+    return Step(claim, view.mode, refusal)
 
 
 def while_writing(view: View, claim: Claim) -> Step:
-    wish, peer, theirs = view.wish, view.peer, view.theirs
-    if wish.term > claim.term:
-        if wish.primary != wish.name:
-            return hand_over(view, claim)
+    wish, theirs = view.wish, view.kin and view.kin.claim
+    if wish.term > claim.term and wish.primary != wish.name:
+        return hand_over(view, claim)
+    if wish.term > claim.term and not wish.cluster:
         if view.is_forced:
             return take_over(view, claim)
-        if not wish.peer or (peer and peer.standby):
+        if not wish.peer or view.all_twins_are_standbys:
             return Step(replace(in_term(claim, wish.name, wish.term), alone=claim.alone), view.mode)
         # This region may be back from an outage, and its term would fence the one with the newer data.
         return Step(claim, view.mode, Problem("HandoverRefused", f"term {wish.term} needs {wish.peer} to confirm that it has not led"))
@@ -155,31 +122,60 @@ def while_writing(view: View, claim: Claim) -> Step:
     return Step(claim, view.mode, view.problem)
 
 
+def all_are_complete(view: View, term: int, theirs: Claim) -> bool:
+    """A cluster that was added during the handover has no twin to wait for."""
+    return all(one.claim and one.claim.term == term and (one.claim.complete == term or one.mode is Mode.WRITES)
+               for number, one in view.siblings.items() if one.has_data and number in theirs.clusters)
+
+
 def before_promotion(view: View, claim: Claim, own: Server) -> Step:
     wish, peer, theirs = view.wish, view.peer, view.theirs
-    forced = view.is_forced and wish.primary == wish.name and wish.term >= claim.term
+    forced = view.is_forced and wish.primary == wish.name and wish.term >= claim.term and not wish.cluster and not view.any_twin_writes
     if not peer or not theirs:
         return take_over(view, claim) if forced else Step(claim, view.mode, view.problem)
     stopped = theirs.term == claim.term and theirs.primary == wish.name and theirs.end is not None
     if stopped and own.position >= (theirs.end or 0) and not view.peer_bytes:
-        return Step(claim, Mode.WRITES)
+        if all_are_complete(view, claim.term, theirs):
+            return Step(claim, Mode.WRITES)
+        # A sibling whose twin answers is about to get its WAL, unless a person has given up on this handover.
+        if forced and (wish.term > claim.term or not view.all_twins_are_standbys):
+            return take_over(view, claim)
+        return Step(replace(claim, complete=claim.term), view.mode)
     if forced and stopped and (view.lag_seconds is None or view.lag_seconds > IN_SYNC_SECONDS):
         return take_over(view, claim)
     return Step(claim, Mode.FOLLOWS if stopped and not view.own_bytes else view.mode)
 
 
 def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
-    wish, peer, theirs = view.wish, view.peer, view.theirs
-    if not peer or not theirs:
-        if view.is_forced:
-            return take_over(view, claim)
-        return Problem("AwaitingHandover", f"{wish.peer or claim.primary} has to hand over, and does not answer")
+    wish = view.wish
+    if view.is_forced and not view.any_twin_writes and not view.all_twins_are_standbys:
+        return take_over(view, claim)
     # A handover is taken back before the other region has led.
-    if view.mode is Mode.DETACHED and peer.standby and not view.peer_bytes:
+    if view.mode is Mode.DETACHED and view.all_twins_are_standbys and not view.peer_bytes:
         return Step(in_term(claim, wish.name, wish.term), view.mode)
     if view.is_forced:
         return Problem("ForceRefused", f"{wish.peer} answers as the primary region")
+    if not view.kin:
+        return Problem("AwaitingHandover", f"{wish.peer or claim.primary} has to hand over, and does not answer")
     return Problem("AwaitingHandover", f"{wish.peer} has to hand over, which needs the same `geo.primary` there")
+
+
+def needs_other_twins(view: View) -> bool:
+    """Only a force, a handover that is taken back, and a new term of the primary region depend on them."""
+    wish, claim = view.wish, view.claim
+    if wish.cluster or claim is None or wish.primary != wish.name:
+        return False
+    return (wish.term > claim.term and view.mode is not Mode.FOLLOWS) or (view.is_forced and view.mode is not Mode.WRITES)
+
+
+def adopt_term(view: View, claim: Claim) -> Step | None:
+    newest, first = max((claim, *view.claims), key=lambda one: one.term), view.leading_first
+    if first and first.forced == newest.term and (view.mode is not Mode.WRITES or claim.forced < first.forced):
+        return forced_in(claim, first.forced)
+    if newest is claim:
+        return None
+    fenced = view.mode is Mode.WRITES and newest.primary != view.wish.name
+    return Step(in_term(claim, newest.primary, newest.term, newest.forced), Mode.DETACHED if fenced else view.mode)
 
 
 def as_standby(view: View, claim: Claim, own: Server) -> Step:
@@ -202,9 +198,8 @@ def decide(view: View) -> Step:
         return without_data(view)
     if claim is None:
         return without_claim(view)
-    if theirs and theirs.term > claim.term:
-        fenced = view.mode is Mode.WRITES and theirs.primary != wish.name
-        return Step(in_term(claim, theirs.primary, theirs.term, theirs.forced), Mode.DETACHED if fenced else view.mode)
+    if adopted := adopt_term(view, claim):
+        return adopted
     if theirs and theirs.forced > claim.forced:
         claim = replace(claim, forced=theirs.forced)
     if view.mode is Mode.WRITES:
@@ -214,7 +209,7 @@ def decide(view: View) -> Step:
     if claim.primary == wish.name:
         return before_promotion(view, claim, own)
     step = as_standby(view, claim, own)
-    if wish.primary != wish.name or wish.term <= claim.term:
+    if wish.primary != wish.name or wish.term <= claim.term or wish.cluster:
         return step
     asked = asked_to_lead(view, claim)
     if isinstance(asked, Step):
@@ -224,11 +219,12 @@ def decide(view: View) -> Step:
 
 def promotion_refusal(view: View, seconds_without_primary: float) -> str:
     """Checked before each promotion, also that of a region which returns with its old settings. Empty: the member may write."""
-    claim, peer, theirs = view.claim, view.peer, view.theirs
+    claim, peer, theirs = view.claim, view.kin, view.kin and view.kin.claim
     if claim is None or not view.wish.peer:
         return ""
-    if theirs and theirs.term > claim.term:
-        return f"{theirs.primary} is the primary region in term {theirs.term}"
+    for other in view.claims:
+        if other.term > claim.term:
+            return f"{other.primary} is the primary region in term {other.term}"
     if claim.alone or seconds_without_primary < LED_LATELY_SECONDS or (peer and peer.standby and theirs and theirs.primary == claim.name):
         return ""
     return f"this region had no primary for over {LED_LATELY_SECONDS} s, and {view.wish.peer} does not confirm that it has not taken over"

@@ -9,7 +9,7 @@ from typing import Any
 import psycopg2
 
 from .. import agent, contract, data_directory, diverged_wal, paths, standby
-from ..patching import Method, add_route, after_start, patch
+from ..patching import Method, after_start, patch
 from . import decision, servers, state
 from .member import Member
 from .state import Mode
@@ -144,21 +144,6 @@ def run(ha: Any, member: Member) -> None:
         led, until = ha.is_leader(), time.monotonic() + pause
         while time.monotonic() < until and ha.is_leader() == led:
             time.sleep(0.1)
-
-
-def serve_routes(api_class: Any, member: Member) -> None:
-    """The load balancers' health checks: they forward to the other region what no member takes here."""
-    def answer(request: Any, modes: tuple[Mode, ...]) -> None:
-        patroni = request.server.patroni
-        takes = state.mode_in(patroni.config.dynamic_configuration) in modes and not member.refusal
-        request._write_status_code_only(200 if takes and patroni.postgresql.role != "uninitialized" else 503)
-
-    def fenced(request: Any) -> None:
-        request._write_status_code_only(200 if member.tag.state == "Fenced" else 503)
-
-    add_route(api_class, "do_GET_fenced", fenced)
-    add_route(api_class, "do_GET_writes", lambda request: answer(request, (Mode.WRITES,)))
-    add_route(api_class, "do_GET_reads", lambda request: answer(request, (Mode.WRITES, Mode.FOLLOWS)))
 
 
 def fence(postgresql_class: Any, ha_class: Any, member: Member) -> None:

@@ -6,7 +6,8 @@ import time
 
 from .. import contract
 from . import state
-from .decision import IN_SYNC_SECONDS, Problem
+from .decision import IN_SYNC_SECONDS
+from .view import Problem
 
 MOST_SAMPLES = 3600
 

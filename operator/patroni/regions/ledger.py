@@ -1,10 +1,14 @@
-"""python3 -m regions.ledger create|write|finish TABLE [REGION SECONDS]: the writes of `kubectl scalableapp region drill`. It
-connects as the application does. `write` prints each acknowledgement at once, and ends when `finish` drops the table."""
+"""python3 -m regions.ledger create|write|finish TABLE [REGION SECONDS] [HOST...]: the writes of `kubectl scalableapp region drill`.
+It connects as the application does, to `app` on cluster 0 and on each HOST. `write` prints each acknowledgement at once, and ends when
+`finish` drops the tables. The clusters take turns in the numbers of the records."""
+import concurrent.futures
 import contextlib
 import itertools
 import json
+import os
 import sys
 import time
+from collections.abc import Iterable
 from typing import Any
 
 import psycopg2
@@ -14,20 +18,20 @@ from .. import login_check, sql
 EVERY_SECONDS = 0.05
 
 
-def connect() -> Any:
-    connection = psycopg2.connect(login_check.binding_value("uri"), connect_timeout=2, tcp_user_timeout=3000,
+def connect(host: str | None) -> Any:
+    connection = psycopg2.connect(login_check.binding_value("uri"), host=host, connect_timeout=2, tcp_user_timeout=3000,
                                   application_name="scalableapp-drill")
     connection.autocommit = True
     return connection
 
 
-def write(table: str, region: int, seconds: float) -> None:
+def write(table: str, region: int, seconds: float, host: str | None, numbers: Iterable[int]) -> None:
     connection, has_seen_table, deadline = None, False, time.monotonic() + seconds
-    for number in itertools.count():
+    for number in numbers:
         if time.monotonic() > deadline:
             return
         try:
-            connection = connection or connect()
+            connection = connection or connect(host)
             cursor = connection.cursor()
             # Asked first, because each refused INSERT would be an error in the standby's log.
             exists, writable = sql.rows(cursor, "SELECT to_regclass(%s) IS NOT NULL, NOT pg_is_in_recovery()", table)[0]
@@ -36,7 +40,8 @@ def write(table: str, region: int, seconds: float) -> None:
             has_seen_table = exists
             if writable:
                 sql.run(cursor, f"INSERT INTO {{}} VALUES ({region}, {number})", table)
-                print(json.dumps({"acknowledged": number, "at": int(time.monotonic() * 1000)}), flush=True)
+                line = json.dumps({"acknowledged": number, "at": int(time.monotonic() * 1000)}) + "\n"
+                os.write(sys.stdout.fileno(), line.encode())  # in one piece, because each cluster has a thread
         except psycopg2.Error:
             if connection:
                 connection.close()
@@ -45,18 +50,23 @@ def write(table: str, region: int, seconds: float) -> None:
 
 
 def main(verb: str, table: str, *rest: str) -> None:
+    hosts = [None, *(rest[2:] if verb == "write" else rest)]
     if verb == "write":
-        write(table, int(rest[0]), float(rest[1]))
+        with concurrent.futures.ThreadPoolExecutor(len(hosts)) as pool:
+            list(pool.map(lambda host: write(table, int(rest[0]), float(rest[1]), host, itertools.count(hosts.index(host), len(hosts))),
+                          hosts))
         return
-    with contextlib.closing(connect()) as connection:
-        cursor, rows = connection.cursor(), []
-        if verb == "create":
-            sql.run(cursor, "CREATE TABLE {} (region int, number int, PRIMARY KEY (region, number))", table)
-        else:
-            sql.run(cursor, "SELECT region, number FROM {}", table)
-            rows = cursor.fetchall()
-            sql.run(cursor, "DROP TABLE {}", table)
-        print(json.dumps({"rows": rows}))
+    rows = []
+    for host in hosts:
+        with contextlib.closing(connect(host)) as connection:
+            cursor = connection.cursor()
+            if verb == "create":
+                sql.run(cursor, "CREATE TABLE {} (region int, number int, PRIMARY KEY (region, number))", table)
+            else:
+                sql.run(cursor, "SELECT region, number FROM {}", table)
+                rows += cursor.fetchall()
+                sql.run(cursor, "DROP TABLE {}", table)
+    print(json.dumps({"rows": rows}))
 
 
 if __name__ == "__main__":

@@ -7,16 +7,19 @@ import logging
 import math
 import os
 import time
+from collections.abc import Callable
 from typing import Any
 
 import psycopg2
 
 from .. import agent, contract, programs, sql
-from . import decision, lag, releases, servers, state
-from .decision import Problem, View
+from . import decision, lag, releases, servers, siblings, state
 from .state import Mode
+from .view import UPGRADE_PENDING, Problem, View
 
 LEADER_SECONDS, HANDOVER_SECONDS, STANDBY_SECONDS = 1, 0.2, 5
+SIBLINGS_SECONDS = 3  # outside a handover
+EXPECT_HANDOVER_SECONDS = 90  # the primary region may drain for a minute
 NOTE_EVERY_SECONDS = 5
 RELOAD_AFTER_SECONDS = 2
 TRUST_SILENCE_SECONDS = 7  # a promotion does not wait for another timeout
@@ -25,7 +28,7 @@ logger = logging.getLogger(__name__)
 
 
 class Member:
-    def __init__(self, volume: str, checks: agent.Agent) -> None:
+    def __init__(self, volume: str, checks: agent.Agent, hold_poolers: Callable[[Any, int], None]) -> None:
         self.tag = contract.RegionTag()
         self.view: View | None = None
         self.step: decision.Step | None = None
@@ -40,13 +43,19 @@ class Member:
         self._lag_of: tuple[Any, ...] = ()
         self._release = ""
         self._published = 0.0
+        self._hold_poolers = hold_poolers
+        self._siblings = siblings.Siblings()
+        self._is_changing = False
+        self._asked = (0, 0.0)  # the manifest's term, and since when
 
-    def _look(self, ha: Any, cluster: Any, config: dict[str, Any], wish: state.Wish) -> View:
+    def _look(self, ha: Any, cluster: Any, config: dict[str, Any], wish: state.Wish, fresh: bool) -> View:
         self._major = self._major or int(programs.major_version())
         leads = cluster.leader is not None and cluster.leader.name == ha.state_handler.name
-        return View(wish=wish, claim=state.parse_claim(state.parameters_in(config).get(state.CLAIM)), mode=state.mode_in(config),
+        others = self._siblings.read(ha.dcs, wish, 0 if fresh else SIBLINGS_SECONDS)
+        return View(wish=wish, claim=state.claim_in(config), mode=state.mode_in(config),
                     system=cluster.initialize or "", major=self._major, limits=state.limits_in(config),
-                    own=servers.ask_own() if leads and ha.state_handler.state == "running" else None, answer=self._answer)
+                    own=servers.ask_own() if leads and ha.state_handler.state == "running" else None, answer=self._answer,
+                    replaced=config.get(state.REPLACED, ()), siblings=others, other_twins=[None] * len(others))
 
     def _seconds_without_primary(self) -> float:
         try:
@@ -76,7 +85,7 @@ class Member:
         wish = state.wish_in(config)
         if wish is None:
             return True
-        view = self._look(ha, cluster, config, wish)
+        view = self._look(ha, cluster, config, wish, fresh=True)
         if isinstance(view.answer, state.Server) or time.monotonic() - self._answered > TRUST_SILENCE_SECONDS:
             view = dataclasses.replace(view, answer=servers.ask_peer(wish))
         self.refusal = decision.promotion_refusal(view, self._seconds_without_primary())
@@ -101,7 +110,13 @@ class Member:
         """What the other region needs to know besides the term."""
         if step.claim is None or (view.own is None and step.claim == view.claim):
             return step
-        claim = dataclasses.replace(step.claim, purge=view.wish.purge, limits=view.limits, unfit="")
+        wish, reason = view.wish, problem.reason if (problem := view.problem or step.problem) else ""
+        claim = dataclasses.replace(step.claim, purge=wish.purge, limits=view.limits, unfit="", releases=wish.releases,
+                                    replaced=list(view.replaced), cluster=wish.cluster or 0, clusters=sorted(view.siblings),
+                                    outdated=wish.outdated)
+        if view.kin or step.mode is Mode.WRITES:
+            is_stale = reason in ("Fenced", UPGRADE_PENDING) and step.mode is not Mode.WRITES
+            claim = dataclasses.replace(claim, stale=reason if is_stale else "")
         if step.mode is Mode.FOLLOWS and (low := decision.low_limit(view)):
             claim = dataclasses.replace(claim, unfit=f"its {low.message.partition(' is ')[0]} is lower")
         elif step.mode is Mode.FOLLOWS and self._checks.tags().login == "LoginFailed":
@@ -118,7 +133,8 @@ class Member:
         wanted = state.configured(config, view.wish, step.claim, step.mode) if step.claim else config
         if wanted == config:
             return False
-        if view.mode is Mode.WRITES and step.mode is Mode.DETACHED and view.own and view.peer and view.peer.standby:
+        prepares = step.claim and view.claim and step.claim.prepared > view.claim.prepared
+        if view.mode is Mode.WRITES and (step.mode is Mode.DETACHED or prepares) and view.own and view.peer and view.peer.standby:
             with sql.superuser() as cursor:
                 cursor.execute("CHECKPOINT")  # or the shutdown would write it while clients wait
         if ha.dcs.set_config_value(json.dumps(wanted, separators=(",", ":")), cluster.config.version if cluster.config else None):
@@ -143,7 +159,7 @@ class Member:
             self._release = wish.release if releases.is_migrated(wish.release) else ""
 
     def _describe(self, view: View, step: decision.Step, now: float) -> contract.RegionTag:
-        wish, claim, problem = view.wish, step.claim, step.problem
+        wish, claim, problem = view.wish, step.claim, step.problem or view.older_bundle
         writes = step.mode is Mode.WRITES and bool(view.system)
         if problem and problem.reason == "PeerUnreachable" and self._lag.in_sync(now):
             problem = None  # a failover in the other region
@@ -163,11 +179,26 @@ class Member:
         else:
             problem = problem or self._lag.problem(now, wish.name)
             name = "Following" if self._lag.in_sync(now) or (problem and problem.reason == "CatchingUp") else "CannotFollow"
+        kin = view.kin
+        was_replaced = kin and not kin.standby and kin.claim and view.system in kin.claim.replaced and step.mode is Mode.FOLLOWS
         return dataclasses.replace(
-            self._lag.tag(now), state=name, writable=writes, peer_writes=bool(view.peer and not view.peer.standby),
+            self._lag.tag(now), state=name, writable=writes, peer_writes=view.any_twin_writes,
             reason=problem and problem.reason, message=problem and problem.message, primary=claim and claim.primary,
             term=claim and claim.term, forced=claim and claim.forced, peer_purge=view.theirs and view.theirs.purge,
-            release=self._release if view.own else None)
+            release=self._release if view.own else None, no_data=self.copying or not view.system or None,
+            peer_releases=kin.claim.releases if kin and kin.claim else None, peer_major=kin.major if kin and was_replaced else None)
+
+    def _hold_clients_if_forced(self, ha: Any, view: View, step: decision.Step) -> None:
+        """Before the step is stored, and again until the promotion has ended. The mover ends the hold (shards/failover.py)."""
+        is_due = view.wish.cluster == 0 and view.siblings and step.mode is Mode.WRITES and view.own and view.own.standby
+        if is_due and step.claim and step.claim.forced == step.claim.term:
+            self._hold_poolers(ha, step.claim.forced)
+
+    def _expects_handover(self, view: View, step: decision.Step, now: float) -> bool:
+        if self._asked[0] != view.wish.term:
+            self._asked = (view.wish.term, now)
+        is_recent = now - self._asked[1] < EXPECT_HANDOVER_SECONDS
+        return step.claim is not None and view.wish.term > step.claim.term and (is_recent or (view.wish.drained and not step.problem))
 
     def follow(self, ha: Any) -> float:
         """Returns the seconds until the next call."""
@@ -180,16 +211,21 @@ class Member:
         cluster = ha.dcs.get_cluster()
         config = cluster.config.data if cluster.config and cluster.config.data else known
         now = time.monotonic()
-        view = self._measure(self._look(ha, cluster, config, state.wish_in(config) or wish), now)
+        view = self._measure(self._look(ha, cluster, config, state.wish_in(config) or wish, self._is_changing), now)
+        if view.own and decision.needs_other_twins(view):
+            view = dataclasses.replace(view, other_twins=servers.ask_other_twins(view.wish))
         step = self._with_news(view, decision.decide(view))
         self.view, self.step = view, step
         if not cluster.is_unlocked() and cluster.leader.name != ha.state_handler.name:
             self.tag = contract.RegionTag()
             return STANDBY_SECONDS
+        self._hold_clients_if_forced(ha, view, step)
         changed = self._store(ha, cluster, config, view, step)
         if not changed:
             self._reload_if_unpublished(ha, view, now)
             self._follow_release(view)
             self.tag = self._describe(view, step, now)
-        asked = step.claim is not None and view.wish.term > step.claim.term and not step.problem
-        return HANDOVER_SECONDS if changed or asked or self.tag.state == "HandingOver" else LEADER_SECONDS
+        is_mixed = any(one.has_data and one.mode is not step.mode for one in view.siblings.values())
+        self._is_changing = (self._expects_handover(view, step, now) or changed or self.tag.state == "HandingOver" or
+                             (is_mixed and step.mode is Mode.WRITES))
+        return HANDOVER_SECONDS if self._is_changing else LEADER_SECONDS

@@ -1,6 +1,8 @@
 """Asks a server for its position and its region's claim. A replication connection answers both, and works when the application
 has used up max_connections."""
+import concurrent.futures
 import contextlib
+import dataclasses
 import os
 import re
 import select
@@ -12,7 +14,7 @@ from psycopg2 import errors, extensions
 
 from .. import diverged_wal, resolver
 from . import state
-from .decision import Problem
+from .view import Problem
 
 SECONDS = 3
 # With channel binding, the shared password also proves the server's identity. The regions share no CA and renew no certificate.
@@ -64,6 +66,8 @@ def ask_peer(wish: state.Wish) -> state.Server | Problem:
     silent = Problem("PeerUnreachable", f"{wish.peer} does not answer at {wish.host}:{wish.port}")
     if not wish.peer:
         return silent
+    if not wish.host:
+        return Problem("WrongPeer", f"`geo.regions` has no address for cluster {wish.cluster} in {wish.peer}")
     try:
         return ask({**login(wish.host, wish.port), **TO_PEER})
     except psycopg2.Error as error:
@@ -72,3 +76,11 @@ def ask_peer(wish: state.Wish) -> state.Server | Problem:
         if re.search("does not support SSL|channel binding", str(error)):
             return Problem("PeerNotPrepared", f"{wish.peer} offers no TLS with channel binding at {wish.host}:{wish.port}")
         return silent
+
+
+def ask_other_twins(wish: state.Wish) -> list[state.Server | None]:
+    """Those of this cluster's siblings. None for one that does not answer as the other region."""
+    links = [dataclasses.replace(wish, host=one.host, port=one.port) for one in (wish.siblings or {}).values()]
+    with concurrent.futures.ThreadPoolExecutor(max(len(links), 1)) as pool:
+        return [one if isinstance(one, state.Server) and one.claim and one.claim.name == wish.peer else None
+                for one in pool.map(ask_peer, links)]

@@ -8,6 +8,8 @@ from .. import contract, diverged_wal
 
 # A PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
 CLAIM = "scalableapp.region"
+READ_CLAIM = f"SELECT current_setting('{CLAIM}', true)"
+REPLACED = "scalableapp_replaced"  # in Patroni's dynamic configuration, for Claim.replaced
 SLOT = "scalableapp_region"  # also the other region's application_name
 # A standby cannot replay with lower values than the primary has. With Patroni's defaults.
 LIMITS = {"max_connections": 100, "max_locks_per_transaction": 64, "max_prepared_transactions": 0, "max_worker_processes": 8}
@@ -34,6 +36,23 @@ class Claim:
     purge: str = ""
     unfit: str = ""  # why this standby must not take over
     limits: dict[str, int] = dataclasses.field(default_factory=dict)
+    releases: str = ""
+    replaced: list[str] = dataclasses.field(default_factory=list)  # the system identifiers of its data before major upgrades
+    stale: str = ""  # the reason for which its data must serve no reads
+    # For the clusters of a sharded database.
+    cluster: int | None = None  # None: a bundle before 0.4 wrote this
+    clusters: list[int] = dataclasses.field(default_factory=list)  # the others of its region
+    outdated: bool = False
+    prepared: int = 0  # the term for which it is ready to stop writing
+    complete: int = 0  # the term for which it has all WAL of its twin
+
+
+@dataclasses.dataclass(frozen=True)
+class Sibling:
+    """What another cluster of this region has stored."""
+    claim: Claim | None
+    mode: Mode
+    has_data: bool = True
 
 
 @dataclasses.dataclass(frozen=True)
@@ -59,8 +78,18 @@ def parse_claim(text: str | None) -> Claim | None:
     return claim
 
 
+def forced_term(text: str | None) -> int | None:
+    """text: the answer to READ_CLAIM. None unless this is the primary region."""
+    claim = parse_claim(text)
+    return claim.forced if claim and claim.primary == claim.name else None
+
+
 def parameters_in(config: dict[str, Any]) -> dict[str, Any]:
     return dict(config.get("postgresql", {}).get("parameters", {}))
+
+
+def claim_in(config: dict[str, Any]) -> Claim | None:
+    return parse_claim(parameters_in(config).get(CLAIM))
 
 
 def wish_in(config: dict[str, Any]) -> Wish | None:

@@ -10,7 +10,7 @@ import psycopg2
 
 from .. import contract
 from ..mover import Problem, Unfit, schema, some, source
-from . import keys, number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
+from . import failover, keys, number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
 from .clusters import Clusters
 from .records import Record
 
@@ -90,10 +90,10 @@ class Coordinator:
             raise Problem("cluster 0: " + clusters.unreachable[0])
         if setup.name_shards(clusters, settings):
             return True
-        self._routing = setup.publish_routing(clusters, settings)
+        self._routing = setup.publish_routing(clusters, settings, failover.repaired_term(clusters, settings))
         self.tag = dataclasses.replace(with_map(self.tag, clusters, settings.logical_shards), move=None,
                                        split=split.requested(clusters[0]) is not None, split_first=self._split_goes_first())
-        if repair.repair(clusters, settings.backups) or setup.note_locations(clusters) or \
+        if repair.repair(clusters, settings) or setup.note_locations(clusters) or \
                 setup.enrol_databases(clusters, settings) or setup.create_empty_shard(clusters, settings):
             return True
         self._keys.follow(clusters, settings.tables)
@@ -129,6 +129,10 @@ class Coordinator:
     def _refresh_poolers(self) -> list[str]:
         return poolers.refresh(self._find_poolers, self._routing, len(records.locate(self._clusters.records)))
 
+    def _has_two_regions(self) -> bool:
+        settings = self._current()
+        return settings is None or settings.two_regions
+
     def _possible_moves(self, settings: contract.Sharding) -> list[tuple[Record, int]]:
         located = records.locate(self._clusters.records)
         if any(record.state == records.ELSEWHERE for record in located.values()):
@@ -146,7 +150,7 @@ class Coordinator:
         problems = []
         for record, target in moves:
             attempt = transfer.Transfer(self._clusters, record, target,
-                                        transfer.Supervisor(self._reporter(record, target), self._refresh_poolers))
+                                        transfer.Supervisor(self._reporter(record, target), self._refresh_poolers, self._has_two_regions))
             started = time.monotonic()
             try:
                 attempt.run(settings.tables)

@@ -65,11 +65,15 @@ def retire(origin: Cluster, record: Record, state: str, note: str) -> None:
         origin.store(retired)
 
 
-def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
+def drop_subscriptions(target: Cluster) -> None:
     for name, in sql.rows(target.cursor, "SELECT datname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE subname = %s",
                           MOVE):
         with target.connect_as_superuser(name) as cursor:
             replication.drop_subscription(cursor, MOVE)
+
+
+def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
+    drop_subscriptions(target)
     subscriber = source.system_identifier(target.cursor)
     # A worker that still waits for its slot would create it afterwards.
     origin.cursor.execute("SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE database = %s AND "

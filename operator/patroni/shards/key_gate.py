@@ -66,7 +66,7 @@ class Gate:
 
     def close(self) -> None:
         """It stays closed if the member loses the election, and opens after its next promotion."""
-        if not self.is_closed and self._settings() and not is_promoted(self._ha.state_handler):
+        if not self.is_closed and self._settings() and not self._ha.is_standby_cluster() and not is_promoted(self._ha.state_handler):
             self.is_closed = True
             threading.Thread(target=self._open_after_promotion, name="keys", daemon=True).start()
 
@@ -74,6 +74,8 @@ class Gate:
         pool = concurrent.futures.ThreadPoolExecutor(1)
         try:
             while not is_promoted(self._ha.state_handler):
+                if self._ha.is_standby_cluster():  # its leader serves reads, and failover.py sees to its keys
+                    return
                 time.sleep(POLL_SECONDS)
             if settings := self._settings():
                 pool.submit(correct_sequences, settings).result(CLOSED_SECONDS)

@@ -15,6 +15,7 @@ NEW, UNSPLIT, COPYING, ACTIVE, FENCED = "new", "unsplit", "copying", "active", "
 COMPARED, KEPT, RELEASED = "compared", "kept", "released"
 # Cluster 0 also records where every other database is, so that the map has no holes while a cluster is down.
 ELSEWHERE, ELSEWHERE_EPOCH = "elsewhere", -1
+REPAIRED = "repaired"  # in the routing: the last forced term after which the mover has repaired map and keys
 
 CREATE = """
     CREATE TABLE public.scalableapp_shards (name text, epoch int, state text NOT NULL, peer int, note text NOT NULL DEFAULT '',
@@ -60,6 +61,11 @@ class Record:
 
 def parse(cluster: int, rows: list[list[Any]]) -> list[Record]:
     return [Record(cluster, *row) for row in rows]
+
+
+def hosts_in(routing: dict[str, Any], domain: str) -> dict[str, dict[str, str]]:
+    """domain: such as ".shop.svc", in place of their own."""
+    return {number: {use: host.partition(".")[0] + domain for use, host in one.items()} for number, one in routing["hosts"].items()}
 
 
 def locate(records: Iterable[Record]) -> dict[str, Record]:

@@ -2,9 +2,9 @@
 import logging
 import re
 
-from .. import sql
+from .. import contract, sql
 from ..mover import Problem
-from . import APPLICATION, copies, number_of, records, split
+from . import APPLICATION, copies, number_of, records, split, twins
 from .clusters import Cluster, Clusters
 from .records import Record
 
@@ -60,10 +60,18 @@ def was_never_committed(clusters: Clusters, record: Record, others: list[Record]
     return record.state == records.FENCED or (not clusters.unreachable and (record.state == records.COMPARED or unfinished))
 
 
-def repair_record(clusters: Clusters, record: Record, has_backups: bool) -> bool:
+def may_release(clusters: Clusters, record: Record, newer: Record, settings: contract.Sharding) -> bool:
+    if settings.backups and newer.cluster == record.peer and not has_archived(clusters[record.peer], record.note):
+        return False
+    return not settings.two_regions or twins.has_crossed(clusters[newer.cluster])
+
+
+def repair_record(clusters: Clusters, record: Record, settings: contract.Sharding) -> bool:
     others = [one for one in clusters.records if one.name == record.name and one != record]
     newer = max((one for one in others if one.epoch > record.epoch and one.state in HAS_DATA), key=lambda one: one.epoch, default=None)
     if record.state == records.COPYING:
+        if clusters.unreachable and any(one.state == records.KEPT and one.epoch == record.epoch - 1 for one in others):
+            return False  # it is the evidence for reopening that copy, once all clusters answer
         abandon(clusters, record)
     elif newer is None:
         if not was_never_committed(clusters, record, others):
@@ -74,8 +82,7 @@ def repair_record(clusters: Clusters, record: Record, has_backups: bool) -> bool
         clusters[0].forget(record)
     elif record.state in (records.UNSPLIT, records.ACTIVE, records.FENCED):
         supersede(clusters, record, newer)
-    elif record.state == records.COMPARED and (not has_backups or newer.cluster != record.peer or
-                                               has_archived(clusters[record.peer], record.note)):
+    elif record.state == records.COMPARED and may_release(clusters, record, newer, settings):
         release(clusters, record)
     else:
         return False
@@ -93,15 +100,19 @@ def finish_split(clusters: Clusters) -> bool:
     return True
 
 
-def repair(clusters: Clusters, has_backups: bool) -> bool:
+def repair_records(clusters: Clusters, settings: contract.Sharding) -> bool:
     """True if it changed something, after which the records have to be read again. Closed shards go first."""
     problems = []
     for record in sorted(clusters.records, key=lambda one: (one.state == records.COPYING, one.state != records.FENCED)):
         try:
-            if record.state != records.ELSEWHERE and repair_record(clusters, record, has_backups):
+            if record.state != records.ELSEWHERE and repair_record(clusters, record, settings):
                 return True
         except Problem as problem:
             problems.append(problem)
     if problems:
         raise problems[0]
-    return finish_split(clusters)
+    return False
+
+
+def repair(clusters: Clusters, settings: contract.Sharding) -> bool:
+    return repair_records(clusters, settings) or finish_split(clusters)

@@ -22,7 +22,8 @@ def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
         found = sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT routing, tables FROM public.scalableapp_sharding")[0]
     if not found or not found[1]:
         raise Problem("the shards have no names yet: try again in a moment")
-    return found[0], found[1]
+    # A region that follows has the primary region's hosts. Without a domain, they are those of this namespace.
+    return {**found[0], "hosts": records.hosts_in(found[0], "")}, found[1]
 
 
 def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_split: bool) -> dict[str, Any]:
@@ -86,6 +87,8 @@ def answer(verb: str, *words: str) -> dict[str, Any]:
     clusters.refresh({number: contract.parse(contract.Hosts, hosts) for number, hosts in routing["hosts"].items()})
     if verb == "sql":
         return query_all(clusters, routing, words[0])
+    if clusters[0].value("SELECT pg_is_in_recovery()"):
+        raise Problem("this region follows the other one: run this in the primary region")
     if verb == "discard":
         return discard(clusters)
     return {**check_schema(clusters, routing["logicalShards"], contract.parse(contract.Tables, tables), verb == "split"), "tables": tables}

@@ -80,12 +80,14 @@ def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
         sql.set_password(cluster.cursor, user, logins.poolers_password())
 
 
-def publish_routing(clusters: Clusters, settings: contract.Sharding) -> str:
+def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_term: int | None) -> str:
     """Every cluster has it, so that a pooler can start while cluster 0 is down. Returns its ID."""
     owners = sorted({record.name for record in clusters.records if number_of(record.name) is None})
     routing = {"logicalShards": settings.logical_shards, "hosts": contract.encode(settings.hosts), "connections": settings.connections,
                "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
                                                               "AND rolname = ANY(%s::name[])", owners))}
+    if repaired_term is not None:
+        routing[records.REPAIRED] = repaired_term
     routing["id"] = hashlib.sha256(json.dumps(routing, sort_keys=True).encode()).hexdigest()[:16]
     for number, cluster in clusters.reachable.items():
         for owner in owners:

@@ -13,7 +13,7 @@ from psycopg2 import errors
 from .. import contract, sql
 from ..mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
 from ..mover.deadline import Overdue, within
-from . import MOVE, copies, identity, member, number_of, poolers, records, split
+from . import MOVE, copies, identity, member, number_of, poolers, records, split, twins
 from .clusters import Cluster, Clusters
 from .records import Record
 
@@ -33,6 +33,7 @@ class Interrupted(Exception):
 class Supervisor:
     report: Callable[[str, str], None]  # takes the step and a problem; raises Interrupted before the switch
     find_poolers: Callable[[], list[str]]
+    has_two_regions: Callable[[], bool]  # a region may come or go during a long copy
 
 
 @dataclasses.dataclass
@@ -61,7 +62,7 @@ def await_standbys(cluster: Cluster, seconds: float) -> bool:
 class Transfer:
     def __init__(self, everywhere: Clusters, record: Record, target: int, supervisor: Supervisor) -> None:
         self._first, self._origin, self._target = everywhere[0], everywhere[record.cluster], everywhere[target]
-        self._record, self._supervisor = record, supervisor
+        self._everywhere, self._record, self._supervisor = everywhere, record, supervisor
         self._shard = number_of(record.name) or 0
         self._split: split.Split | None = None
         self._baseline = schema.Baseline("", "")
@@ -75,6 +76,7 @@ class Transfer:
         with contextlib.ExitStack() as sessions:
             old = End.of(self._origin.database(record.database), sessions)
             self._split = split.Split(self._origin, old.cursor) if record.is_in_app else None
+            self._await_other_region()
             self._check(old, tables)
             self.has_begun = True
             self._supervisor.report("Preparing", "")
@@ -112,6 +114,16 @@ class Transfer:
         if size > free * move.USABLE_SHARE:
             raise Problem(f"{self._record.name} has {size >> 20} MiB, which do not fit on cluster {self._target.number} with "
                           f"{free >> 20} MiB free: raise `database.storage.sizeGiB`")
+
+    def _await_other_region(self) -> None:
+        if self._supervisor.has_two_regions():
+            for cluster in self._everywhere.reachable.values():
+                twins.require_crossed(cluster)
+
+    def _await_fence_in_other_region(self) -> None:
+        """A standby reports at once what it has flushed, and replays that before any promotion."""
+        if self._supervisor.has_two_regions():
+            twins.require_crossed(self._origin, "flush_lsn")
 
     def _whole_tables(self, old: End) -> dict[int, str]:
         return self._split.copied() if self._split else catalog.publishable_tables(old.cursor)
@@ -175,6 +187,7 @@ class Transfer:
         if self._split:
             self._split.await_writers()
         self._target.flush()  # a target that lacks its synchronous standby blocks here, and not in the commit
+        self._await_other_region()
         if not await_standbys(self._target, SWITCH_SECONDS):
             raise Problem(f"a standby of cluster {self._target.number} is behind")
         self._catch_up()
@@ -225,6 +238,7 @@ class Transfer:
             self._fence(old)
             if not self._catches_up(self._origin.flush(), deadline):
                 raise Problem(f"the copy did not catch up within a pause of {SWITCH_SECONDS} s")
+            self._await_fence_in_other_region()
             self._check_unchanged(old)
             self._copy_sequences(old, new)
         except (errors.LockNotAvailable, errors.QueryCanceled):

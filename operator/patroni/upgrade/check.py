@@ -7,7 +7,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, data_directory, http_api, network
+from .. import contract, data_directory, http_api, logins, network
 from ..backup import request
 from . import convert, job, old_programs
 
@@ -19,7 +19,7 @@ def rehearse(settings: contract.UpgradeSettings, data: str) -> None:
     network.await_server(settings.primary, 5432)
     job.run(os.path.join(about["programs"], "pg_basebackup"), "--pgdata=" + data, "--checkpoint=fast", "--no-sync", "--no-password",
             "--host=" + settings.primary, "--username=replicator",
-            env={**os.environ, "PGPASSWORD": os.environ["REPLICATION_PASSWORD"], "PGOPTIONS": "-c wal_sender_timeout=5min"})
+            env={**os.environ, "PGPASSWORD": logins.replication_password(), "PGOPTIONS": "-c wal_sender_timeout=5min"})
     needed = 2 * data_directory.size_of(data) / USABLE_SHARE
     if needed > settings.volume_gib << 30:
         raise job.Refusal(f"the volume has to hold the old and the new data: raise `database.storage.sizeGiB` to {(int(needed) >> 30) + 1}")
@@ -36,6 +36,8 @@ def check(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
     job.require_image(settings.to, "`database.image`")
     if int(settings.to) < int(settings.from_):
         return  # the way back has to work when nothing else does
+    if settings.follows:
+        return  # the primary region has converted the same data
     rehearse(settings, member["postgresql"]["data_dir"])
     try:
         logging.info("took the backup %s", request.back_up(settings.backup, http_api.PORT, full=False)["name"])

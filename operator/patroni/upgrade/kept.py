@@ -6,7 +6,7 @@ import os
 import shutil
 from collections.abc import Callable
 
-from .. import contract, data_directory, sql
+from .. import contract, data_directory, first_member, sql
 
 # On Patroni's NAME-config: the system identifiers of the clusters that an upgrade or a way back has replaced.
 REPLACED = "scalableapp.dev/replaced-systems"
@@ -35,7 +35,9 @@ def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -
     """A standby clones the new primary. Without the API server Patroni could not start either, and refuses foreign data."""
     with contextlib.suppress(OSError):
         identifier = data_directory.system_identifier(data)
-        if identifier and identifier in read_notes().get(REPLACED, "").split():
+        notes = read_notes() if identifier else {}
+        # A region that follows may copy the same data again that an earlier way back has replaced.
+        if identifier in notes.get(REPLACED, "").split() and identifier != notes.get(first_member.NOTE):
             data_directory.set_aside(data, data_directory.DISCARDED, "was replaced by a major upgrade")
 
 

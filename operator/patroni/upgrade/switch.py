@@ -11,6 +11,7 @@ from typing import Any
 import psycopg2
 
 from .. import contract, data_directory, first_member
+from ..regions import state
 from . import convert, job, kept, old_programs
 
 MOST_ATTEMPTS = 3
@@ -84,25 +85,41 @@ def switch_directories(settings: contract.UpgradeSettings, member: dict[str, Any
         rename(after, data)
 
 
+def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
+    """In a region that follows. Without data of the wanted version, its members copy that of the primary region."""
+    before, after = kept.path_of(data, settings.from_), kept.path_of(data, settings.to)
+    if not os.path.exists(before) and state.mode_in(json.loads(first_member.read_notes(member)["config"])) is state.Mode.WRITES:
+        raise job.Refusal("this region has become the primary region")
+    data_directory.restore_previous(data)
+    if os.path.exists(data + data_directory.CHANGING) or not data_directory.system_identifier(data):  # a copy was cut off
+        shutil.rmtree(data, ignore_errors=True)
+        data_directory.remove_marker(data + data_directory.CHANGING)
+    if kept.major_of(data) == settings.from_:
+        rename(data, before)
+    if os.path.exists(after):
+        rename(after, data)
+
+
 def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
     """To Patroni this is another cluster, with positions and timelines of its own. Only the first member may lead it."""
     def annotate(suffix: str, annotations: dict[str, str | None]) -> None:
         first_member.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
 
     notes, identifier = first_member.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
-    replaced = {*notes.get(kept.REPLACED, "").split(), data_directory.system_identifier(kept.path_of(data, settings.from_)) or ""}
+    former = data_directory.system_identifier(kept.path_of(data, settings.from_))
+    replaced = sorted({*notes.get(kept.REPLACED, "").split(), former or notes.get(first_member.NOTE, "")} - {identifier, ""})
     # No write could be acknowledged until a standby has cloned everything. The operator turns it on again after that.
-    config = {**json.loads(notes["config"]), "synchronous_mode_strict": False}
+    config = {**json.loads(notes["config"]), "synchronous_mode_strict": False, state.REPLACED: replaced}
     annotate("", dict.fromkeys(("leader", "optime", "slots", "retain_slots", "failsafe")))
-    annotate("-sync", {"leader": settings.member, "sync_standby": None})
-    annotate("-config", {first_member.NOTE: identifier, kept.REPLACED: " ".join(sorted(replaced - {identifier})), "history": None,
-                         "config": json.dumps(config)})
+    if not settings.follows:  # a region that has never led has no such object
+        annotate("-sync", {"leader": settings.member, "sync_standby": None})
+    annotate("-config", {first_member.NOTE: identifier, kept.REPLACED: " ".join(replaced), "history": None, "config": json.dumps(config)})
 
 
 def switch(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
     job.require_image(settings.to, "`database.image`")
     data = member["postgresql"]["data_dir"]
-    switch_directories(settings, member, data)
+    (set_aside_for_copy if settings.follows else switch_directories)(settings, member, data)
     introduce(settings, member, data)
 
 

@@ -13,6 +13,8 @@ add_test(NAME unit.DatabaseMembers.CheckTheirLoginAndTheirProgress COMMAND pytho
 add_test(NAME unit.DatabaseMembers.JudgeTheirPrimary COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/primary_health_test.py)
 add_test(NAME unit.DatabaseMembers.KnowTheWalOfABackup COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/backup_catalog_test.py)
 add_test(NAME unit.DatabaseMembers.AgreeOnThePrimaryRegion COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/regions_test.py)
+add_test(NAME unit.DatabaseMembers.ChangeRegionsTogether COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/region_clusters_test.py)
+add_test(NAME unit.DatabaseMembers.KeepEveryShardInAForcedFailover COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/region_moves_test.py)
 add_test(NAME unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_switch_test.py)
 set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne
@@ -20,4 +22,5 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.SaveTheirWalPastAFork unit.DatabaseMembers.CheckTheirLoginAndTheirProgress
                      unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
                      unit.DatabaseMembers.JudgeTheirPrimary unit.DatabaseMembers.KnowTheWalOfABackup
-                     PROPERTIES LABELS unit TIMEOUT 60 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)
+                     unit.DatabaseMembers.ChangeRegionsTogether unit.DatabaseMembers.KeepEveryShardInAForcedFailover
+                     PROPERTIES LABELS unit TIMEOUT 180 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)

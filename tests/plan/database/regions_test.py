@@ -8,8 +8,9 @@ from typing import Any
 
 from scalableapp.diverged_wal import OPEN_END
 from scalableapp.regions import lag, state
-from scalableapp.regions.decision import Problem, Step, View, decide, may_initialize, promotion_refusal
+from scalableapp.regions.decision import Step, decide, may_initialize, promotion_refusal
 from scalableapp.regions.state import Claim, Mode, Server, Wish
+from scalableapp.regions.view import Problem, View
 
 SILENT = Problem("PeerUnreachable", "")
 
@@ -214,6 +215,32 @@ class FirstStart(unittest.TestCase):
         for spoil, reason in (({"limits": {"max_connections": 100}}, "LimitTooLow"), ({"major": 16}, "VersionMismatch")):
             step = replace(west, claim=None, mode=Mode.WRITES, system="", **spoil).step(east.server())
             self.assertEqual((step.claim, step.problem and step.problem.reason), (None, reason))
+
+
+class AfterAMajorUpgrade(unittest.TestCase):
+    def setUp(self) -> None:
+        east, self.west = pair()
+        self.east = replace(east, system="2", major=18, claim=Claim("east", "east", 1, replaced=["1"]))
+
+    def in_east(self) -> View:
+        return replace(self.east.view(self.west.server()), replaced=["1"])
+
+    def test_the_primary_starts_and_cannot_hand_over(self) -> None:
+        self.assertEqual(promotion_refusal(self.in_east(), math.inf), "")
+        self.east.ask_for(primary="west", term=2)
+        self.assertEqual(decide(self.in_east()).mode, Mode.WRITES)
+
+    def test_a_force_is_refused_and_one_that_happened_fences(self) -> None:
+        self.west.ask_for(primary="west", term=2, force_term=2)
+        self.assertEqual(self.west.step(self.east.server()).problem, Problem("ForceRefused", "east answers as the primary region"))
+        self.west.step(SILENT)
+        self.assertIn("term 2", promotion_refusal(self.in_east(), 0))
+        self.assertEqual(decide(self.in_east()).mode, Mode.DETACHED)
+
+    def test_only_listed_data_counts_as_replaced(self) -> None:
+        for system, reason in (("1", "UpgradePending"), ("3", "ForeignData")):
+            problem = replace(self.west, system=system).step(self.east.server()).problem
+            self.assertEqual(problem and problem.reason, reason)
 
 
 class Behind(unittest.TestCase):

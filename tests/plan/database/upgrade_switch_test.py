@@ -46,6 +46,36 @@ class Switch(unittest.TestCase):
                 self.switch(before, after)
                 self.assertEqual(self.state(), (rows, {"major": int(after), "keptMajor": int(before)}))
 
+    def set_aside(self, before: str, after: str, config: str = '{"standby_cluster": {"host": "east"}}') -> None:
+        with mock.patch.object(switch.first_member, "read_notes", lambda _: {"config": config}), \
+                mock.patch.object(switch.data_directory, "system_identifier", kept.major_of):
+            for _ in range(2):  # the Job may run again
+                switch.set_aside_for_copy(contract.UpgradeSettings(before, after, "pg-0", "pg-rw", "backup", 1, True), {}, self.data)
+
+    def test_a_region_that_follows_keeps_its_data_and_can_return_to_it_in_the_middle_of_the_copy(self) -> None:
+        self.begin()
+        self.assertRaisesRegex(job.Refusal, "has become the primary", self.set_aside, "15", "17", "{}")
+        self.set_aside("15", "17")
+        self.assertEqual(contract.encode(kept.tags(self.data)), {"keptMajor": 15})
+        make(self.data, "17", "half")
+        pathlib.Path(self.data + ".changing").touch()
+        self.set_aside("17", "15")
+        self.assertEqual((self.state(), os.listdir(os.path.dirname(self.data))), (("old", {"major": 15}), ["pgdata"]))
+
+    def test_a_region_that_follows_bootstraps_again_and_needs_no_record_of_a_synchronous_standby(self) -> None:
+        stored: dict[str, Any] = {"pg": {}, "pg-config": {"config": "{}", "initialize": "7"}}
+
+        def call(path: str, _method: str = "GET", change: Any = None) -> Any:
+            notes = stored[os.path.basename(path)]
+            notes.update(change["metadata"]["annotations"] if change else {})
+            return {"metadata": {"annotations": notes}}
+
+        self.begin()
+        with mock.patch.object(switch.first_member, "call", call):
+            switch.introduce(contract.UpgradeSettings("15", "17", "pg-0", "pg-rw", "backup", 1, True),
+                             {"scope": "pg", "kubernetes": {"namespace": "west"}}, self.data)
+        self.assertEqual((stored["pg-config"]["initialize"], stored["pg-config"][kept.REPLACED]), (None, "7"))
+
     def test_it_gives_up_with_the_old_data_in_place(self) -> None:
         self.begin()
         for _ in range(switch.MOST_ATTEMPTS):

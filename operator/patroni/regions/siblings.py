@@ -1,0 +1,47 @@
+"""Reads what the other clusters of this region have decided, from Patroni's Endpoints objects. Their servers could not answer while
+they restart, which every handover makes them do, and have too few WAL senders to answer all clusters at once."""
+import json
+import logging
+import math
+import time
+from typing import Any
+
+from .. import first_member
+from . import state
+
+SCOPE_LABEL = "scalableapp.dev/patroni"
+REQUEST_SECONDS = 2
+UNREAD = state.Sibling(None, state.Mode.WRITES)  # passes no barrier
+
+logger = logging.getLogger(__name__)
+
+
+def parse(notes: dict[str, str]) -> state.Sibling:
+    config = json.loads(notes.get("config") or "{}")
+    return state.Sibling(state.claim_in(config), state.mode_in(config), has_data=bool(notes.get(first_member.NOTE)))
+
+
+class Siblings:
+    """An old reading is safe, because terms only rise."""
+
+    def __init__(self) -> None:
+        self._by_scope: dict[str, state.Sibling] = {}
+        self._read_at = -math.inf
+
+    def _refresh(self, store: Any, scopes: list[str]) -> None:
+        try:
+            found = store._api.list_namespaced_endpoints(store._namespace, label_selector=f"{SCOPE_LABEL} in ({','.join(scopes)})",
+                                                         _request_timeout=REQUEST_SECONDS, _retry=None)
+        except Exception as error:  # Patroni's client has many kinds
+            logger.warning("cannot read the other clusters of this region: %r", error)
+            return
+        notes = {one.metadata.name: one.metadata.annotations for one in found.items}
+        self._by_scope = {scope: parse(notes.get(scope + "-config") or {}) for scope in scopes}
+        self._read_at = time.monotonic()
+
+    def read(self, store: Any, wish: state.Wish, oldest_seconds: float) -> dict[int, state.Sibling]:
+        """store: Patroni's Kubernetes object."""
+        scopes = {int(number): one.scope for number, one in (wish.siblings or {}).items()}
+        if scopes and time.monotonic() - self._read_at >= oldest_seconds:
+            self._refresh(store, list(scopes.values()))
+        return {number: self._by_scope.get(scope, UNREAD) for number, scope in scopes.items()}
