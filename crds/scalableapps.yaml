@@ -82,12 +82,12 @@ spec:
               message: "`loadBalancer.healthPath` is answered by HAProxy pods or edges, and there are none: remove it, and let the cloud load balancer check `web.health.path`"
             - rule: "!has(self.geo) || !has(self.geo.regions) || (has(self.database) && !has(self.database.external) && has(self.loadBalancer) && has(self.loadBalancer.algorithm))"
               message: "`geo.regions` needs a `database` that the operator runs, and `loadBalancer.algorithm`, because HAProxy forwards the writes"
-            - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !(has(self.database.sharding) || has(self.database.__import__) || has(self.database.restore) || has(self.database.upgradeTo))"
-              message: "a second region may not be combined with `sharding`, `import`, `restore` or `upgradeTo` of `database`: remove that field, or keep one entry in `geo.regions`"
+            - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !(has(self.database.__import__) || has(self.database.restore))"
+              message: "a second region may not be combined with `import` or `restore` of `database`: remove that field, or keep one entry in `geo.regions`"
+            - rule: "!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || !has(self.database) || !has(self.database.sharding) || self.geo.regions.all(one, (has(one.clusters) ? size(one.clusters) : 0) + 1 >= self.database.sharding.clusters)"
+              message: "each of `geo.regions` needs an address in `clusters` for each of `database.sharding.clusters` after the first: add them"
             - rule: "!has(self.web.canary) || !has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'SourceIPHash'"
               message: "`web.canary` may not be combined with `loadBalancer.algorithm: SourceIPHash`, because visitors would lose their pod: choose another algorithm"
-            - rule: "!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
-              message: "`web.canary` may not be combined with a second region: remove `web.canary`, or keep one entry in `geo.regions`"
             - rule: "!has(self.web.autoscaling) || !has(self.web.autoscaling.targetConcurrentRequests) || !has(self.resilience) || !has(self.resilience.bulkhead) || self.web.autoscaling.targetConcurrentRequests <= self.resilience.bulkhead.maxConcurrentRequests"
               message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of that"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
@@ -2106,6 +2106,16 @@ spec:
                           x-kubernetes-validations:
                           - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$')"
                             message: "`database` must be a lower-case host name or an IPv4 address, and a port, such as db.east.example.com:5432"
+                        clusters:
+                          description: "With `database.sharding`: the same for cluster 1, 2 and so on."
+                          type: array
+                          maxItems: 15
+                          items:
+                            type: string
+                            maxLength: 260
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$')"
+                              message: "`clusters` must be a list of HOST:PORT, such as db1.east.example.com:5432"
                         web:
                           description: URL to which the other region forwards requests.
                           type: string
@@ -2250,8 +2260,6 @@ spec:
                   message: "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused"
                 - rule: "!has(self.sharding) || !(has(self.__import__) || has(self.external))"
                   message: "`sharding` needs a database that the operator runs: finish the import and remove `import` or `external` first"
-                - rule: "!has(self.sharding) || !has(self.upgradeTo) || self.sharding.clusters == 1"
-                  message: "`upgradeTo` needs `sharding.clusters: 1`: move the shards to one cluster first"
                 - rule: "!has(self.databases) || self.databases.all(one, !has(one.cluster) || (has(self.sharding) && one.cluster < self.sharding.clusters))"
                   message: "`databases[].cluster` needs `sharding`, and must be below `sharding.clusters`"
                 - rule: "!has(self.overrides) || !has(self.overrides.serviceAccountName) || self.overrides.serviceAccountName == ''"
@@ -7030,6 +7038,34 @@ spec:
                   peerPurge:
                     type: string
                     maxLength: 64
+                  peerReleases:
+                    type: string
+                    maxLength: 64
+                  clusters:
+                    type: array
+                    maxItems: 16
+                    items:
+                      description: One cluster.
+                      type: object
+                      properties:
+                        number:
+                          type: integer
+                          format: int32
+                          minimum: 0
+                        state:
+                          type: string
+                          maxLength: 64
+                        hasData:
+                          type: boolean
+                        inSync:
+                          type: boolean
+                        behindBytes:
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        lastCaughtUp:
+                          type: string
+                          maxLength: 64
               sets:
                 type: array
                 maxItems: 128
@@ -7434,8 +7470,6 @@ spec:
           message: "`database.import` may not be removed while it replicates, because the source would keep its WAL forever: run `kubectl scalableapp import cutover` or `import cancel` first"
         - rule: "!has(self.spec.database) || has(self.spec.database.restore) || !has(oldSelf.spec.database) || !has(oldSelf.spec.database.restore) || !has(oldSelf.status) || !has(oldSelf.status.operations) || !oldSelf.status.operations.exists(one, has(one.step) && one.step == 'Restoring')"
           message: "`database.restore` may not be removed during the restore: wait for `DatabaseReady`"
-        - rule: "!has(self.spec.database) || !has(self.spec.database.upgradeTo) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.clusters) || size(oldSelf.status.sharding.clusters) <= 1"
-          message: "`database.upgradeTo` may only be added when the further clusters are gone: wait until `status.sharding.clusters` has one entry"
         - rule: "!has(self.spec.database) || has(self.spec.database.sharding) || !has(oldSelf.status) || !has(oldSelf.status.sharding) || !has(oldSelf.status.sharding.holdsData)"
           message: "`database.sharding` may not be removed while shards hold data: put it back, with `clusters: 1` to use a single cluster"
         - rule: "!has(oldSelf.spec.geo) || !has(oldSelf.spec.geo.regions) || (has(self.spec.geo) && has(self.spec.geo.regions) && self.spec.geo.region == oldSelf.spec.geo.region)"

@@ -30,11 +30,6 @@ void checkCanary(Fields& spec, const ScalableApp& app) {
               {"!has(self.web.canary) || !has(self.loadBalancer) || "
                "!has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != "
                "'SourceIPHash'"});
-    spec.rule(!app.web.canary || !app.geo || app.geo->regions.size() < 2,
-              "`web.canary` may not be combined with a second region: remove `web.canary`, or keep "
-              "one entry in `geo.regions`",
-              {"!has(self.web.canary) || !has(self.geo) || !has(self.geo.regions) || "
-               "size(self.geo.regions) < 2"});
 }
 
 }  // namespace api

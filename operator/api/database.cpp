@@ -126,9 +126,6 @@ void checkWithSharding(Fields& database, Database& out) {
         "`sharding` needs a database that the operator runs: finish the import and remove "
         "`import` or `external` first",
         {"!has(self.sharding) || !(has(self.__import__) || has(self.external))"});
-    database.rule(!sharding || !out.upgradeTo || sharding->clusters == 1,
-                  "`upgradeTo` needs `sharding.clusters: 1`: move the shards to one cluster first",
-                  {"!has(self.sharding) || !has(self.upgradeTo) || self.sharding.clusters == 1"});
     database.rule(std::ranges::all_of(out.objects.databases,
                                       [&](const FurtherDatabase& one) {
                                           return !one.cluster ||

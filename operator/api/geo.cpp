@@ -27,6 +27,10 @@ void readRegion(Fields& item, Region& out) {
     requirePattern(item, "database", out.database, addressPattern("", true).c_str(),
                    "must be a lower-case host name or an IPv4 address, and a port, such as "
                    "db.east.example.com:5432");
+    item.texts("clusters", out.clusters, kMostClusters - 1, 260,
+               "With `database.sharding`: the same for cluster 1, 2 and so on.");
+    requirePatternOfItems(item, "clusters", out.clusters, addressPattern("", true).c_str(),
+                          "must be a list of HOST:PORT, such as db1.east.example.com:5432");
     item.requiredText("web", out.web, {1, 268}, "give the URL of its entry point",
                       "URL to which the other region forwards requests. A host name must be fully "
                       "qualified.");
@@ -69,11 +73,15 @@ void readService(Fields& from, RegionService& out) {
               "database must not be open to everyone",
               {"(self.type == 'LoadBalancer') == (has(self.sourceRanges) && "
                "size(self.sourceRanges) > 0)"});
-    from.integer("nodePort", out.nodePort, 1, 65535, "Port on the nodes. Defaults to a free one.");
+    from.integer("nodePort", out.nodePort, 1, 65535,
+                 "Port on the nodes. Defaults to a free one. Each further cluster of shards adds "
+                 "its number.");
     from.rule(out.type != "ClusterIP" || !out.nodePort,
               "`nodePort` needs the `type` NodePort or LoadBalancer",
               {"self.type != 'ClusterIP' || !has(self.nodePort)"});
-    readAnnotations(from, out.annotations, "Annotations of the Service.");
+    readAnnotations(from, out.annotations,
+                    "Annotations of the Service. `{cluster}` in a value becomes the number of the "
+                    "cluster of shards.");
 }
 
 void checkRegions(Fields& from, const Geo& geo) {
@@ -154,14 +162,24 @@ void checkWithRegions(Fields& spec, const std::optional<Geo>& geo,
               {"!has(self.geo) || !has(self.geo.regions) || (has(self.database) && "
                "!has(self.database.external) && has(self.loadBalancer) && "
                "has(self.loadBalancer.algorithm))"});
+    const bool single = !geo || geo->regions.size() < 2 || !database;
     spec.rule(
-        !geo || geo->regions.size() < 2 || !database ||
-            !(database->sharding || database->import || database->restore || database->upgradeTo),
-        "a second region may not be combined with `sharding`, `import`, `restore` or `upgradeTo` "
+        single || !(database->import || database->restore),
+        "a second region may not be combined with `import` or `restore` "
         "of `database`: remove that field, or keep one entry in `geo.regions`",
         {"!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || "
-         "!has(self.database) || !(has(self.database.sharding) || has(self.database.__import__) || "
-         "has(self.database.restore) || has(self.database.upgradeTo))"});
+         "!has(self.database) || !(has(self.database.__import__) || has(self.database.restore))"});
+    const int64_t clusters = database && database->sharding ? database->sharding->clusters : 1;
+    const auto listsAll = [&](const Region& one) {
+        return std::ssize(one.clusters) + 1 >= clusters;
+    };
+    spec.rule(
+        single || std::ranges::all_of(geo->regions, listsAll),
+        "each of `geo.regions` needs an address in `clusters` for each of "
+        "`database.sharding.clusters` after the first: add them",
+        {"!has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2 || "
+         "!has(self.database) || !has(self.database.sharding) || self.geo.regions.all(one, "
+         "(has(one.clusters) ? size(one.clusters) : 0) + 1 >= self.database.sharding.clusters)"});
 }
 
 void protectRegions(Fields& root) {

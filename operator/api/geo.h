@@ -24,6 +24,7 @@ struct Region {
     std::string database;  // "host:port"
     std::string web;       // "https://host" or "http://host:port"
     std::vector<std::string> continents;
+    std::vector<std::string> clusters = {};  // as `database`, for cluster 1, 2 and so on
     bool operator==(const Region&) const = default;
 };
 

@@ -110,12 +110,6 @@ void readSharding(Fields& database, std::optional<Sharding>& out) {
 
 void protectShards(Fields& root) {
     root.serverRule(
-        "`database.upgradeTo` may only be added when the further clusters are gone: wait until "
-        "`status.sharding.clusters` has one entry",
-        {"!has(self.spec.database) || !has(self.spec.database.upgradeTo) || "
-         "!has(oldSelf.status) || !has(oldSelf.status.sharding) || "
-         "!has(oldSelf.status.sharding.clusters) || size(oldSelf.status.sharding.clusters) <= 1"});
-    root.serverRule(
         "`database.sharding` may not be removed while shards hold data: put it back, with "
         "`clusters: 1` to use a single cluster",
         {"!has(self.spec.database) || has(self.spec.database.sharding) || !has(oldSelf.status) || "

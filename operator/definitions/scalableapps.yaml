@@ -288,7 +288,7 @@ spec:
                         copies: {<<: *count, description: "How often the copy began. It begins again when the source's schema changes or its slot is lost."}
                         slot: {description: "The replication slot and the publication on the source, while they may exist.", type: string, maxLength: 64}
                         request: {description: "The last cutover or cancellation that was answered.", type: string, maxLength: 64}
-                    majorVersion: {<<: *count, description: "Major version of the data. Present with `upgradeTo`, and with `keptMajorVersion`."}
+                    majorVersion: {<<: *count, description: "Major version of the data. Present with `upgradeTo`, `sharding` or `keptMajorVersion`."}
                     keptMajorVersion: {<<: *count, description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."}
                     failedUpgrade:
                       description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
@@ -529,6 +529,22 @@ spec:
                     drainingSince: {description: "When jobs were stopped for a handover.", type: string, maxLength: 64}
                     migrated: {description: "The spec's migration, once this region's database has its result.", type: string, maxLength: 63}
                     peerPurge: {description: "Digest of the other region's `cdn.purgeToken`.", type: string, maxLength: 64}
+                    peerReleases: {description: "Digests of the releases that the other region has accepted (`+`), has withdrawn (`-`) or tests (`?`).", type: string, maxLength: 64}
+                    clusters:
+                      description: "Each cluster of shards, if there are several. The fields above are for all of them."
+                      type: array
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One cluster."
+                        type: object
+                        properties:
+                          number: {<<: *pods, description: "Its number."}
+                          state: {description: "As above; absent while no member reports.", type: string, maxLength: 64}
+                          hasData: {description: "False until its first copy is complete.", type: boolean}
+                          inSync: {description: "Whether it caught up in the last 20 s.", type: boolean}
+                          behindBytes: {<<: *count, description: "As above."}
+                          lastCaughtUp: {description: "As above.", type: string, maxLength: 64}
                 sets:
                   description: "The replicated sets of the database, the cache and the queue."
                   type: array
@@ -641,7 +657,7 @@ spec:
                   description: "The test of the desired release (`web.canary`)."
                   type: object
                   properties:
-                    step: {description: "`Idle`, `Waiting`, `Starting`, `Testing`, `Suspended`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string, maxLength: 63}
+                    step: {description: "`Idle`, `Waiting`, `AwaitingRegion`, `Starting`, `Testing`, `Suspended`, `Promoting`, `Promoted`, `Skipped`, `Withdrawing` or `Withdrawn`.", type: string, maxLength: 63}
                     release: {description: "Digest of its image, command, arguments and environment.", type: string, maxLength: 63}
                     image: {description: "Its image.", type: string, maxLength: 512}
                     reason: {description: "Reason of the decision, in one word.", type: string, maxLength: 63}

@@ -60,7 +60,7 @@ TAGS = {
     "region": dataclasses.replace(MEMBER, region=contract.RegionTag(
         state="Primary", writable=True, peer_writes=True, reason="RegionBehind", message="west has not caught up", in_sync=True,
         behind_bytes=4096, last_caught_up=1801387800, primary="east", term=3, forced=2, peer_purge="0f1e2d3c4b5a6978",
-        release="shop-migrate-1a2b3c")),
+        release="shop-migrate-1a2b3c", no_data=True, peer_releases="+0a1b2c3d4e+5f6a7b8c9d", peer_major=18)),
 }
 
 

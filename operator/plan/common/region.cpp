@@ -11,6 +11,10 @@ bool isDraining(const api::ScalableApp& app) {
     return app.remembered.region.drainingSince.has_value();
 }
 
+bool hasShardsInTwoRegions(const api::ScalableApp& app) {
+    return app.database && app.database->sharding && api::peerOf(app.geo) != nullptr;
+}
+
 bool changesRegions(const api::ScalableApp& app) {
     return app.geo && !app.geo->regions.empty() &&
            (app.geo->primary.term > app.remembered.region.term ||

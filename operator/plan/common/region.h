@@ -19,6 +19,8 @@ bool writesHere(const api::ScalableApp& app);
 // A handover waits for what runs, so nothing new may start.
 bool isDraining(const api::ScalableApp& app);
 
+bool hasShardsInTwoRegions(const api::ScalableApp& app);
+
 // A handover is asked for or under way.
 bool changesRegions(const api::ScalableApp& app);
 

@@ -6,7 +6,7 @@
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/database/import.h"
-#include "plan/database/upgrade.h"
+#include "plan/database/upgrade_order.h"
 #include "plan/release/migrated.h"
 #include "plan/stateful/operation.h"
 
@@ -35,21 +35,32 @@ std::vector<Work> awaitedBy(Work wanted) {
     return {};
 }
 
+std::optional<contract::ShardsTag> moverTag(const api::ScalableApp& app, const Observed& observed) {
+    const auto first = clusterOf(app);
+    return first.spec.sharding ? primaryTags(first, observed).value_or(contract::Tags{}).shards
+                               : std::nullopt;
+}
+
 std::string shardInMotion(const Cluster& db, const Observed& observed) {
-    const auto tags = primaryTags(clusterOf(db.app), observed);
-    if (!tags || !tags->shards) {
+    const auto mover = moverTag(db.app, observed);
+    if (!mover) {
         return db.app.remembered.sharding.moving;
     }
     constexpr size_t kLongestShard = 63;
-    return tags->shards->move ? lineOf(tags->shards->move->name, kLongestShard) : "";
+    return mover->move ? lineOf(mover->move->name, kLongestShard) : "";
 }
 
-// A major upgrade converts only cluster 0, so it also waits for the shards that have yet to return.
-std::string shardElsewhere(const Cluster& db) {
-    const auto& map = db.app.remembered.sharding.map;
-    const auto found = std::ranges::find_if(
-        map, [](const api::Shard& one) { return one.cluster.value_or(0) != 0; });
-    return found == map.end() ? "" : found->name;
+// What is left of moves. A cluster that is about to be removed is not worth an upgrade, and
+// pg_upgrade refuses a database that is closed, as an old copy is.
+std::string unfinishedMove(const Cluster& db, int64_t clusters, const Observed& observed) {
+    for (const auto& one : db.app.remembered.sharding.map) {
+        if (one.cluster.value_or(0) >= clusters) {
+            return "the move of " + one.name;
+        }
+    }
+    const auto mover = moverTag(db.app, observed).value_or(contract::ShardsTag{});
+    return mover.oldCopies || !mover.kept.empty() ? "the old copies of moved shards to be dropped"
+                                                  : "";
 }
 
 // Empty: it is not under way.
@@ -60,13 +71,18 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
     const std::string running = recorded && recorded->running() ? recorded->kind : "";
     switch (work) {
         case Upgrade:
-            return running == kMajorUpgrade ? "the major upgrade" : "";
+            return upgradeIsUnderWay(app) ? "the major upgrade" : "";
         case Split:
             return isSplitting(app) ? "the split" : "";
         case Move: {
-            auto shard = db.spec.sharding ? shardInMotion(db, observed) : "";
-            shard = shard.empty() && wanted == Upgrade ? shardElsewhere(db) : shard;
-            return shard.empty() ? "" : "the move of " + shard;
+            if (!db.spec.sharding) {
+                return "";
+            }
+            if (const auto shard = shardInMotion(db, observed); !shard.empty()) {
+                return "the move of " + shard;
+            }
+            return wanted == Upgrade ? unfinishedMove(db, db.spec.sharding->clusters, observed)
+                                     : "";
         }
         case Import:
             return usesImportSource(app) ? "the import" : "";
@@ -102,7 +118,15 @@ bool isSplitting(const api::ScalableApp& app) {
            });
 }
 
+bool moverMayWork(const api::ScalableApp& app, const Observed& observed) {
+    const auto mover = moverTag(app, observed);
+    return mover && (mover->move || (mover->held.empty() && mover->problem.empty()));
+}
+
 std::optional<Busy> busyWith(const Cluster& db, const Observed& observed, Work wanted) {
+    if (wanted == Work::Upgrade && upgradeIsUnderWay(db.app)) {
+        return std::nullopt;  // the other work already waits for it
+    }
     for (const Work work : awaitedBy(wanted)) {
         if (auto what = underWay(work, db, observed, wanted); !what.empty()) {
             return Busy{.work = work, .what = std::move(what)};

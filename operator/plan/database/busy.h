@@ -39,6 +39,9 @@ struct Busy {
 // Some shards have left the database `app`, and others have not.
 bool isSplitting(const api::ScalableApp& app);
 
+// A move may have begun just before the mover got its hold. One that reports a problem starts none.
+bool moverMayWork(const api::ScalableApp& app, const Observed& observed);
+
 // What `wanted` has to wait for on this cluster; empty: it may begin.
 std::optional<Busy> busyWith(const Cluster& db, const Observed& observed, Work wanted);
 

@@ -1,5 +1,7 @@
 #include "plan/database/cluster.h"
 
+#include "plan/common/children.h"
+
 namespace plan {
 
 Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
@@ -17,6 +19,17 @@ Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
     spec.objects.roles.clear();  // they are logins to `app`
     if (spec.backup) {           // the user's query is about tables in `app`, which is empty here
         spec.backup->rehearsal.query = api::Rehearsal().query;
+    }
+    return out;
+}
+
+std::vector<Cluster> existingClusters(const api::ScalableApp& app, const Observed& observed) {
+    std::vector<Cluster> out{clusterOf(app)};
+    const int64_t most = out.front().spec.sharding ? api::kMostClusters : 1;
+    for (int64_t number = 1; number < most; ++number) {
+        if (findChild(observed, "StatefulSet", databaseName(app, number)) != nullptr) {
+            out.push_back(clusterOf(app, number));
+        }
     }
     return out;
 }

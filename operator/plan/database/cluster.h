@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "api/scalable_app.h"
 #include "plan/database/names.h"
@@ -31,6 +32,9 @@ struct Cluster {
 
 // Requires `database`.
 Cluster clusterOf(const api::ScalableApp& app, int64_t number = 0);
+
+// Cluster 0, and the further ones that have a StatefulSet, in order.
+std::vector<Cluster> existingClusters(const api::ScalableApp& app, const Observed& observed);
 
 // A further cluster's names end with its number alone: "-s3" is taken, and there is no room for more.
 inline std::string numberInNames(const Cluster& db) {

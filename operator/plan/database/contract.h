@@ -200,6 +200,7 @@ struct Sharding {
     std::map<int64_t, Hosts> hosts = {};
     std::optional<std::string> id = {};
     std::optional<bool> createdSharded = {};
+    std::optional<bool> twoRegions = {};
 
     static void keys(auto& self, auto& key) {
         key("logicalShards", self.logicalShards);
@@ -215,6 +216,20 @@ struct Sharding {
         key("hosts", self.hosts);
         key("id", self.id);
         key("createdSharded", self.createdSharded);
+        key("twoRegions", self.twoRegions);
+    }
+};
+
+// Another cluster of shards in this region.
+struct Sibling {
+    std::string scope = {};  // in Patroni
+    std::string host = {};   // of its twin in the other region
+    int64_t port = 0;
+
+    static void keys(auto& self, auto& key) {
+        key("scope", self.scope);
+        key("host", self.host);
+        key("port", self.port);
     }
 };
 
@@ -231,6 +246,10 @@ struct Regions {
     std::optional<std::string> purge = {};
     std::optional<std::string> release = {};
     std::optional<bool> migrated = {};
+    std::optional<int64_t> cluster = {};  // only with sharding
+    std::optional<std::map<int64_t, Sibling>> siblings = {};
+    std::optional<bool> outdated = {};  // a member's bundle cannot have shards in two regions
+    std::optional<std::string> releases = {};
 
     static void keys(auto& self, auto& key) {
         key("name", self.name);
@@ -245,6 +264,10 @@ struct Regions {
         key("purge", self.purge);
         key("release", self.release);
         key("migrated", self.migrated);
+        key("cluster", self.cluster);
+        key("siblings", self.siblings);
+        key("outdated", self.outdated);
+        key("releases", self.releases);
     }
 };
 
@@ -385,6 +408,7 @@ struct UpgradeJob {
     std::string primary = {};
     std::string backup = {};
     int64_t volumeGiB = 0;
+    bool follows = false;  // the data is copied from the other region instead of converted
 
     static void keys(auto& self, auto& key) {
         key("from", self.from);
@@ -393,6 +417,7 @@ struct UpgradeJob {
         key("primary", self.primary);
         key("backup", self.backup);
         key("volumeGiB", self.volumeGiB);
+        key("follows", self.follows);
     }
 };
 
@@ -607,6 +632,9 @@ struct RegionTag {
     std::optional<bool> writable = {};
     std::optional<bool> peerWrites = {};
     bool inSync = false;
+    bool noData = false;
+    std::optional<std::string> peerReleases = {};
+    std::optional<int64_t> peerMajor = {};  // of the data that has replaced this region's there
 
     static void keys(auto& self, auto& key) {
         key("state", self.state);
@@ -622,6 +650,9 @@ struct RegionTag {
         key("writable", self.writable);
         key("peerWrites", self.peerWrites);
         key("inSync", self.inSync);
+        key("noData", self.noData);
+        key("peerReleases", self.peerReleases);
+        key("peerMajor", self.peerMajor);
     }
 };
 

@@ -6,6 +6,7 @@
 #include "api/labels.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
+#include "plan/common/filled.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/database/bundle.h"
@@ -102,10 +103,12 @@ Json writeService(const Cluster& db) {
         out["spec"]["loadBalancerSourceRanges"] = exposed.sourceRanges;
     }
     if (exposed.nodePort) {
-        out["spec"]["ports"][0]["nodePort"] = *exposed.nodePort;
+        out["spec"]["ports"][0]["nodePort"] = *exposed.nodePort + db.number;
     }
     for (const auto& annotation : exposed.annotations) {
-        out["metadata"]["annotations"][annotation.name] = annotation.value;
+        auto value = annotation.value;
+        fillIn(value, "{cluster}", std::to_string(db.number));
+        out["metadata"]["annotations"][annotation.name] = value;
     }
     return out;
 }

@@ -251,6 +251,14 @@ const DatabaseMember* DatabaseCluster::primary() const {
     return found == members.end() ? nullptr : &*found;
 }
 
+bool DatabaseCluster::hasBundleBefore04() const {
+    return std::ranges::any_of(members, [](const DatabaseMember& member) {
+        // Bundles before 0.3 report no version, and neither does a member that is starting.
+        const auto& tags = member.tags;
+        return tags.bundle.starts_with("0.3.") || (tags.bundle.empty() && !tags.tls.empty());
+    });
+}
+
 bool DatabaseCluster::hasLeader() const {
     return std::ranges::find(members, "leader", &DatabaseMember::role) != members.end();
 }

@@ -8,6 +8,7 @@
 #include "plan/common/exporter.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/names.h"
+#include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/database/patroni.h"
 #include "plan/database/settings.h"
@@ -312,6 +313,10 @@ Json memberInputs(const Cluster& db, const std::string& image) {
     if (database.backup && database.backup->bucket &&
         database.backup->bucket->store != api::Store::S3) {
         out["store"] = api::fieldOf(database.backup->bucket->store);
+    }
+    // The mover of a bundle before 0.4 drops copies that the other region still needs.
+    if (hasShardsInTwoRegions(db.app)) {
+        out["shardsInTwoRegions"] = true;
     }
     if (database.reindexes) {
         out["reindex"] = true;

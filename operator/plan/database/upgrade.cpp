@@ -8,11 +8,14 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
+#include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/database/busy.h"
+#include "plan/database/observed.h"
 #include "plan/database/pods.h"
 #include "plan/database/sets.h"
 #include "plan/database/upgrade_job.h"
+#include "plan/database/upgrade_order.h"
 #include "plan/release/migrated.h"
 
 namespace plan {
@@ -20,11 +23,11 @@ namespace {
 
 using api::ScalableApp;
 using base::Json;
+using upgrade_step::kChecking;
+using upgrade_step::kShrinking;
+using upgrade_step::kStopping;
+using upgrade_step::kUpgrading;
 
-constexpr const char* kChecking = "Checking";
-constexpr const char* kShrinking = "Shrinking";
-constexpr const char* kStopping = "Stopping";
-constexpr const char* kUpgrading = "Upgrading";
 constexpr std::chrono::hours kTimeout{72};  // the check copies and backs up all data
 constexpr std::chrono::minutes kLongestSwitchStart{15};
 constexpr size_t kLongestCause = 600;
@@ -82,16 +85,6 @@ Operation waitFor(const Operation& operation, const Json& job, const Observed& o
             (cause && !cause->starting ? base::cutUtf8(cause->text(name), kLongestCause) : name));
 }
 
-// A move may have begun just before the mover got its hold. One that reports a problem starts none.
-bool moverMayWork(const DatabaseCluster& cluster) {
-    const auto* primary = cluster.primary();
-    if (primary == nullptr || !primary->tags.shards) {
-        return false;
-    }
-    const auto& mover = *primary->tags.shards;
-    return mover.move || (mover.held.empty() && mover.problem.empty());
-}
-
 Operation afterCheck(const Cluster& db, const Operation& operation, const DatabaseCluster& cluster,
                      const Observed& observed) {
     const auto* job =
@@ -105,17 +98,27 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
     if (endedAs(*job, "Complete") == nullptr) {
         return waitFor(operation, *job, observed);
     }
-    if (db.spec.sharding && moverMayWork(cluster)) {
+    if (operation.parameters.contains(kFollowsParameter)) {
+        return stopping(operation);
+    }
+    if (moverMayWork(db.app, observed)) {
         return operation.at(kChecking, "waiting until no shard moves");
     }
-    return numberOf(operation, "to") < numberOf(operation, "from")
-               ? stopping(operation)
-               : operation.at(kShrinking, "waiting until " + firstMember(db) +
-                                              " is the primary and the only member");
+    const int64_t to = numberOf(operation, "to");
+    const bool back = to < numberOf(operation, "from");
+    for (const auto& awaited : {awaitedOfOtherClusters(db, to, back, observed),
+                                back ? "" : awaitedOfOtherRegion(db, to, cluster)}) {
+        if (!awaited.empty()) {
+            return operation.at(kChecking, "waiting for " + awaited);
+        }
+    }
+    return back ? stopping(operation)
+                : operation.at(kShrinking, "waiting until " + firstMember(db) +
+                                               " is the primary and the only member");
 }
 
 // Only a Job that has never run can be given up, because any other may have switched the data.
-bool switchNeverStarts(const Json& job, const Observed& observed) {
+bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& observed) {
     base::WallTime created;
     if (!base::parseTime(base::viewAt(job, "/metadata/creationTimestamp"), created) ||
         observed.now < created + kLongestSwitchStart) {
@@ -128,7 +131,7 @@ bool switchNeverStarts(const Json& job, const Observed& observed) {
         }
     }
     // podsOfJob() would leave out an evicted pod.
-    return std::ranges::none_of(childrenOf(observed, kBackupTier), [&](const Json* child) {
+    return std::ranges::none_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
         return base::viewAt(*child, "/metadata/ownerReferences/0/name") ==
                    base::viewAt(job, "/metadata/name") &&
                base::viewAt(*child, "/status/phase") != "Pending";
@@ -149,7 +152,7 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
     if (endedAs(*job, "Failed") != nullptr) {
         return operation.at(kFailed, whyUpgradeFailed(*job, observed));
     }
-    if (switchNeverStarts(*job, observed)) {
+    if (switchNeverStarts(db, *job, observed)) {
         return operation.at(kFailed,
                             "gave up after " + std::to_string(kLongestSwitchStart.count()) +
                                 " minutes of " + waitFor(operation, *job, observed).message);
@@ -169,6 +172,9 @@ Operation resume(const Cluster& db, const Operation& operation, const SetView& v
     if (isWithdrawn(db, operation)) {
         return withdrawn(operation);
     }
+    if (operation.parameters.contains(kFollowsParameter) && writesHere(db.app)) {
+        return operation.at(kFailed, "this region has become the primary region");
+    }
     if (operation.step == kChecking) {
         return afterCheck(db, operation, cluster, observed);
     }
@@ -184,7 +190,20 @@ Operation resume(const Cluster& db, const Operation& operation, const SetView& v
                                           : operation;
 }
 
-std::optional<Cause> refusalOf(int64_t to, const Upgrade& upgrade,
+Cause upgradeRefused(std::string detail) {
+    return {.reason = "UpgradeRefused",
+            .subject = "",
+            .detail = std::move(detail),
+            .since = "",
+            .needsHelp = true};
+}
+
+std::string closedWayBack(int64_t cluster, int64_t major) {
+    return "the way back to PostgreSQL " + std::to_string(major) + " is closed, because cluster " +
+           std::to_string(cluster) + " has no data of that version";
+}
+
+std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade& upgrade,
                                const std::optional<Busy>& busy) {
     const auto major = std::to_string(upgrade.major);
     std::string detail;
@@ -192,6 +211,9 @@ std::optional<Cause> refusalOf(int64_t to, const Upgrade& upgrade,
         detail = "`database.upgradeTo` is " + std::to_string(to) +
                  ", but the data is of PostgreSQL " + major +
                  " and cannot be downgraded: remove it, and use an image of " + major;
+    } else if (const auto lacking = clusterWithoutWayBack(app, to)) {
+        detail =
+            closedWayBack(*lacking, to) + ": use an image of " + major + ", or restore a backup";
     } else if (to > upgrade.major && upgrade.keptMajor > 0) {
         detail = "the data of PostgreSQL " + std::to_string(upgrade.keptMajor) +
                  " from the last upgrade is still kept: to delete it, first apply an image of " +
@@ -201,25 +223,26 @@ std::optional<Cause> refusalOf(int64_t to, const Upgrade& upgrade,
     } else {
         return std::nullopt;
     }
-    return Cause{.reason = "UpgradeRefused",
-                 .subject = "",
-                 .detail = detail,
-                 .since = "",
-                 .needsHelp = true};
+    return upgradeRefused(detail);
 }
 
-Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, base::WallTime now) {
+Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, bool follows,
+                base::WallTime now) {
     const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
-    return {.kind = kMajorUpgrade,
-            .set = db.name(),
-            .step = kChecking,
-            .message = "creating the Job",
-            .startedAt = second,
-            .deadline = second + kTimeout,
-            .parameters = {{"from", std::to_string(upgrade.major)},
-                           {"to", std::to_string(to)},
-                           {"fromImage", upgrade.image},
-                           {"toImage", db.spec.image}}};
+    Operation out{.kind = kMajorUpgrade,
+                  .set = db.name(),
+                  .step = kChecking,
+                  .message = "creating the Job",
+                  .startedAt = second,
+                  .deadline = second + kTimeout,
+                  .parameters = {{"from", std::to_string(upgrade.major)},
+                                 {"to", std::to_string(to)},
+                                 {"fromImage", upgrade.image},
+                                 {"toImage", db.spec.image}}};
+    if (follows) {
+        out.parameters[kFollowsParameter] = "true";
+    }
+    return out;
 }
 
 void follow(const Cluster& db, Progress progress, Upgrade& out) {
@@ -240,7 +263,7 @@ void follow(const Cluster& db, Progress progress, Upgrade& out) {
 // A deleted Job's pod may still have the volume.
 bool jobHasVolume(const Cluster& db, const Observed& observed) {
     const auto claim = "data-" + firstMember(db);
-    return std::ranges::any_of(childrenOf(observed, kBackupTier), [&](const Json* child) {
+    return std::ranges::any_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
         const auto& volumes = base::arrayAt(*child, "/spec/volumes");
         return isActivePod(*child) &&
                std::any_of(volumes.begin(), volumes.end(), [&](const Json& volume) {
@@ -256,20 +279,44 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
         return;
     }
     const auto busy = busyWith(db, observed, Work::Upgrade);
-    out.refusal = refusalOf(to, out, busy);
+    out.refusal = refusalOf(db.app, to, out, busy);
     const auto& failure = db.remembered.database.failedUpgrade;
     if (failure && failure->to == to && failure->image == db.spec.image) {
         out.failure = failure;
     }
     const auto recorded = recordedOperation(db.app, db.name());
-    out.awaited = busy ? busy->what : "";
-    const bool prepared = !busy && cluster.primary() != nullptr && outdatedMembers(view).empty() &&
-                          db.remembered.backup.exists;
+    out.awaited = busy ? busy->what : awaitedOfOtherRegion(db, to, cluster);
+    const bool follows = !writesHere(db.app);  // such a region takes no backups
+    const bool prepared = out.awaited.empty() && cluster.primary() != nullptr &&
+                          outdatedMembers(view).empty() && (follows || db.remembered.backup.exists);
     // The way back discards the present data, so it waits for no work on that.
     if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
         db.app.management == api::Management::Manage && (prepared || to < out.major)) {
-        out.progress = advance(recorded, begin(db, to, out, observed.now), observed.now);
+        out.progress = advance(recorded, begin(db, to, out, follows, observed.now), observed.now);
     }
+}
+
+void recoverFromJob(const Cluster& db, const Observed& observed, api::Remembered& out) {
+    auto found = newestUpgradeJob(db, observed);
+    if (!found) {
+        return;
+    }
+    const auto* members = findChild(observed, "StatefulSet", db.name());
+    const bool stopped = members != nullptr && base::intAt(*members, "/spec/replicas") == 0;
+    const bool switches = found->kind == UpgradeJob::Switch;
+    if (switches && isFinished(*found->job) && !stopped) {
+        return;  // it has ended, and the Job was kept for its log
+    }
+    const auto second = std::chrono::floor<std::chrono::seconds>(observed.now);
+    out.operations.push_back({.kind = kMajorUpgrade,
+                              .set = db.name(),
+                              .step = switches  ? kUpgrading
+                                      : stopped ? kStopping
+                                                : kChecking,
+                              .message = "resuming without a status",
+                              .startedAt = second,
+                              .deadline = second + kTimeout,
+                              .parameters = std::move(found->parameters)});
 }
 
 }  // namespace
@@ -288,6 +335,12 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
         }
     } else if (to && *to != out.major && hasRun(db, view)) {
         consider(db, *to, view, cluster, observed, out);
+    } else if (!to && versionsDiffer(db.app) && hasRun(db, view)) {
+        out.image = runningImage(view, cluster);
+        out.refusal = upgradeRefused(
+            "the clusters have different major versions, and keep their images: apply "
+            "`database.image` and `database.upgradeTo` of the newer one to go on, or of the older "
+            "one to go back");
     }
     if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(db, observed)) {
         out.mostMembers = 0;
@@ -326,7 +379,8 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
     const auto* primary = cluster.primary();
-    if (db.spec.upgradeTo || first == nullptr || primary == nullptr || !first->tags.keptMajor) {
+    if (db.spec.upgradeTo || first == nullptr || primary == nullptr || !first->tags.keptMajor ||
+        versionsDiffer(db.app)) {
         return 0;
     }
     const auto view = observeSet(databaseSet(db), observed);
@@ -341,37 +395,36 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
 }
 
 void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    auto found = hasLostStatus(app, observed) ? newestUpgradeJob(observed) : std::nullopt;
-    if (!found) {
+    if (!hasLostStatus(app, observed)) {
         return;
     }
-    const auto* members = findChild(observed, "StatefulSet", databaseName(app));
-    const bool stopped = members != nullptr && base::intAt(*members, "/spec/replicas") == 0;
-    const bool switches = found->kind == UpgradeJob::Switch;
-    if (switches && isFinished(*found->job) && !stopped) {
-        return;  // it has ended, and the Job was kept for its log
+    for (const auto& db : existingClusters(app, observed)) {
+        Upgrade versions{.image = ""};
+        readVersions(db, databaseCluster(db, observed), versions);
+        auto& known = out.clusters[db.number].database;
+        known.majorVersion = versions.major;
+        known.keptMajorVersion = versions.keptMajor;
+        recoverFromJob(db, observed, out);
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(observed.now);
-    out.operations.push_back({.kind = kMajorUpgrade,
-                              .set = databaseName(app),
-                              .step = switches  ? kUpgrading
-                                      : stopped ? kStopping
-                                                : kChecking,
-                              .message = "resuming without a status",
-                              .startedAt = second,
-                              .deadline = second + kTimeout,
-                              .parameters = std::move(found->parameters)});
 }
 
 void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     const auto& to = db.spec.upgradeTo;
-    if (upgrade.major > 0 && (to || upgrade.keptMajor > 0)) {
+    if (upgrade.major > 0 && (to || upgrade.keptMajor > 0 || db.spec.sharding)) {
         out.summary["majorVersion"] = upgrade.major;
     }
     if (upgrade.keptMajor > 0) {
         out.summary["keptMajorVersion"] = upgrade.keptMajor;
     }
-    if (!upgrade.progress && (!to || *to == upgrade.major)) {
+    if (const auto lacking = clusterWithoutWayBack(db.app, upgrade.keptMajor);
+        lacking && to && upgrade.keptMajor > 0 && !upgradeIsUnderWay(db.app) &&
+        clusterWithKeptData(db.app) == db.number) {
+        out.warnings.push_back(
+            {.reason = "WayBackClosed",
+             .message = closedWayBack(*lacking, upgrade.keptMajor) +
+                        ": remove `database.upgradeTo` to delete what the others keep"});
+    }
+    if (!upgrade.progress && !upgrade.refusal && (!to || *to == upgrade.major)) {
         return;
     }
     out.doing = "Upgrading";

@@ -6,7 +6,8 @@
 //   Upgrading   a Job runs pg_upgrade on its volume, and keeps the old data beside the new
 //
 // The members then start with the new image, and the others clone the first. The way back skips
-// Shrinking, because it discards the current data. Thread safety: pure functions.
+// Shrinking, because it discards the current data. So does a region that follows, whose Job only sets
+// the data aside for a new copy. Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +22,13 @@
 namespace plan {
 
 inline constexpr const char* kMajorUpgrade = "MajorUpgrade";
+
+namespace upgrade_step {
+inline constexpr const char* kChecking = "Checking";
+inline constexpr const char* kShrinking = "Shrinking";
+inline constexpr const char* kStopping = "Stopping";
+inline constexpr const char* kUpgrading = "Upgrading";
+}  // namespace upgrade_step
 
 struct Upgrade {
     std::optional<Progress> progress = {};  // empty unless one begins, runs or ends now

@@ -22,6 +22,7 @@ constexpr int64_t kUnchanged = 3;
 // Any other end of the second Job may have come in the middle of the switch, which has to finish.
 constexpr int64_t kUntilDone = 1'000'000;
 constexpr int64_t kKeepSeconds = 3600;
+constexpr int64_t kKeepCheckSeconds = 72 * kKeepSeconds;
 constexpr const char* kOldPrograms = "old-programs";
 constexpr size_t kLongestJobMessage = 600;
 constexpr size_t kHashDigits = 6;
@@ -55,16 +56,17 @@ Json serverOf(const Json& pod) {
 // database selects.
 Json podOf(const Cluster& db, const Observed& observed, const Operation& operation, UpgradeJob job,
            Json pod) {
-    const Json settings =
-        contract::toJson(contract::UpgradeJob{.from = operation.parameter("from"),
-                                              .to = operation.parameter("to"),
-                                              .member = db.name() + "-0",
-                                              .primary = hostOf(db.app, db.writeName()),
-                                              .backup = hostOf(db.app, backupName(db.app.name)),
-                                              .volumeGiB = memberVolumeGiB(db, observed)});
+    const Json settings = contract::toJson(
+        contract::UpgradeJob{.from = operation.parameter("from"),
+                             .to = operation.parameter("to"),
+                             .member = db.name() + "-0",
+                             .primary = hostOf(db.app, db.writeName()),
+                             .backup = hostOf(db.app, backupName(db.app.name) + numberInNames(db)),
+                             .volumeGiB = memberVolumeGiB(db, observed),
+                             .follows = operation.parameters.contains(kFollowsParameter)});
     auto& labels = pod["metadata"]["labels"];
     labels.erase(kPatroniLabel);
-    labels.update(labelsFor(db.app, kBackupTier));
+    labels.update(labelsFor(db.app, backupTierOf(db)));
     labels[api::kRoleLabel] = "upgrade";
     const Json server = serverOf(pod);
     Json old = programOf(server, commandOf("old_programs", settings));
@@ -87,10 +89,12 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
 }  // namespace
 
 std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
-    const auto hash = operation.parameters.contains(kJobSuffix)
-                          ? operation.parameter(kJobSuffix)
-                          : intentHash(Json::array(
-                                {base::formatTime(operation.startedAt), operation.parameters}));
+    auto identity = Json::array({base::formatTime(operation.startedAt), operation.parameters});
+    if (operation.set != databaseName(app)) {  // all clusters begin in the same second
+        identity.push_back(operation.set);
+    }
+    const auto hash = operation.parameters.contains(kJobSuffix) ? operation.parameter(kJobSuffix)
+                                                                : intentHash(identity);
     return app.name + (job == UpgradeJob::Check ? "-upgrade-check-" : "-upgrade-") +
            hash.substr(0, kHashDigits);
 }
@@ -104,18 +108,20 @@ base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
     }
     const Json gaveUp{{"action", "FailJob"},
                       {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
-    Json out =
-        childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job), kBackupTier);
+    Json out = childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job),
+                       backupTierOf(db));
+    // A check has to outlast the upgrades of the clusters before this one.
+    const bool awaitsOthers = job == UpgradeJob::Check && db.spec.sharding;
     out["spec"] = {{"backoffLimit", job == UpgradeJob::Check ? 2 : kUntilDone},
-                   {"ttlSecondsAfterFinished", kKeepSeconds},
+                   {"ttlSecondsAfterFinished", awaitsOthers ? kKeepCheckSeconds : kKeepSeconds},
                    {"podFailurePolicy", {{"rules", Json::array({gaveUp})}}},
                    {"template", podOf(db, observed, operation, job, std::move(pod).value())}};
     return out;
 }
 
-std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed) {
+std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observed& observed) {
     std::optional<FoundUpgradeJob> out;
-    for (const auto* job : jobsOf(observed, kBackupTier)) {
+    for (const auto* job : jobsOf(observed, backupTierOf(db))) {
         const auto* pod = base::at(*job, "/spec/template");
         if (pod == nullptr ||
             base::viewAt(*pod, "/metadata/labels/scalableapp.dev~1role") != "upgrade") {
@@ -142,6 +148,9 @@ std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed) {
                                                  {"fromImage", base::textAt(*old, "/image")},
                                                  {"toImage", serverImage(*pod)},
                                                  {kJobSuffix, suffix}}};
+            if (given.follows) {
+                out->parameters[kFollowsParameter] = "true";
+            }
         }
     }
     return out;

@@ -15,6 +15,9 @@
 
 namespace plan {
 
+// A parameter of the operation in a region that follows.
+inline constexpr const char* kFollowsParameter = "follows";
+
 enum class UpgradeJob : std::uint8_t {
     Check,  // upgrades a temporary copy while the database serves, and takes a backup
     Switch  // upgrades the first member's volume, or returns it to the previous version
@@ -35,6 +38,6 @@ struct FoundUpgradeJob {
     std::map<std::string, std::string> parameters;  // of the operation that created it
 };
 
-std::optional<FoundUpgradeJob> newestUpgradeJob(const Observed& observed);
+std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observed& observed);
 
 }  // namespace plan

@@ -3,6 +3,7 @@
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
 #include "plan/common/names.h"
+#include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
@@ -121,6 +122,9 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     inputs["certificate"] = app.database->tls ? app.database->tls->secretName : "";
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;
+    }
+    if (hasShardsInTwoRegions(app)) {  // a bundle before 0.4 cannot route them in both
+        inputs["shardsInTwoRegions"] = true;
     }
     addExporterInput(app, inputs);
     const auto* running = findChild(observed, "Deployment", poolerName(app));

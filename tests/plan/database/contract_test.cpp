@@ -224,6 +224,13 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
             {"name": "west", "database": "db.west.example:5432", "web": "https://west.example"}]}})");
     objects_.erase(jobNamed("shop-migration"));
     written_["member-regions"] = member();
+    start(R"("sharding": {"logicalShards": 2, "clusters": 2})",
+          R"({"loadBalancer": {"algorithm": "RoundRobin"},
+        "geo": {"region": "east", "primary": {"region": "east"}, "regions": [
+            {"name": "east", "database": "east.example:5432", "clusters": ["east.example:5433"], "web": "https://east.example"},
+            {"name": "west", "database": "west.example:5432", "clusters": ["west.example:5433"], "web": "https://west.example"}]}})");
+    app_.web.canary.emplace();
+    written_["member-sharded-regions"] = member();
 
     tags_ = {{"guard", {{"step", "Disarmed"}}}};
     start(R"("tls": {"required": false})",

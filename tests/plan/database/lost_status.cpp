@@ -124,7 +124,7 @@ plan::Observed LostStatus::observe() const {
                           {"role", "leader"},
                           {"state", "running"},
                           {"timeline", 2},
-                          {"tags", pod == podName(0) ? tags : Json::object()}};
+                          {"tags", pod == podName(0) ? tags : furtherTags_}};
         seen.answers["database/" + pod + "/cluster"] = {
             200, base::dumpJson({{"members", Json::array({member})}})};
     }

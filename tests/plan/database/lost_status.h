@@ -32,6 +32,7 @@ class LostStatus : public testing::Test {
     api::ScalableApp app_;
     std::map<std::string, base::Json> objects_;      // by "Kind/name"
     base::Json tags_ = base::Json::object();         // of the primary of cluster 0
+    base::Json furtherTags_ = base::Json::object();  // of the other primaries
     std::map<std::string, base::Json> annotations_;  // that a user has put on objects
     std::set<std::string> down_;                     // workloads without a ready pod
 

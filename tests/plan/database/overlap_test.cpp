@@ -96,13 +96,11 @@ class Overlap : public LostStatus {
 
 TEST_F(Overlap, TheSpecCannotCombineThese) {
     const std::string second = handingOver(1);
-    for (const auto& [database, spec] : std::vector<std::pair<Json, std::string>>{
-             {objectOf({kImporting, kOneCluster}), ""},
-             {objectOf({kImporting, kRestoring}), ""},
-             {objectOf({kOneCluster}), second},
-             {objectOf({kImporting}), second},
-             {objectOf({kRestoring}), second},
-             {objectOf({kUpgradeTo, R"("backup": {})"}), second}}) {
+    for (const auto& [database, spec] :
+         std::vector<std::pair<Json, std::string>>{{objectOf({kImporting, kOneCluster}), ""},
+                                                   {objectOf({kImporting, kRestoring}), ""},
+                                                   {objectOf({kImporting}), second},
+                                                   {objectOf({kRestoring}), second}}) {
         Json object{{"apiVersion", api::kApiVersion},
                     {"kind", api::kKind},
                     {"metadata", {{"name", "shop"}}},

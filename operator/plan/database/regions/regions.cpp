@@ -9,6 +9,7 @@
 #include "plan/common/names.h"
 #include "plan/common/requeue.h"
 #include "plan/database/observed.h"
+#include "plan/database/regions/report.h"
 #include "plan/database/regions/settings.h"
 #include "plan/stateful/operation.h"
 
@@ -22,7 +23,6 @@ using namespace std::chrono_literals;
 
 constexpr const char* kTier = "geo";
 constexpr size_t kLongestRegionMessage = 400;
-constexpr size_t kLongestRegionName = 63;
 
 // The reasons of operator/patroni/regions.
 const std::vector<Remedy>& remedies() {
@@ -35,7 +35,12 @@ const std::vector<Remedy>& remedies() {
          "region secret $APP`, then: kubectl scalableapp restart $APP --tier database"},
         {"PeerNotPrepared", "apply the manifest with `geo.regions` in the other region too"},
         {"PeerFenced", "in the other region: kubectl scalableapp region rejoin $APP"},
-        {"WrongPeer", "correct `geo.regions[].database`"},
+        {"WrongPeer", "correct `database` and `clusters` in `geo.regions`"},
+        {"OlderBundle",
+         "use the same operator version and manifest in both regions, and wait until their members "
+         "have restarted"},
+        {"UpgradePending",
+         "apply the same `database.image` and `database.upgradeTo` in both regions"},
         {"ForeignData",
          "correct `geo.regions[].database`, or delete the application and its PVCs in the region "
          "whose data is not needed"},
@@ -58,63 +63,6 @@ const std::vector<Remedy>& remedies() {
         {"Fenced",
          "save the rows that you need, then: kubectl scalableapp region rejoin $APP -n $NS"}};
     return kAll;
-}
-
-// The leader's. Without one, any member says why.
-std::optional<contract::RegionTag> regionTag(const DatabaseCluster& cluster) {
-    for (const auto& member : cluster.members) {
-        if ((member.role == "leader" || !cluster.hasLeader()) && member.tags.region) {
-            return member.tags.region;
-        }
-    }
-    return std::nullopt;
-}
-
-// What the tag lacks stays: a new leader does not know what the last one saw.
-Json summaryOf(const ScalableApp& app, const contract::RegionTag& tag) {
-    Json out = app.remembered.region.summary;
-    if (const auto& writable = app.remembered.region.writable) {
-        out["writable"] = *writable;  // it may have been recovered
-    }
-    auto text = [&](const char* field, const std::optional<std::string>& value) {
-        if (value) {
-            out[field] = lineOf(*value, kLongestRegionName);
-        }
-    };
-    auto count = [&](const char* field, std::optional<int64_t> value) {
-        if (value) {
-            out[field] = std::max<int64_t>(*value, 0);
-        }
-    };
-    text("state", tag.state);
-    text("primary", tag.primary);
-    text("migrated", tag.release);
-    text("peerPurge", tag.peerPurge);
-    count("term", tag.term);
-    count("forcedTerm", tag.forced);
-    if (out.value("term", 0) != app.remembered.region.term) {
-        out.erase("behindBytes");
-        out.erase("lastCaughtUp");
-    }
-    count("behindBytes", tag.behindBytes);
-    for (const auto& [field, value] :
-         {std::pair{"writable", tag.writable}, {"peerWrites", tag.peerWrites}}) {
-        if (value) {
-            out[field] = *value;
-        }
-    }
-    if (tag.inSync) {
-        out.erase("lastCaughtUp");
-    } else if (const auto seconds = tag.lastCaughtUp) {
-        out["lastCaughtUp"] = base::formatTime(base::WallTime(
-            std::chrono::seconds(std::clamp<int64_t>(*seconds, 0, INT32_MAX * int64_t{2}))));
-    }
-    for (const char* field : {"migrated", "peerPurge"}) {
-        if (out.value(field, "").empty()) {
-            out.erase(field);
-        }
-    }
-    return out;
 }
 
 std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary) {
@@ -190,8 +138,8 @@ void announceChange(const ScalableApp& app, TierState& out) {
                                       (forced ? ", without a handover" : "")});
     }
     // The other tiers read the status that this plan writes.
-    for (const std::string field :
-         {"writable", "drainingSince", "migrated", "peerPurge", "forcedTerm", "term"}) {
+    for (const std::string field : {"writable", "drainingSince", "migrated", "peerPurge",
+                                    "peerReleases", "forcedTerm", "term"}) {
         const auto* last = base::at(app.remembered.region.summary, "/" + field);
         if (!base::sameJson(last == nullptr ? Json() : *last, out.summary.value(field, Json()))) {
             sooner(out.requeueAfter, 100ms);
@@ -202,10 +150,11 @@ void announceChange(const ScalableApp& app, TierState& out) {
 TierState state(const ScalableApp& app, const Observed& observed) {
     const auto geo = app.geo.value_or(api::Geo{});
     const bool hasPeer = api::peerOf(app.geo) != nullptr;
-    const auto reported = regionTag(databaseCluster(clusterOf(app), observed));
+    const auto tags = regionTags(app, observed);
+    const auto reported = joinedRegionTag(app, tags);
     const auto tag = reported.value_or(contract::RegionTag{});
     TierState out;
-    out.summary = summaryOf(app, tag);
+    out.summary = regionSummaryOf(app, tags);
     out.cause = causeIn(tag, out.summary);
     out.progress =
         reported ? progressOf(geo, tag, out.summary) : "waiting for the database's members";
@@ -257,9 +206,8 @@ void recoverRegion(const ScalableApp& app, const Observed& observed, api::Rememb
     if (!api::hasRegions(app.geo) || out.region.term) {
         return;
     }
-    const auto tag =
-        regionTag(databaseCluster(clusterOf(app), observed)).value_or(contract::RegionTag{});
-    auto region = api::parseRemembered({{kTier, summaryOf(app, tag)}}).region;
+    auto region =
+        api::parseRemembered({{kTier, regionSummaryOf(app, regionTags(app, observed))}}).region;
     if (!region.writable && hasLostStatus(app, observed)) {
         region.writable = runsWhatWrites(app, observed);
     }

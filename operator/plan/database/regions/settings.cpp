@@ -6,10 +6,13 @@
 #include "plan/cache/lists.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
+#include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
+#include "plan/database/observed.h"
 #include "plan/diff.h"
 #include "plan/queue/backlog.h"
+#include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
 
 namespace plan {
@@ -55,21 +58,74 @@ std::vector<PodRequest> queueDrainPolls(const ScalableApp& app, const Observed& 
     });
 }
 
+// A cluster beyond `sharding.clusters` needs its link until its shards have left, so it keeps the
+// address that it had `before` the spec dropped it.
+contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_t cluster,
+                         const contract::Regions& before) {
+    contract::Sibling out;
+    if (cluster <= std::ssize(peer.clusters)) {
+        const auto& address =
+            cluster == 0 ? peer.database : peer.clusters[static_cast<size_t>(cluster - 1)];
+        const size_t colon = address.rfind(':');
+        out.host = address.substr(0, colon);
+        out.port = std::strtoll(address.substr(colon + 1).c_str(), nullptr, 10);
+    } else if (before.cluster == cluster) {
+        out = {.host = before.host.value_or(""), .port = before.port.value_or(0)};
+    } else if (before.siblings && before.siblings->contains(cluster)) {
+        out = before.siblings->at(cluster);
+    }
+    out.scope = databaseWriteName(app, cluster);
+    return out;
+}
+
+// A new cluster knows only cluster 0, so that its pod template does not depend on their number.
+void addLinks(const SettingsInput& given, contract::Regions& out) {
+    const auto& db = given.db;
+    const auto* peer = api::peerOf(db.app.geo);
+    const auto link = [&](int64_t cluster) {
+        return linkOf(db.app, peer == nullptr ? api::Region{} : *peer, cluster,
+                      given.before.regions.value_or(contract::Regions{}));
+    };
+    if (peer != nullptr) {
+        const auto own = link(db.number);
+        out.peer = peer->name;
+        out.host = own.host;
+        out.port = own.port;
+    }
+    if (!db.spec.sharding) {
+        return;
+    }
+    std::map<int64_t, contract::Sibling> siblings{{0, link(0)}};
+    if (given.observed != nullptr) {
+        for (const auto& other : existingClusters(db.app, *given.observed)) {
+            siblings[other.number] = link(other.number);
+        }
+    }
+    siblings.erase(db.number);
+    out.cluster = db.number;
+    out.siblings = std::move(siblings);
+}
+
 // Only what a new database needs, because it is part of the pod template.
 contract::Regions firstRegionSettings(const ScalableApp& app) {
     const auto geo = app.geo.value_or(api::Geo{});
-    contract::Regions out{.name = geo.region,
-                          .primary = geo.primary.region,
-                          .term = geo.primary.term,
-                          .forceTerm = geo.primary.forceTerm.value_or(0),
-                          .discardTerm = geo.primary.discardTerm.value_or(0)};
-    if (const auto* peer = api::peerOf(app.geo)) {
-        const size_t colon = peer->database.rfind(':');
-        out.peer = peer->name;
-        out.host = peer->database.substr(0, colon);
-        out.port = std::strtoll(peer->database.substr(colon + 1).c_str(), nullptr, 10);
+    return {.name = geo.region,
+            .primary = geo.primary.region,
+            .term = geo.primary.term,
+            .forceTerm = geo.primary.forceTerm.value_or(0),
+            .discardTerm = geo.primary.discardTerm.value_or(0)};
+}
+
+// The mover is a superuser. A node replaces the address of a client from outside with its own, so
+// only a certificate of this region's CA tells a member from such a client.
+void admitMoverOnlyFromMembers(bool hasTls, Json& postgresql) {
+    auto& rules = postgresql["pg_hba"];
+    rules.insert(rules.begin(), "host all scalableapp-mover all reject");
+    if (hasTls) {
+        rules.insert(rules.begin(),
+                     "hostssl all scalableapp-mover all scram-sha-256 clientcert=verify-ca");
+        postgresql["parameters"]["ssl_ca_file"] = "/etc/scalableapp/ca/ca.crt";
     }
-    return out;
 }
 
 // The other region reaches these users from outside the cluster. Members ask their own server for
@@ -97,9 +153,17 @@ void addRegionSettings(const SettingsInput& given, DynamicSettings& out) {
         auto& rules = out.patroni["postgresql"]["pg_hba"];
         rules = withEncryptedReplication(rules);
     }
-    if (api::hasRegions(app.geo) && given.db.number == 0) {
-        out.member.regions = given.observed == nullptr ? firstRegionSettings(app)
-                                                       : regionSettings(app, *given.observed);
+    if (hasShardsInTwoRegions(app)) {
+        admitMoverOnlyFromMembers(given.hasTls, out.patroni["postgresql"]);
+    }
+    // An older bundle would act on `geo.primary` by itself, apart from cluster 0.
+    if (api::hasRegions(app.geo) &&
+        (given.db.number == 0 || given.observed == nullptr ||
+         !databaseCluster(given.db, *given.observed).hasBundleBefore04())) {
+        auto regions = given.observed == nullptr ? firstRegionSettings(app)
+                                                 : regionSettings(app, *given.observed);
+        addLinks(given, regions);
+        out.member.regions = std::move(regions);
     }
 }
 
@@ -124,7 +188,13 @@ contract::Regions regionSettings(const ScalableApp& app, const Observed& observe
     }
     if (app.migration) {
         out.release = migrationName(app);
-        out.migrated = isMigratedHere(app, observed);
+        out.migrated = isMigratedHere(app, observed) || migrationHasArrived(app);
+    }
+    if (hasShardsInTwoRegions(app)) {
+        out.outdated = anyBundleIsBefore04(app, observed);
+    }
+    if (app.candidate().web.canary && api::peerOf(app.geo) != nullptr) {
+        out.releases = verdictsForOtherRegion(app.candidate(), observed);
     }
     return out;
 }
@@ -138,6 +208,12 @@ std::string undrained(const ScalableApp& app, const Observed& observed) {
     // Without a deadline: a migration that is cut off can leave half a schema.
     if (const auto busy = busyWith(clusterOf(app), observed, Work::Handover)) {
         return busy->what;
+    }
+    if (moverMayWork(app, observed)) {
+        return "the mover of shards to stop";
+    }
+    if (hasShardsInTwoRegions(app) && anyBundleIsBefore04(app, observed)) {
+        return "the restart of members with an older bundle";
     }
     if (const auto deadline = drainDeadline(app); deadline && observed.now >= *deadline) {
         return "";

@@ -19,6 +19,7 @@ namespace plan {
 
 DatabaseFeature regionsFeature();
 
+// The part that all clusters share.
 contract::Regions regionSettings(const api::ScalableApp& app, const Observed& observed);
 
 // When a handover stops waiting for jobs and queues. Empty: none is being prepared.

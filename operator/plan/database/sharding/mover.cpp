@@ -2,12 +2,17 @@
 
 #include <algorithm>
 
+#include "api/condition.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
+#include "plan/database/observed.h"
+#include "plan/database/regions/regions.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/map.h"
+#include "plan/database/upgrade_order.h"
 #include "plan/diff.h"
 #include "plan/pooler/binding.h"
 #include "plan/release/migrated.h"
@@ -110,9 +115,24 @@ DatabaseFeature shardingFeature() {
     return {.settings = addShardSettings, .rebind = bindThroughPooler};
 }
 
+std::string whatElseHoldsMoves(const ScalableApp& app, const Observed& observed) {
+    // The kept data of each cluster has the shards that it had before the upgrade.
+    if (clusterWithKeptData(app) && existingClusters(app, observed).size() > 1) {
+        return "the confirmation of the major upgrade";
+    }
+    if (!hasShardsInTwoRegions(app)) {
+        return "";
+    }
+    const auto* regions = api::findCondition(app.conditions, kRegionsCondition);
+    return anyBundleIsBefore04(app, observed) ||
+                   (regions != nullptr && regions->reason == "OlderBundle")
+               ? "the restart of members with an older bundle"
+               : "";
+}
+
 bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
     if (mayRollOut(app, observed) || unfinishedMigration(observed) != nullptr ||
-        app.database->sharding->paused) {
+        app.database->sharding->paused || !whatElseHoldsMoves(app, observed).empty()) {
         return false;
     }
     const auto tags = primaryTags(clusterOf(app), observed);
@@ -130,10 +150,15 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            .target = targetsFor(app, observed),
                            .tables = tablesOf(*database.sharding),
                            .extensions = database.objects.extensions,
-                           .paused = database.sharding->paused,
+                           // A hold would let a copy go on for hours, and a handover wait for it.
+                           .paused = database.sharding->paused || isDraining(app) ||
+                                     !whatElseHoldsMoves(app, observed).empty(),
                            .hold = holdOf(app, observed),
                            .backups = database.backup.has_value(),
                            .connections = connectionsPerPooler(database)};
+    if (hasShardsInTwoRegions(app)) {
+        out.twoRegions = true;
+    }
     auto clusters = furtherClusters(app, observed);
     clusters.insert(0);
     for (const int64_t number : clusters) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
 #include "plan/database/observed.h"
@@ -139,12 +140,19 @@ ExtraCondition notPlaced(const char* reason, std::string message) {
 
 ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
                             const std::vector<const Shard*>& pending, const std::string& left) {
+    if (!writesHere(app)) {
+        return notPlaced("WaitingForPrimaryRegion", "shards move in the primary region; " + left);
+    }
     if (app.database->sharding->paused) {
         return notPlaced("MovesPaused", "`database.sharding.paused` is true; " + left);
     }
     if (const auto& hold = report.settings.hold; !hold.empty()) {
         return notPlaced(report.heldForOperation ? "WaitingForOperation" : "WaitingForMigration",
                          "no shard moves until " + hold + " is done; " + left);
+    }
+    if (!report.pausedFor.empty()) {
+        return notPlaced("WaitingForOperation",
+                         "no shard moves before " + report.pausedFor + "; " + left);
     }
     const auto& next = *pending.front();
     const auto target = countIn(report.settings.target, next.name);
@@ -212,6 +220,7 @@ MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
     const auto db = clusterOf(app);
     const auto busy = busyWith(db, observed, Work::Move);
     out.heldForOperation = busy && busy->what == out.settings.hold;
+    out.pausedFor = whatElseHoldsMoves(app, observed);
     const auto tags = primaryTags(db, observed);
     if (!tags || !tags->shards) {
         return out;

@@ -25,6 +25,7 @@ struct MoverReport {
     contract::ShardsTag tag = {};
     ShardMap map;                   // that of the last status if there is no tag
     bool current = false;           // it acts on `settings`
+    std::string pausedFor = {};     // empty: nothing, or the spec
     bool heldForOperation = false;  // and not for a migration
     bool routed = false;            // every pooler has every name
 };

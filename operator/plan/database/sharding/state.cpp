@@ -130,7 +130,7 @@ std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& 
             reportMembers(number, state, out);
             item["database"] = state.summary;
         }
-        if (number != 0 && app.database->backup) {
+        if (number != 0 && takesBackups(app)) {
             item["backup"] = reportBackups(cluster, observed, out);
         }
         if (number >= app.database->sharding->clusters &&

@@ -1,4 +1,3 @@
-# `web.canary` may not be combined with a second region
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}

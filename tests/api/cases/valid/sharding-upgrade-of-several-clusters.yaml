@@ -1,4 +1,3 @@
-# `upgradeTo` needs `sharding.clusters: 1`
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}

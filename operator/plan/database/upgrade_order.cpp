@@ -1,0 +1,114 @@
+#include "plan/database/upgrade_order.h"
+
+#include <algorithm>
+#include <set>
+
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/region.h"
+#include "plan/database/bundle.h"
+#include "plan/database/upgrade.h"
+#include "plan/database/upgrade_job.h"
+
+namespace plan {
+namespace {
+
+std::optional<Operation> upgradeAtStep(const api::ScalableApp& app, int64_t cluster,
+                                       const char* step) {
+    auto recorded = recordedOperation(app, databaseName(app, cluster));
+    return recorded && recorded->kind == kMajorUpgrade && recorded->step == step ? recorded
+                                                                                 : std::nullopt;
+}
+
+// False for one that is past that step too, because it has its turn now.
+bool waitsAfterItsCheck(const Cluster& db, const Observed& observed) {
+    const auto operation = upgradeAtStep(db.app, db.number, upgrade_step::kChecking);
+    if (!operation) {
+        return false;
+    }
+    const auto* job =
+        findChild(observed, "Job", upgradeJobName(db.app, *operation, UpgradeJob::Check));
+    return job != nullptr && endedAs(*job, "Complete") != nullptr;
+}
+
+}  // namespace
+
+bool upgradeIsUnderWay(const api::ScalableApp& app) {
+    return versionsDiffer(app) ||
+           std::ranges::any_of(app.remembered.operations, [](const auto& one) {
+               return one.kind == kMajorUpgrade && one.step != kSucceeded && one.step != kFailed;
+           });
+}
+
+bool versionsDiffer(const api::ScalableApp& app) {
+    if (app.remembered.clusters.size() < 2) {
+        return false;
+    }
+    std::set<int64_t> majors;
+    for (const auto& [number, cluster] : app.remembered.clusters) {
+        if (upgradeAtStep(app, number, upgrade_step::kUpgrading)) {
+            return true;
+        }
+        majors.insert(cluster.database.majorVersion);
+    }
+    majors.erase(0);
+    return majors.size() > 1;
+}
+
+std::optional<int64_t> clusterWithKeptData(const api::ScalableApp& app) {
+    for (const auto& [number, cluster] : app.remembered.clusters) {
+        if (cluster.database.keptMajorVersion > 0) {
+            return number;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<int64_t> clusterWithoutWayBack(const api::ScalableApp& app, int64_t major) {
+    for (const auto& [number, cluster] : app.remembered.clusters) {
+        const auto& known = cluster.database;
+        if (known.majorVersion > major && known.keptMajorVersion != major) {
+            return number;
+        }
+    }
+    return std::nullopt;
+}
+
+std::string awaitedOfOtherClusters(const Cluster& db, int64_t to, bool back,
+                                   const Observed& observed) {
+    for (const auto& other : existingClusters(db.app, observed)) {
+        // A version that does not start must not take down the next cluster too. The way back has
+        // to work when nothing runs.
+        const bool isDone =
+            other.remembered.database.majorVersion == to && (back || primaryTags(other, observed));
+        if (other.number == db.number || isDone) {
+            continue;
+        }
+        if (other.number < db.number || !waitsAfterItsCheck(other, observed)) {
+            return (other.number < db.number ? "the upgrade of cluster "
+                                             : "the check of cluster ") +
+                   std::to_string(other.number);
+        }
+    }
+    return "";
+}
+
+std::string awaitedOfOtherRegion(const Cluster& db, int64_t to, const DatabaseCluster& cluster) {
+    if (api::peerOf(db.app.geo) == nullptr) {
+        return "";
+    }
+    if (cluster.hasBundleBefore04()) {
+        return "the members to get this operator's bundle: kubectl scalableapp restart " +
+               db.app.name + " -n " + db.app.namespace_ + " --tier database";
+    }
+    const auto* leader = cluster.primary();
+    const auto region =
+        (leader == nullptr ? std::nullopt : leader->tags.region).value_or(contract::RegionTag{});
+    if (cluster.follows || !writesHere(db.app)) {
+        return region.peerMajor == to ? "" : "the upgrade in the primary region";
+    }
+    // After its downtime, a primary starts only if the other region confirms that it has not led.
+    return region.inSync ? "" : "the other region to be in sync";
+}
+
+}  // namespace plan
