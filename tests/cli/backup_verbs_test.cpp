@@ -73,6 +73,11 @@ TEST(Restore, AMomentBeforeAMajorUpgradeGetsTheImageOfThen) {
     EXPECT_EQ(imageAt("2027-01-04T00:00:00Z"), "postgres:17-alpine");
     EXPECT_THAT(imageAt("2027-01-05T12:00:00Z"), HasSubstr("between the backups of two databases"));
     EXPECT_EQ(imageAt("2027-01-07T00:00:00Z"), "postgres:18.1-alpine");
+    Json later{{"name", "shop-pg-s1"}, {"backup", object["status"]["backup"]}};
+    later["backup"]["databases"][1]["earliest"] = "2027-01-08T00:00:00Z";
+    object["status"]["sharding"]["clusters"].push_back(later);
+    EXPECT_THAT(imageAt("2027-01-07T00:00:00Z"), HasSubstr("shop-pg-s1 had another version"));
+    EXPECT_EQ(imageAt("2027-01-08T12:00:00Z"), "postgres:18.1-alpine");
     object["status"]["backup"]["databases"][0]["replaced"] = true;
     EXPECT_EQ(imageAt("2027-01-05T12:00:00Z"), "postgres:17-alpine") << "it had been deleted";
 }

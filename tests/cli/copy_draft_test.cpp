@@ -290,8 +290,13 @@ TEST(CopyDraft, HasRegionsOnlyWithAddressesOfItsOwn) {
     EXPECT_EQ(base::at(draft(spec, {}).manifest, "/spec/geo"), nullptr);
     EXPECT_THAT(refusal(spec, {.regions = {"east=west.example:5432,https://a.example"}}),
                 HasSubstr("an address of the source"));
-    const auto own = draft(spec, {.regions = {"east=a.example:5432,https://a.example",
-                                              "west=b.example:5432,https://b.example"}});
+    const auto own =
+        draft(spec, {.regions = {"east=a.example:5432,https://a.example",
+                                 "west=b.example:5432,https://b.example,b.example:5433"}});
+    EXPECT_EQ(textAt(own.manifest, "/spec/geo/regions/1/clusters/0"), "b.example:5433");
+    EXPECT_THAT(
+        refusal(spec, {.regions = {"east=a.example:5432,https://a.example,west.example:5432"}}),
+        HasSubstr("an address of the source"));
     EXPECT_EQ(textAt(own.manifest, "/spec/geo/primary/region"), "east");
     EXPECT_THAT(base::dumpJson(own.manifest), Not(HasSubstr("west.example")));
 }

@@ -98,6 +98,11 @@ TEST_F(PageState, ShowsALostPrimaryBeforeTheOperatorReportsIt) {
     EXPECT_EQ(state()["verdict"], "Degraded");
 }
 
+TEST_F(PageState, ShowsTheRegionsStateOfEachCluster) {
+    app_["status"]["geo"] = parsed("{clusters: [{number: 0, state: Fenced}]}");
+    EXPECT_THAT(base::dumpJson(state()), testing::HasSubstr("(Fenced, regions not in sync)"));
+}
+
 TEST_F(PageState, ShowsMovesOperationsAndChaosRuns) {
     app_["status"].update(parsed(R"(
 sharding: {move: {name: shard_3, to: 2, step: Copying}}

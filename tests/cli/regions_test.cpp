@@ -108,6 +108,30 @@ TEST(DrillReport, HasTheFormatsOfAChaosReport) {
     EXPECT_TRUE(checked.ok()) << checked.err;
 }
 
+TEST(DrillReport, NeedsTheHandoversOfEveryCluster) {
+    auto drill = cleanDrill();
+    drill.clusters = 2;
+    EXPECT_EQ(drillReport(drill)["verdict"], "Inconclusive");
+    for (const auto& [region, record] : {std::pair{0U, 1}, {1U, 90'001}, {0U, 90'003}}) {
+        drill.acknowledged.at(region)[record] = record;
+        drill.stored->emplace(region, record);
+    }
+    const auto report = drillReport(drill);
+    EXPECT_EQ(report["verdict"], "Resilient");
+    EXPECT_EQ(base::intAt(report, "/measurements/writes/longestGapMilliseconds"), 90'000);
+}
+
+TEST(RegionWithShards, StatusAndLossNameEachCluster) {
+    const auto west = *base::parseJson(R"({"spec": {"geo": {"region": "west"}}, "status": {
+        "sharding": {"shards": [{"name": "shard_0", "cluster": 0}, {"name": "shard_1", "cluster": 1}]},
+        "geo": {"clusters": [{"number": 0, "hasData": true, "inSync": true},
+                             {"number": 1, "hasData": false, "state": "CannotFollow"}]}}})");
+    EXPECT_THAT(regionsText(base::Json::array({regionSummary(west)})),
+                testing::ContainsRegex("cluster 1 +CannotFollow"));
+    EXPECT_THAT(lossText(west, {}),
+                testing::ContainsRegex("cluster 0 had caught up.*so shard_1 would be missing"));
+}
+
 TEST(DrillReport, FailsOnALostWriteAndOnTwoPrimaries) {
     auto lossy = cleanDrill();
     lossy.acknowledged[0][1001] = 1001;

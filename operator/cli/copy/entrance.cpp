@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <regex>
+#include <sstream>
 
 #include "cli/copy/addresses.h"
 #include "cli/copy/processes.h"
@@ -176,7 +177,7 @@ base::Status setRegions(const api::ScalableApp& source, const Flags& flags, Json
     if (!source.geo || source.geo->regions.empty()) {
         return base::fail(source.name + " has no `geo.regions`: remove --region");
     }
-    static const std::regex kRegion("([^=]+)=([^,]+),(.+)");
+    static const std::regex kRegion("([^=]+)=([^,]+),([^,]+),?(.*)");
     Json regions = Json::array();
     for (const auto& text : flags.regions) {
         std::smatch parts;
@@ -184,14 +185,24 @@ base::Status setRegions(const api::ScalableApp& source, const Flags& flags, Json
             return base::fail("--region " + text +
                               ": write it as east=db.staging.example:5432,https://staging.example");
         }
+        std::vector<std::string> databases{parts.str(2)};
+        std::istringstream further(parts.str(4));
+        for (std::string address; std::getline(further, address, ',');) {
+            databases.push_back(address);
+        }
         if (std::ranges::any_of(source.geo->regions, [&](const api::Region& one) {
-                return one.database == parts.str(2) || one.web == parts.str(3);
+                return std::ranges::find(databases, one.database) != databases.end() ||
+                       std::ranges::find_first_of(databases, one.clusters) != databases.end() ||
+                       one.web == parts.str(3);
             })) {
             return base::fail("--region " + text +
                               " has an address of the source: give the copy its own");
         }
         regions.push_back(
             {{"name", parts.str(1)}, {"database", parts.str(2)}, {"web", parts.str(3)}});
+        if (databases.size() > 1) {
+            regions.back()["clusters"] = std::vector(databases.begin() + 1, databases.end());
+        }
     }
     auto& geo = spec["geo"];
     geo["regions"] = std::move(regions);

@@ -41,7 +41,7 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
         repeated("--env", flags.env, "NAME=VALUE", "a variable of its own; can be repeated"),
         repeated("--env-from", flags.envFrom, "SECRET", "a Secret of its own, as variables"),
         repeated("--region", flags.regions, "NAME=DATABASE,WEB",
-                 "its own addresses in a region of the source; once for each")};
+                 "its own addresses in a region, then those of further clusters; once for each")};
 }
 
 }  // namespace

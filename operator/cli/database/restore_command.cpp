@@ -29,8 +29,9 @@ std::string asRfc3339(const std::string& time) {
 }
 
 // Of `status.backup.databases`, which lists them if there are several. Null: the newest.
-const Json* earlierDatabaseAt(const api::ScalableApp& app, const std::string& time) {
-    const auto& databases = base::arrayAt(app.lastStatus, "/backup/databases");
+// `status` may also be an item of `status.sharding.clusters`.
+const Json* earlierDatabaseAt(const Json& status, const std::string& time) {
+    const auto& databases = base::arrayAt(status, "/backup/databases");
     base::WallTime target;
     base::WallTime next;
     for (size_t i = 0; i + 1 < databases.size() && base::parseTime(time, target); ++i) {
@@ -42,12 +43,12 @@ const Json* earlierDatabaseAt(const api::ScalableApp& app, const std::string& ti
 }
 
 // The major version that a backup needs, if it is not the one that runs now.
-std::optional<int64_t> earlierMajorAt(const api::ScalableApp& app, const std::string& time) {
-    const auto* database = earlierDatabaseAt(app, time);
+std::optional<int64_t> earlierMajorAt(const Json& status, const std::string& time) {
+    const auto* database = earlierDatabaseAt(status, time);
     if (database == nullptr) {
         return std::nullopt;
     }
-    const auto& newest = base::arrayAt(app.lastStatus, "/backup/databases").back();
+    const auto& newest = base::arrayAt(status, "/backup/databases").back();
     const auto major = base::intAt(*database, "/majorVersion");
     return major == base::intAt(newest, "/majorVersion") ? std::nullopt : major;
 }
@@ -63,7 +64,7 @@ std::string imageOfMajor(const std::string& image, int64_t major) {
 
 // People know when they deleted a database, which is after the last moment in its archive.
 std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
-    const auto* database = earlierDatabaseAt(app, time);
+    const auto* database = earlierDatabaseAt(app.lastStatus, time);
     base::WallTime target;
     base::WallTime latest;
     return database != nullptr && database->contains("replaced") && base::parseTime(time, target) &&
@@ -78,7 +79,7 @@ std::string notesFor(const api::ScalableApp& app, const std::string& time) {
         out += "# The backups of the earlier database end at " + target +
                ", so this restores that moment.\n";
     }
-    if (const auto major = earlierMajorAt(app, time)) {
+    if (const auto major = earlierMajorAt(app.lastStatus, time)) {
         out += "# That moment is of PostgreSQL " + std::to_string(*major) +
                ": check that `database.image` has this version.\n";
     }
@@ -107,11 +108,20 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
     if (base::parseTime(earliest, bound) && target < bound) {
         return "--time " + time + " is before the first backup: use " + earliest + " or later";
     }
-    if (const auto* database = earlierDatabaseAt(app, time);
+    if (const auto* database = earlierDatabaseAt(app.lastStatus, time);
         database != nullptr && base::parseTime(textAt(*database, "/latest"), bound) &&
         target > bound) {
         return "--time " + time + " is between the backups of two databases: use " +
                textAt(*database, "/latest") + " or earlier for the first";
+    }
+    for (const auto& cluster : base::arrayAt(app.lastStatus, "/sharding/clusters")) {
+        const auto major = earlierMajorAt(cluster, time);
+        if (major && major != earlierMajorAt(app.lastStatus, time)) {
+            return "--time " + time + " is in the middle of a major upgrade, when " +
+                   textAt(cluster, "/name") +
+                   " had another version than cluster 0: use a time before or after the whole "
+                   "upgrade";
+        }
     }
     for (const auto& gap : base::arrayAt(app.lastStatus, "/backup/gaps")) {
         if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
@@ -254,7 +264,7 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (!time.empty()) {
         spec["database"]["restore"]["targetTime"] = time;
     }
-    if (const auto major = earlierMajorAt(app, time)) {
+    if (const auto major = earlierMajorAt(app.lastStatus, time)) {
         if (auto image = imageOfMajor(app.database->image, *major); !image.empty()) {
             spec["database"]["image"] = image;
         }

@@ -33,6 +33,17 @@ std::string shardsOn(const Json& app, const std::string& cluster) {
     return names.empty() ? "" : ": " + plan::someNames(names);
 }
 
+std::string regionStateOf(const Json& app, const std::string& cluster) {
+    for (const auto& one : base::arrayAt(app, "/status/geo/clusters")) {
+        if (std::to_string(base::intAt(one, "/number").value_or(0)) == cluster) {
+            return " (" + base::textAt(one, "/state", "Unknown") +
+                   (base::boolAt(one, "/inSync") == true ? ", regions in sync)"
+                                                         : ", regions not in sync)");
+        }
+    }
+    return "";
+}
+
 std::string parentOf(const plan::TierDiagram& diagram, const std::vector<Row>& earlier) {
     for (const std::string tier : diagram.after) {
         if (const auto row = std::ranges::find(earlier, tier, &Row::tier); row != earlier.end()) {
@@ -54,7 +65,7 @@ std::vector<Row> pathOf(const Json& app, const std::vector<plan::Tier>& tiers) {
         const auto [tier, diagram] = entry.second;
         const auto parent = parentOf(*diagram, out);
         for (auto& row : diagram->rows(app)) {
-            row.engine += shardsOn(app, row.cluster);
+            row.engine += regionStateOf(app, row.cluster) + shardsOn(app, row.cluster);
             out.push_back({std::move(row), tier->name, tier->condition, parent});
         }
     }

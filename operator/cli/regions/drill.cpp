@@ -80,6 +80,17 @@ struct DrillSite {
     std::string region;
     Target target;
     std::string pod;
+
+    // `words`, and then the hosts of the further clusters.
+    std::vector<std::string> withClusters(std::vector<std::string> words) const {
+        for (const auto& [number, cluster] : target.app.remembered.clusters) {
+            if (number != 0) {
+                words.push_back(
+                    plan::hostOf(target.app, plan::databaseWriteName(target.app, number)));
+            }
+        }
+        return words;
+    }
 };
 
 base::Result<DrillSite> siteOf(const Globals& globals, const NamedApp& named) {
@@ -101,7 +112,8 @@ class DrillRun {
           timeout_(timeout),
           drill_{.namespace_ = pair.own.key.namespace_,
                  .app = pair.own.key.name,
-                 .startedAt = base::systemClock().wall()},
+                 .startedAt = base::systemClock().wall(),
+                 .clusters = std::ssize(sites[0]->withClusters({})) + 1},
           table_("scalableapp_drill_" +
                  std::to_string(std::chrono::system_clock::to_time_t(
                      std::chrono::time_point_cast<std::chrono::system_clock::duration>(
@@ -135,15 +147,16 @@ class DrillRun {
   private:
     base::Result<base::Json> ask(size_t site, const char* verb) const {
         return askBundle(sites_.at(site)->target, sites_.at(site)->pod, plan::kPostgresContainer,
-                         kLedgerModule, {verb, table_});
+                         kLedgerModule, sites_.at(site)->withClusters({verb, table_}));
     }
 
     std::unique_ptr<Child> writer(size_t site) const {
         const auto longest = 2 * timeout_ + 180s;
         return sites_.at(site)->target.kubectl.start(
-            {"exec", sites_.at(site)->pod, "-c", plan::kPostgresContainer, "--",
-             plan::kBundlePython, "-I", "-m", kLedgerModule, "write", table_, std::to_string(site),
-             std::to_string(longest.count())},
+            sites_.at(site)->withClusters({"exec", sites_.at(site)->pod, "-c",
+                                           plan::kPostgresContainer, "--", plan::kBundlePython,
+                                           "-I", "-m", kLedgerModule, "write", table_,
+                                           std::to_string(site), std::to_string(longest.count())}),
             Streams::Captured);
     }
 

@@ -16,11 +16,13 @@ struct Gaps {
     int64_t twoPrimaries = 0;
 };
 
-Gaps gapsOf(const Drill& drill) {
+Gaps gapsOfCluster(const Drill& drill, int64_t cluster) {
     std::vector<std::pair<int64_t, size_t>> all;
     for (size_t region = 0; region < drill.acknowledged.size(); ++region) {
         for (const auto& [record, time] : drill.acknowledged.at(region)) {
-            all.emplace_back(time, region);
+            if (record % drill.clusters == cluster) {
+                all.emplace_back(time, region);
+            }
         }
     }
     std::ranges::sort(all);
@@ -37,6 +39,21 @@ Gaps gapsOf(const Drill& drill) {
     std::ranges::sort(changes, std::greater<>());
     for (size_t i = kHandovers; i < changes.size(); ++i) {
         out.twoPrimaries += std::max<int64_t>(changes[i], 1);
+    }
+    return out;
+}
+
+// The worst of each figure, and only the changes that every cluster saw.
+Gaps gapsOf(const Drill& drill) {
+    auto out = gapsOfCluster(drill, 0);
+    for (int64_t cluster = 1; cluster < drill.clusters; ++cluster) {
+        const auto one = gapsOfCluster(drill, cluster);
+        out.longest = std::max(out.longest, one.longest);
+        out.twoPrimaries = std::max(out.twoPrimaries, one.twoPrimaries);
+        out.atChanges.resize(std::min(out.atChanges.size(), one.atChanges.size()));
+        for (size_t i = 0; i < out.atChanges.size(); ++i) {
+            out.atChanges[i] = std::max(out.atChanges[i], one.atChanges[i]);
+        }
     }
     return out;
 }
@@ -104,6 +121,9 @@ base::Json drillReport(const Drill& drill) {
         {"startedAt", base::formatMicroTime(drill.startedAt)},
         {"measurements", {{"writes", writes}, {"twoPrimariesMilliseconds", gaps.twoPrimaries}}},
         {"timeline", base::Json::array()}};
+    if (drill.clusters > 1) {
+        out["measurements"]["clusters"] = drill.clusters;
+    }
     if (gaps.atChanges.size() <= kHandovers) {
         out["measurements"]["handoverMilliseconds"] = gaps.atChanges;
     }

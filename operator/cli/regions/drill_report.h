@@ -31,6 +31,7 @@ struct Drill {
     std::vector<std::pair<base::WallTime, std::string>> timeline = {};
     std::string failure = {};  // why a handover did not finish
     std::string problem = {};  // why the ledger proves nothing
+    int64_t clusters = 1;      // of shards. A record's number modulo this says which one has it
 };
 
 base::Json drillReport(const Drill& drill);

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "plan/database/regions/regions.h"
+#include "plan/database/sharding/map.h"
 
 namespace cli::regions {
 namespace {
@@ -59,6 +60,53 @@ void compareAt(const std::string& path, const Json& own, const Json& peer,
     }
 }
 
+std::string clusterTitle(const Json& cluster) {
+    return "cluster " + std::to_string(base::intAt(cluster, "/number").value_or(0));
+}
+
+// `one`: a region's summary, or one of its clusters.
+std::vector<std::string> regionRow(const std::string& title, const Json& one) {
+    const auto number = [&](const char* pointer) {
+        const auto value = base::intAt(one, pointer);
+        return value ? std::to_string(*value) : "-";
+    };
+    const auto text = [&](const char* pointer) { return base::oneLine(textAt(one, pointer, "-")); };
+    return {title,
+            text("/state"),
+            text("/primary"),
+            number("/term"),
+            number("/behindBytes"),
+            base::boolAt(one, "/inSync") == true ? "now" : text("/lastCaughtUp")};
+}
+
+std::string lagText(const std::string& title, const Json& one, base::WallTime now) {
+    if (base::boolAt(one, "/inSync") == true) {
+        return title + " had caught up within the last 20 s; it lacks every write since then";
+    }
+    base::WallTime caughtUp;
+    if (!base::parseTime(textAt(one, "/lastCaughtUp"), caughtUp)) {
+        return "how far " + title + " is behind is not known" +
+               (one.contains("message") ? ": " + textAt(one, "/message") : "");
+    }
+    const auto bytes = base::intAt(one, "/behindBytes");
+    return title + " last caught up at " + base::formatTime(caughtUp) + ", " +
+           base::formatAge(std::chrono::duration_cast<std::chrono::seconds>(now - caughtUp)) +
+           " ago, and lacks every write since then" +
+           (bytes ? "; it was " + std::to_string(*bytes) + " bytes behind at the last contact"
+                  : "");
+}
+
+std::string missingCopyText(const Json& app, const Json& cluster) {
+    std::vector<std::string> names;
+    for (const auto& shard : base::arrayAt(app, "/status/sharding/shards")) {
+        if (base::intAt(shard, "/cluster") == base::intAt(cluster, "/number")) {
+            names.push_back(base::oneLine(textAt(shard, "/name")));
+        }
+    }
+    return clusterTitle(cluster) + " has reported no copy, so " +
+           (names.empty() ? "any shard on it" : plan::someNames(names)) + " would be missing";
+}
+
 }  // namespace
 
 std::string regionOf(const Json& app) {
@@ -80,7 +128,8 @@ bool isIn(const Json& app, const std::string& state, int64_t term) {
 
 Json regionSummary(const Json& app) {
     Json out{{"region", regionOf(app)}, {"inSync", isInSync(app)}, {"message", regionMessage(app)}};
-    for (const std::string field : {"state", "primary", "term", "behindBytes", "lastCaughtUp"}) {
+    for (const std::string field :
+         {"state", "primary", "term", "behindBytes", "lastCaughtUp", "clusters"}) {
         if (const auto* value = base::at(app, "/status/geo/" + field)) {
             out[field] = *value;
         }
@@ -93,16 +142,14 @@ std::string regionsText(const Json& summaries) {
         {"REGION", "STATE", "PRIMARY", "TERM", "BYTES BEHIND", "CAUGHT UP"}};
     std::string problems;
     for (const auto& one : summaries) {
-        auto number = [&](const char* pointer) {
-            const auto value = base::intAt(one, pointer);
-            return value ? std::to_string(*value) : "-";
-        };
-        const bool inSync = base::boolAt(one, "/inSync") == true;
-        rows.push_back({textAt(one, "/region"), base::oneLine(textAt(one, "/state", "-")),
-                        base::oneLine(textAt(one, "/primary", "-")), number("/term"),
-                        number("/behindBytes"),
-                        inSync ? "now" : base::oneLine(textAt(one, "/lastCaughtUp", "-"))});
-        problems += inSync ? "" : textAt(one, "/region") + ": " + textAt(one, "/message") + "\n";
+        const auto region = textAt(one, "/region");
+        rows.push_back(regionRow(region, one));
+        for (const auto& cluster : base::arrayAt(one, "/clusters")) {
+            rows.push_back(regionRow("  " + clusterTitle(cluster), cluster));
+        }
+        if (base::boolAt(one, "/inSync") != true) {
+            problems += region + ": " + textAt(one, "/message") + "\n";
+        }
     }
     return alignedTable(rows) + problems;
 }
@@ -178,20 +225,14 @@ base::Result<Json> rejoinOf(const Json& app) {
 }
 
 std::string lossText(const Json& app, base::WallTime now) {
-    const auto region = regionOf(app);
-    if (isInSync(app)) {
-        return region + " had caught up within the last 20 s; it lacks every write since then";
+    auto out = lagText(regionOf(app), regionSummary(app), now);
+    const auto& clusters = base::arrayAt(app, "/status/geo/clusters");
+    for (const auto& cluster : clusters) {
+        out += "\n  " + (base::boolAt(cluster, "/hasData") == true
+                             ? lagText(clusterTitle(cluster), cluster, now)
+                             : missingCopyText(app, cluster));
     }
-    base::WallTime caughtUp;
-    if (!base::parseTime(textAt(app, "/status/geo/lastCaughtUp"), caughtUp)) {
-        return "how far " + region + " is behind is not known: " + regionMessage(app);
-    }
-    const auto bytes = base::intAt(app, "/status/geo/behindBytes");
-    return region + " last caught up at " + base::formatTime(caughtUp) + ", " +
-           base::formatAge(std::chrono::duration_cast<std::chrono::seconds>(now - caughtUp)) +
-           " ago, and lacks every write since then" +
-           (bytes ? "; it was " + std::to_string(*bytes) + " bytes behind at the last contact"
-                  : "");
+    return clusters.empty() ? out : out + "\neach cluster loses its own last writes";
 }
 
 }  // namespace cli::regions
