@@ -42,7 +42,6 @@ def own_certificates(names: list[str]) -> Any:
 
 
 def prepare(file):
-    # Not at the top: each start of PostgreSQL imports this file again.
     from scalableapp import contract, server_log, wiring
     from scalableapp.upgrade import kept
 
@@ -63,7 +62,7 @@ def prepare(file):
     server_log.install()
 
 
-if __name__ == "__main__":  # Patroni starts PostgreSQL by a Python that reads this file again
+if __name__ == "__main__":
     if os.path.isfile(sys.argv[-1]):
         prepare(sys.argv[-1])
     from patroni.__main__ import main

@@ -15,9 +15,10 @@ from patroni.postgresql.cancellable import CancellableSubprocess
 from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
 from patroni.postgresql.sync import SyncHandler
+from patroni.request import PatroniRequest
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               logins, missed_reload, paths, primary_watch, quiet_lock, release, time_zone)
+               logins, missed_reload, paths, primary_watch, quiet_lock, release, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -78,6 +79,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     limit_shutdown(Ha, Postgresql, Rewind)
     limit_backlog(Rewind, CancellableSubprocess)
     limit_silence(Rewind, ConfigHandler)
+    short_waits.install(Ha, Postgresql, ConfigHandler, PatroniRequest)
     key_gate.install(Ha, Kubernetes, duties.settings_of)
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)

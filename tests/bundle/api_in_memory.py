@@ -24,16 +24,17 @@ class ApiLab(Lab):
         folder = Pod(self, "api")
         self.kubeconfig = folder.path("kubeconfig")
         self.start(os.environ["API_SERVER"], "--port-file", folder.path("port"), "--kubeconfig-file", self.kubeconfig)
-        self.url = f"http://127.0.0.1:{eventually('it listens', lambda: folder.read('port').strip())}/api/v1/namespaces/default/"
+        self.url = f"http://127.0.0.1:{eventually('it listens', lambda: folder.read('port').strip())}/api/v1/namespaces"
         self.context = json.loads(folder.read("kubeconfig"))["current-context"]
         os.chmod(self.kubeconfig, 0o644)
 
-    def call(self, path: str, body: Any = None, method: str | None = None) -> Any:
+    def call(self, path: str, body: Any = None, method: str | None = None, namespace: str = "default") -> Any:
+        url = f"{self.url}/{namespace}/{path}" if path else self.url
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-        request = urllib.request.Request(self.url + path, body and json.dumps(body).encode(), {"Content-Type": kind}, method=method)
+        request = urllib.request.Request(url, body and json.dumps(body).encode(), {"Content-Type": kind}, method=method)
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=10) as answer:
             return json.load(answer)
 
-    def add_pod(self, name: str, label: str = "cluster-name", scope: str = "pg-rw") -> None:
+    def add_pod(self, name: str, label: str = "cluster-name", scope: str = "pg-rw", namespace: str = "default") -> None:
         self.call("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {label: scope}},
-                           "spec": {"containers": [{"name": "postgres", "image": "postgres"}]}})
+                           "spec": {"containers": [{"name": "postgres", "image": "postgres"}]}}, namespace=namespace)

@@ -15,7 +15,7 @@ from api_in_memory import ADAPT_CLIENT, ApiLab
 from lab import USER, Pod, eventually, get, sh
 
 PASSWORD = "application-password"
-# Replaces the addresses and paths that only a pod has. Each start of PostgreSQL imports this file again.
+# Replaces the addresses and paths that only a pod has.
 MEMBER = ADAPT_CLIENT + """
 if __name__ == "__main__":
     import os, runpy
@@ -30,7 +30,7 @@ if __name__ == "__main__":
 
 class Member(Pod):
     def __init__(self, lab: "MemberLab", number: int, planned: dict[str, Any]) -> None:
-        self.name = f"shop-pg-{number}"
+        self.name, self.namespace, self.scope = f"shop-pg-{number}", planned["kubernetes"]["namespace"], planned["scope"]
         self.group = 60000 + number  # tells its processes and packets from those of other members
         super().__init__(lab, self.name, f"127.0.2.{number + 1}")
         config = copy.deepcopy(planned)
@@ -45,11 +45,16 @@ class Member(Pod):
                                 APPLICATION_USERNAME="app", APPLICATION_DATABASE="app", APPLICATION_PASSWORD=PASSWORD)
         for purpose, user in (("SUPERUSER", "postgres"), ("REPLICATION", "replicator"), ("REWIND", "rewind")):
             self.environment.update({f"PATRONI_{purpose}_USERNAME": user, f"PATRONI_{purpose}_PASSWORD": purpose.lower() + "-password"})
-        lab.add_pod(self.name, config["kubernetes"]["scope_label"], config["scope"])
+        lab.add_pod(self.name, config["kubernetes"]["scope_label"], self.scope, self.namespace)
+        program = self.prepare(config)
         lab.addCleanup(self.end)
         with open(self.path("log"), "wb") as log:
-            lab.start(lab.python, "-I", self.write("start.py", MEMBER), self.write("patroni.yml", json.dumps(config)), stdout=log,
+            lab.start(lab.python, "-I", self.write("start.py", program), self.write("patroni.yml", json.dumps(config)), stdout=log,
                       stderr=log, **self.options())
+
+    def prepare(self, _config: dict[str, Any]) -> str:
+        """The last step before the start. Returns the program."""
+        return MEMBER
 
     def options(self) -> dict[str, Any]:
         return {**super().options(), "group": self.group}
@@ -78,16 +83,22 @@ class Member(Pod):
         return int(self.sql(f"SELECT pid FROM pg_stat_activity WHERE backend_type = '{backend_type}'"))
 
 
+def planned_members(spec: dict[str, Any], namespace: str = "default", name: str = "shop-pg") -> list[dict[str, Any]]:
+    """The patroni.yml of each."""
+    manifest = {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
+                "metadata": {"name": "shop", "namespace": namespace, "uid": "shop-uid"}, "spec": {"web": {"image": "shop:1"}, **spec}}
+    planned = json.loads(sh(os.environ["PLANNED"], input=json.dumps(manifest)))["StatefulSet/" + name]["spec"]
+    return [json.loads(planned["template"]["metadata"]["annotations"]["scalableapp.dev/patroni.yml"]) for _ in range(planned["replicas"])]
+
+
 class MemberLab(ApiLab):
+    def name_user(self) -> None:
+        self.bind(Pod(self, "etc").write("passwd", f"root:x:0:0::/:/bin/sh\npostgres:x:{USER}:{USER}::/:/bin/sh\n"), "/etc/passwd")
+
     def start_members(self, **database: Any) -> list[Member]:
         """database: fields of `spec.database`. Returns the primary, the synchronous standby, and then the others."""
-        manifest = {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
-                    "metadata": {"name": "shop", "namespace": "default", "uid": "shop-uid"},
-                    "spec": {"web": {"image": "shop:1"}, "database": database}}
-        planned = json.loads(sh(os.environ["PLANNED"], input=json.dumps(manifest)))["StatefulSet/shop-pg"]["spec"]
-        config = json.loads(planned["template"]["metadata"]["annotations"]["scalableapp.dev/patroni.yml"])
-        self.bind(Pod(self, "etc").write("passwd", f"root:x:0:0::/:/bin/sh\npostgres:x:{USER}:{USER}::/:/bin/sh\n"), "/etc/passwd")
-        self.members = [Member(self, number, config) for number in range(planned["replicas"])]
+        self.name_user()
+        self.members = [Member(self, number, config) for number, config in enumerate(planned_members({"database": database}))]
         return self.await_whole()
 
     def await_whole(self) -> list[Member]:

@@ -44,7 +44,8 @@ runpy.run_path(sys.argv[1])["prepare"](sys.argv[2])
 print(certificates.OWN)"""
 ROUTES = {"RestApiHandler.do_" + name
           for name in ("GET_fenced", "GET_health", "GET_reads", "GET_waits", "GET_writes", "POST_password", "POST_reconnect",
-                       "POST_statements")}
+                       "POST_statements", "GET_testing")}
+OF_PYTHON = {"time.sleep", "SpawnContext.Process"}
 
 
 class Patches(Lab):
@@ -63,7 +64,7 @@ class Patches(Lab):
     def test_all_are_installed_and_nothing_else_changes_patroni(self) -> None:
         found = self.install()
         self.assertLess({"Postgresql._pre_promote", "Bootstrap.clone", "Postgresql.start", *ROUTES}, set(found["changed"]))
-        self.assertEqual(set(found["installed"]), {*found["changed"], "Kubernetes.delete_leader"})  # the last is patched on the object
+        self.assertEqual(set(found["installed"]), {*found["changed"], *OF_PYTHON, "Kubernetes.delete_leader"})  # the last on the object
 
     def test_a_promotion_asks_the_region(self) -> None:
         self.assertEqual(self.install()["fence"], [False, [True], True])
@@ -86,7 +87,7 @@ class Patches(Lab):
                               "duties.Duties._pooler_selector(Values(patroni=Values(config=Values(dynamic_configuration={}))))")
 
     def test_each_missing_method_fails(self) -> None:
-        for name in sorted(set(self.install()["installed"]) - ROUTES - {"Ha.__init__"}):
+        for name in sorted(set(self.install()["installed"]) - ROUTES - OF_PYTHON - {"Ha.__init__", "PatroniRequest.__call__"}):
             with self.subTest(name):
                 self.assertEqual(self.install(without=name), f"cannot patch {name}: Patroni has no such method")
 

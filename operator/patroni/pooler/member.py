@@ -12,6 +12,8 @@ from .. import contract, first_member, http_api
 from ..patching import Method, add_route, patch
 from . import pause
 
+CHECKPOINT_SECONDS = 5  # a primary whose disk hangs has to be replaced all the same
+
 logger = logging.getLogger(__name__)
 
 
@@ -54,6 +56,13 @@ def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
         tell_all(hosts, "/resume", cluster)
 
 
+def checkpoint_ahead(server: Any) -> None:
+    """Patroni's own checkpoint falls into the pause, and has little left to write after this one."""
+    writer = threading.Thread(target=server.checkpoint, name="checkpoint", daemon=True)
+    writer.start()
+    writer.join(CHECKPOINT_SECONDS)
+
+
 def install(api_class: Any, namespace: str, settings_of: Callable[[Any], contract.MemberSettings]) -> None:
     """api_class: Patroni's."""
     changing = threading.Lock()
@@ -70,6 +79,8 @@ def install(api_class: Any, namespace: str, settings_of: Callable[[Any], contrac
                     request.write_response(409, "another planned change is in progress")
                     return
                 try:
+                    if ha.is_leader():
+                        checkpoint_ahead(ha.state_handler)
                     with paused(namespace, selector, settings_of(ha).cluster or 0):
                         handler(request)
                 finally:

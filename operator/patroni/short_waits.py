@@ -1,0 +1,126 @@
+"""Shortens the waits of Patroni that fall into a pause of the writes. Patroni polls once a second, and sleeps for fixed times. These
+patches test the same conditions more often, and change none of them."""
+import contextlib
+import json
+import multiprocessing
+import subprocess
+import threading
+import time
+import types
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import psutil
+import urllib3
+
+from .patching import Method, after_start, patch
+from .regions.state import CLAIM
+
+POLL_SECONDS = 0.05
+QUICK_SECONDS = 5  # a start that takes longer replays WAL, and is polled as usual
+EXIT_SECONDS = 1.5
+CONNECT_SECONDS = 0.5
+
+_thread = threading.local()
+
+
+@contextlib.contextmanager
+def sleeps_end(seconds: int, when: Callable[[], bool]) -> Iterator[None]:
+    """In this thread, a sleep of exactly that length ends early. Patroni's sleeps are in the middle of long methods."""
+    outer = getattr(_thread, "ends", {})
+    _thread.ends = {**outer, seconds: when}
+    try:
+        yield
+    finally:
+        _thread.ends = outer
+
+
+def sleep_until_ended(sleep: Method, seconds: float) -> None:
+    has_ended, deadline = getattr(_thread, "ends", {}).get(seconds), time.monotonic() + seconds
+    sleep(POLL_SECONDS if has_ended else seconds)
+    while has_ended and time.monotonic() < deadline and not has_ended():
+        sleep(POLL_SECONDS)
+
+
+def poll_quickly(wait: Method, *arguments: Any) -> Any:
+    until = time.monotonic() + QUICK_SECONDS
+    with sleeps_end(1, lambda: time.monotonic() < until):
+        return wait(*arguments)
+
+
+def await_exit(wait: Method, server: Any, postmaster: Any) -> None:
+    """Patroni skips two polls and a sleep if the server has exited by now, which an ordinary shutdown does at once."""
+    with contextlib.suppress(psutil.TimeoutExpired):
+        postmaster.wait(EXIT_SECONDS)
+    wait(server, postmaster)
+
+
+def has_other_leader(ha: Any) -> bool:
+    lock = ha.dcs._kinds.get(ha.dcs.leader_path)
+    return bool(lock) and (lock.metadata.annotations or {}).get("leader") not in (None, "", ha.state_handler.name)
+
+
+def rejoin_at_once(demote: Method, ha: Any, mode: str) -> Any:
+    """Patroni gives the successor 2 s to take the lock. With one standby, synchronous commits wait for this member meanwhile."""
+    with sleeps_end(2, lambda: mode == "graceful" and has_other_leader(ha)):
+        return demote(ha, mode)
+
+
+def skip_sleep_for_claim(config_class: Any) -> None:
+    """After a reload, Patroni sleeps before it looks for parameters that need a restart. A handover changes the claim three times."""
+    last = ""
+
+    def reload(previous: Method, handler: Any, config: Any, sighup: bool = False) -> None:
+        nonlocal last
+        rest = json.dumps({**config, "parameters": {**config.get("parameters", {}), CLAIM: ""}}, sort_keys=True, default=str)
+        is_same, last = rest == last and not sighup, rest
+        with sleeps_end(1, lambda: is_same):
+            previous(handler, config, sighup)
+
+    patch(config_class, "reload_config", reload)
+
+
+def start_directly(process_class: Method, target: Method, args: tuple[Any, ...]) -> Any:
+    """Patroni starts PostgreSQL through a second Python, which imports all of Patroni first. That spares it reaping the server, which
+    a thread does here."""
+    if target.__name__ != "pg_ctl_start":
+        return process_class(target=target, args=args)
+    pipe, command, environment = args
+
+    def start() -> None:
+        postmaster = subprocess.Popen(command, env=environment, start_new_session=True)
+        threading.Thread(target=postmaster.wait, name="postmaster", daemon=True).start()
+        pipe.send(postmaster.pid)
+
+    return types.SimpleNamespace(start=start, join=pipe.close)
+
+
+def limit_connecting_to_lost_leader(ha_class: Any, request_class: Any) -> None:
+    """Before an election, each member asks the one whose lock has expired. That one still has 2 s to answer, but its node has only
+    CONNECT_SECONDS to accept the connection, which the kernel does however busy Patroni is."""
+    own_ha: Any = None
+
+    def remember(ha: Any) -> None:
+        nonlocal own_ha
+        own_ha = ha
+
+    def request(send: Method, client: Any, member: Any, *arguments: Any, **options: Any) -> Any:
+        cluster = own_ha and own_ha.cluster
+        if cluster and not arguments and options.get("timeout") == 2 and cluster.is_unlocked() and cluster.sync.leader == member.name:
+            options["timeout"] = urllib3.Timeout(connect=CONNECT_SECONDS, read=2)
+        return send(client, member, *arguments, **options)
+
+    after_start(ha_class, remember)
+    patch(request_class, "__call__", request)
+
+
+def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_class: Any) -> None:
+    """All are Patroni's classes."""
+    patch(time, "sleep", sleep_until_ended)
+    for name in ("wait_for_port_open", "wait_for_startup", "_wait_promote"):
+        patch(postgresql_class, name, poll_quickly)
+    patch(postgresql_class, "_wait_for_connection_close", await_exit)
+    patch(ha_class, "demote", rejoin_at_once)
+    skip_sleep_for_claim(config_class)
+    patch(multiprocessing.get_context("spawn"), "Process", start_directly)
+    limit_connecting_to_lost_leader(ha_class, request_class)
