@@ -71,7 +71,8 @@ file(GLOB pooled CONFIGURE_DEPENDS pooled/*_test.cpp)
 sa_test(e2e_pooled LABEL e2e SOURCES ${pooled} LINK e2e_support
         PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE FIXTURES_REQUIRED pooled)
 
-sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp LINK e2e_support PROPERTIES TIMEOUT 1500 RUN_SERIAL TRUE)
+sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp regions/every_stage_test.cpp LINK e2e_support
+        PROPERTIES TIMEOUT 2400 RUN_SERIAL TRUE)
 
 # A run's probe that gets no processor proves nothing, so none runs beside servers that start. They follow the
 # servers at once, while other tests are left to run beside them.

@@ -27,9 +27,10 @@ void TwoRegions::SetUp() {
     west_.namespace_ = ns() + "-west";
     ASSERT_TRUE(cluster({"create", "namespace", west_.namespace_}).ok());
     // Below the range from which Kubernetes picks free ports.
-    int port = 30000 + getpid() % 40 * 2;
+    int port = 30000 + getpid() % 20 * 4;
     for (auto* site : {&east_, &west_}) {
-        site->nodePort = port++;
+        site->nodePort = port;
+        port += 2;
         site->address =
             cluster({"get", "nodes", "-l", "topology.kubernetes.io/zone=" + site->zone, "-o",
                      R"(jsonpath={.items[0].status.addresses[?(@.type=="InternalIP")].address})"})
@@ -48,14 +49,14 @@ void TwoRegions::TearDown() {
         for (const auto* site : {&east_, &west_}) {
             out << in(*site, {"get", "pods", "-o", "wide"}).out
                 << in(*site, {"get", "scalableapps", "-o", "yaml"}).out
-                << in(*site, {"logs", "-l", "scalableapp.dev/tier=database", "-c", "postgres",
-                              "--prefix", "--tail=3000"})
+                << in(*site, {"logs", "-l", "scalableapp.dev/patroni", "-c", "postgres", "--prefix",
+                              "--tail=3000"})
                        .out;
         }
     }
     for (const auto* site : {&east_, &west_}) {
         in(*site, {"delete", "scalableapps", "--all", "--wait=false"});
-        in(*site, {"delete", "service", "shop-pg-rw", "--ignore-not-found"});
+        in(*site, {"delete", "service", "shop-pg-rw", "shop-pg-s1-rw", "--ignore-not-found"});
     }
     cluster({"delete", "namespace", west_.namespace_, "--wait=false"});
     in(west_, {"delete", "pods", "--all", "--grace-period=1", "--timeout=20s"});
@@ -64,7 +65,8 @@ void TwoRegions::TearDown() {
 
 base::Json TwoRegions::manifest(const Site& site, const std::string& changes) const {
     auto out = base::parseJson(in(site, {"create", "--dry-run=client", "-o", "json", "-f",
-                                         E2E_EXAMPLES "/regions/" + site.region + ".yaml"})
+                                         E2E_EXAMPLES "/regions/" +
+                                             (example_.empty() ? site.region + ".yaml" : example_)})
                                    .out)
                    .value();
     auto& spec = out["spec"];
@@ -77,10 +79,13 @@ base::Json TwoRegions::manifest(const Site& site, const std::string& changes) co
                                    "limits": {"memory": "512Mi"}}}})"));
     spec["web"]["image"] = shopImage();
     spec["zones"] = base::Json::array({{{"name", site.zone}}});
+    spec["geo"]["region"] = site.region;
     spec["geo"]["service"] = {{"type", "NodePort"}, {"nodePort", site.nodePort}};
     for (auto& region : spec["geo"]["regions"]) {
         const auto& at = region["name"] == "east" ? east_ : west_;
         region["database"] = at.address + ":" + std::to_string(at.nodePort);
+        region["clusters"] =
+            base::Json::array({at.address + ":" + std::to_string(at.nodePort + 1)});
         region["web"] = "http://shop." + at.namespace_ + ".svc.cluster.local";
     }
     spec.merge_patch(*base::parseJson(changes));
@@ -96,6 +101,7 @@ void TwoRegions::copySecrets() const {
 void TwoRegions::setUpBoth(const std::string& changes) const {
     ASSERT_NO_FATAL_FAILURE(apply(base::dumpJson(manifest(east_, changes))));
     ASSERT_TRUE(reports(east_, "Primary", "PeerUnreachable"));
+    ASSERT_TRUE(isReady(east_));
     ASSERT_NO_FATAL_FAILURE(copySecrets());
     ASSERT_TRUE(in(west_, {"apply", "-f", "-"}, base::dumpJson(manifest(west_, changes))).ok());
     ASSERT_TRUE(reports(west_, "Following"));

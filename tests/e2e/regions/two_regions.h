@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "e2e/support/cluster.h"
+#include "e2e/support/visitors.h"
 
 namespace e2e {
 
@@ -18,10 +18,10 @@ struct Site {
     std::string zone;
     std::string namespace_ = {};
     std::string address = {};  // of a node
-    int nodePort = 0;
+    int nodePort = 0;          // of cluster 0; cluster 1 has the next
 };
 
-class TwoRegions : public ClusterTest {
+class TwoRegions : public VisitedTest {
   protected:
     void SetUp() override;
     void TearDown() override;
@@ -49,6 +49,7 @@ class TwoRegions : public ClusterTest {
     // Expects the verdict Resilient, and prints the figures.
     void drill() const;
 
+    std::string example_;  // a file of examples/regions for both; empty: each has its own
     Site east_{.region = "east", .zone = "z1"};
     Site west_{.region = "west", .zone = "z2"};
 };

@@ -8,46 +8,13 @@
 #include <sstream>
 
 #include "e2e/servers/bucket.h"
+#include "e2e/servers/customers.h"
 #include "e2e/support/faults.h"
 
 namespace {
 
 using namespace e2e;
 using testing::HasSubstr;
-
-// Each write is a new customer, whose key comes from `app`, with an order. It prints the key once the
-// shard has acknowledged both, and psql's errors.
-constexpr const char* kCustomers = R"yaml(apiVersion: v1
-kind: Pod
-metadata: {name: customers, labels: {scalableapp.dev/app: shop}}
-spec:
-  terminationGracePeriodSeconds: 1
-  securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
-  containers:
-  - name: customers
-    image: postgres:17
-    imagePullPolicy: IfNotPresent
-    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-    env: [{name: URL, valueFrom: {secretKeyRef: {name: shop-pooler, key: uri}}}]
-    command:
-    - bash
-    - -c
-    - |
-      ask() { timeout 40 psql "${URL%/*}/$1" -Atqc "$2" 2>&1; }
-      until [ -e /dev/shm/stop ]; do
-        key=$(ask app "select nextval('buyers_id_seq')") || { echo "error $key"; sleep 0.5; continue; }
-        error=$(ask "shard_$((key % 4))" "insert into buyers values ($key); insert into purchases (buyer) values ($key)") &&
-          echo "acknowledged $key" || echo "error $error"
-        sleep 0.05
-      done
-      echo stopped
-      sleep 3600
-)yaml";
-
-constexpr const char* kSchema =
-    "create type standing as enum ('new'); "
-    "create table buyers (id bigserial primary key, standing standing); "
-    "create table purchases (id bigserial primary key, buyer bigint not null references buyers)";
 
 class Sharding : public WithBucket<FaultTest> {
   protected:
@@ -87,7 +54,7 @@ class Sharding : public WithBucket<FaultTest> {
         apply(manifest);
         ASSERT_TRUE(placedAs("AwaitingSplit"));
         EXPECT_THAT(plugin({"shards", "split", "shop"}).out, HasSubstr("buyers does not exist"));
-        sql("--cluster=0", kSchema);
+        sql("--cluster=0", kCustomersSchema);
         apply(kCustomers);
         ASSERT_TRUE(moreAreAcknowledged());
         const auto webPod = base::textAt(readyPods("shop").at(0), "/metadata/name");
