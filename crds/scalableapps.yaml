@@ -7047,6 +7047,8 @@ spec:
                     items:
                       description: One cluster.
                       type: object
+                      required:
+                      - number
                       properties:
                         number:
                           type: integer

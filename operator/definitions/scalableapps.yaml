@@ -538,6 +538,7 @@ spec:
                       items:
                         description: "One cluster."
                         type: object
+                        required: [number]
                         properties:
                           number: {<<: *pods, description: "Its number."}
                           state: {description: "As above; absent while no member reports.", type: string, maxLength: 64}

@@ -85,6 +85,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"geo.regions", {regionsWith("b"), regionsWith("c")}},
         {"geo.regions[].name", {"b", "c"}},
         {"geo.regions[].database", {"b:5432", "c:5432"}},
+        {"geo.regions[].clusters", {Json::array({"b:5433"}), Json::array({"c:5433"})}},
         {"geo.regions[].web", {"http://b", "https://c"}},
         {"geo.service.sourceRanges", {Json::array({"10.0.0.0/8"}), Json::array({"10.0.0.0/9"})}},
         {"cdn.providers[].domain", {"a.example", "b.example"}},
@@ -394,7 +395,7 @@ bool countsWithAnswersOnly(const SpecField& field) {
     for (const char* ofMoves :
          {"database.sharding.tables", "database.sharding.copiedTables",
           "database.sharding.placement", "database.sharding.paused", "database.sharding.strategy",
-          "database.databases[].cluster", "migration.shards"}) {
+          "database.databases[].cluster", "migration.shards", "geo.regions[].clusters"}) {
         if (field.path.starts_with(ofMoves)) {
             return true;
         }
