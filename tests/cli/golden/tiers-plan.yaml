@@ -1074,7 +1074,7 @@ spec:
               if trial.evidence <= disproven or trial.good >= cleared_by or now - trial.began >= longest_trial_ms then
                   put_back(pod, now)
               elseif trial.retests_left then
-                  if bad > 0 then
+                  if bad > 0 and now - trial.began >= shortest_trial_ms then
                       take_out(pod, now, "slow")
                   end
               elseif trial.evidence >= proven and trial.latest ~= "good" then
