@@ -6461,7 +6461,7 @@ spec:
                     type: array
                     maxItems: 8
                     items:
-                      description: One database. A major upgrade also begins a new one.
+                      description: One database.
                       type: object
                       required:
                       - number
@@ -6618,7 +6618,7 @@ spec:
                     type: array
                     maxItems: 16
                     items:
-                      description: "One cluster. For cluster 0, see `status.database` and `status.backup`."
+                      description: One cluster.
                       type: object
                       required:
                       - number
@@ -6925,7 +6925,7 @@ spec:
                               type: array
                               maxItems: 8
                               items:
-                                description: One database. A major upgrade also begins a new one.
+                                description: One database.
                                 type: object
                                 required:
                                 - number

@@ -397,12 +397,12 @@ spec:
                           to: {description: "First moment after it; absent until a new backup exists.", type: string, maxLength: 64}
                           missing: {description: "The first missing WAL file.", type: string, maxLength: 64}
                     databases:
-                      description: "The databases that the repository has backups of, oldest first, if there are several."
+                      description: "The databases that the repository has backups of, oldest first, if there are several. A major upgrade also begins a new one."
                       type: array
                       maxItems: 8
                       x-kubernetes-list-type: atomic
                       items:
-                        description: "One database. A major upgrade also begins a new one."
+                        description: "One database."
                         type: object
                         required: [number]
                         properties:
@@ -483,12 +483,12 @@ spec:
                           cluster: {<<: *pods, description: "The cluster that has the copy."}
                           why: {description: "Why it was not dropped.", type: string, maxLength: 512}
                     clusters:
-                      description: "The clusters that run."
+                      description: "The clusters that run. For cluster 0, see `status.database` and `status.backup`."
                       type: array
                       maxItems: 16
                       x-kubernetes-list-type: atomic
                       items:
-                        description: "One cluster. For cluster 0, see `status.database` and `status.backup`."
+                        description: "One cluster."
                         type: object
                         required: [number]
                         properties:
