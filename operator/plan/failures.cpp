@@ -393,9 +393,11 @@ bool contains(const std::string& text, const std::string& part) {
 
 std::string fixFor(const std::string& fix, const std::string& tier) {
     bool task = tier == "migration" || tier == "jobs";
-    bool application = task || tier == "web" || tier == "canary" || tier == "workers";
+    // The Job of `copy.mask` has the settings of the web pods.
+    const bool mask = tier == "copy";
+    bool application = task || mask || tier == "web" || tier == "canary" || tier == "workers";
     bool list = tier == "workers" || tier == "jobs";
-    std::string of = tier.empty() ? "" : fieldOfTier(tier) + (list ? "[]." : ".");
+    std::string of = tier.empty() ? "" : fieldOfTier(mask ? "web" : tier) + (list ? "[]." : ".");
     // Further clusters have the settings of the first.
     of = tier == "sharding" ? "database." : of;
     // One field of the cache decides about all of its memory.
