@@ -235,6 +235,17 @@ class Standbys(Gray):
         Disk(primary).stall()
         self.expect_takeover(other)
 
+    def test_a_synchronous_standby_that_loses_packets_is_swapped(self) -> None:
+        primary, lossy, other = self.begin()
+        sh("nft", "-f", "-", input=f"""table ip gray {{
+            chain out {{ type filter hook output priority 0; meta skgid {lossy.group} ip daddr {primary.address} ct mark set 1; }}
+            chain in {{ type filter hook input priority 0; ct mark 1 numgen random mod 100 < 30 drop; }}
+        }}\n""")
+        self.addCleanup(self.reconnect)
+        eventually("the other is synchronous", lambda: self.synchronous() is other)
+        self.await_writes()
+        self.assertIs(self.leader(), primary)
+
     def test_one_that_replays_nothing_serves_no_reads_unless_it_yields_to_a_query(self) -> None:
         primary, stuck, other = self.begin(parameters=[{"name": "max_standby_streaming_delay", "value": "10min"}])
         eventually("it has the tables", lambda: other.sql("SELECT to_regclass('filler')"))

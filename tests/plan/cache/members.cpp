@@ -135,6 +135,10 @@ void Members::killRedis(size_t place) {
     end(redis_.at(place));
 }
 
+void Members::signalRedis(size_t place, int signal) {
+    ::kill(-redis_.at(place)->pid(), signal);
+}
+
 void Members::kill(size_t place) {
     end(redis_.at(place));
     end(sentinels_.at(place));

@@ -42,10 +42,11 @@ class Members {
     void startSentinel(size_t place);
     void startProxy(size_t place);  // its ports are at the member's address
     void killRedis(size_t place);   // by SIGKILL
-    void kill(size_t place);        // the sentinel too
-    void forget(size_t place);      // deletes its folder
-    void age(size_t place);         // what it has on the disk was written an hour ago
-    void stop(size_t place);        // as a pod is told to go
+    void signalRedis(size_t place, int signal);
+    void kill(size_t place);    // the sentinel too
+    void forget(size_t place);  // deletes its folder
+    void age(size_t place);     // what it has on the disk was written an hour ago
+    void stop(size_t place);    // as a pod is told to go
     // Runs links.sh beside a process that never rests, until the sentinel of the member has new
     // connections to the sentinel of another one.
     bool renewsLinks(size_t place, size_t other);

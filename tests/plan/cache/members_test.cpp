@@ -1,4 +1,5 @@
 // What a set of Redis keeps, whatever restarts first: real servers, started as pods start them.
+#include <csignal>
 #include <filesystem>
 
 #include "plan/cache/fixture.h"
@@ -24,6 +25,23 @@ TEST_F(CacheMembers, PrimaryThatDiesAtOnceIsReplaced) {
     members_->kill(leader());
     EXPECT_TRUE(members_->settled(1));
     EXPECT_EQ(members_->keys(leader()), kKeys);
+}
+
+TEST_F(CacheMembers, PrimaryThatHangsIsReplacedAndFollowsWhenItWakes) {
+    ASSERT_NO_FATAL_FAILURE(begin());
+    const size_t hung = leader();
+    members_->startProxy(0);
+    const auto writes = [&](const char* key) {
+        return eventually([&] {
+            return members_->ask(0, {"-p", "6380", "set", key, "1"}) == "OK\n";
+        });
+    };
+    ASSERT_TRUE(writes("key1"));
+    members_->signalRedis(hung, SIGSTOP);
+    EXPECT_TRUE(writes("during"));
+    members_->signalRedis(hung, SIGCONT);
+    expectAll(kKeys + 1);
+    EXPECT_NE(leader(), hung);
 }
 
 // Nobody names a primary yet when the first member is ready to begin.
