@@ -38,7 +38,7 @@ foreach(class InAMove InASplit EachChange Rules)
 endforeach()
 bundle_test(Shards.InASplit.On18 shard_schemas CLASSES InASplit ENVIRONMENT POSTGRESQL=18)
 
-foreach(class Hung SessionState Peers FalseAlarms WithoutDns)
+foreach(class Hung SessionState Peers FalseAlarms Resuming WithoutDns)
   bundle_test(Pooler.${class} pooler_health CLASSES ${class})
 endforeach()
 bundle_test(Patches patches)
