@@ -84,7 +84,10 @@ TEST_F(Regions, RotateTheirPasswordsTogether) {
     ASSERT_NO_FATAL_FAILURE(setUpBoth(R"({"database":{"replicas":0,"backup":null}})"));
     const auto done = pluginIn(east_, {"rotate", "shop", "--peer-namespace", west_.namespace_});
     ASSERT_TRUE(done.ok()) << done.err;
-    EXPECT_EQ(sql(west_, "select rolpassword is null from pg_authid where rolname = 'app'"), "t");
+    EXPECT_EQ(in(west_, {"exec", "shop-pg-0", "-c", "postgres", "--", "psql", "-Atc",
+                         "select rolpassword is null from pg_authid where rolname = 'app'"})
+                  .out,
+              "t\n");
     const auto moved = verb(east_, {"switchover", "--to", "west"}, &west_);
     ASSERT_TRUE(moved.ok()) << moved.err;
     EXPECT_TRUE(takesOrder(west_, "with-the-new-password"));
