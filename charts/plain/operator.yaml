@@ -633,7 +633,7 @@ spec:
               cpu: 500m
               memory: 512Mi
             requests:
-              cpu: 10m
+              cpu: 50m
               memory: 32Mi
           securityContext:
             allowPrivilegeEscalation: false

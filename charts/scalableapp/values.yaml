@@ -30,8 +30,8 @@ transport: ""          # HTTP client for the API server; empty: cpprestsdk; beas
 log:
   level: info          # debug | info | warning | error
   format: json         # json | text
-resources:
-  requests: {cpu: 10m, memory: 32Mi}
+resources:             # on a busy node, the CPU request decides how quickly the operator reacts
+  requests: {cpu: 50m, memory: 32Mi}
   limits: {cpu: 500m, memory: 512Mi}
 podDisruptionBudget:
   enabled: true        # created only with two or more replicas
