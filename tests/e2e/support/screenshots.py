@@ -1,4 +1,4 @@
-"""screenshots.py PLUGIN NAMESPACE CLUSTER FOLDER: see tests/e2e/screenshots."""
+"""screenshots.py PLUGIN NAMESPACE CLUSTER FOLDER [--at-rest]: see tests/e2e/screenshots."""
 import contextlib
 import subprocess
 import sys
@@ -12,7 +12,7 @@ from selenium.webdriver.common.by import By
 from chromium import start_chromium
 from live_page import expect, primary_of, served
 
-plugin, namespace, cluster, folder = sys.argv[1:]
+plugin, namespace, cluster, folder, *options = sys.argv[1:]
 
 
 def kubectl(*arguments: str) -> str:
@@ -39,6 +39,8 @@ def take_pictures(page: webdriver.Chrome) -> None:
     expect(page, "[data-key='row:queue']", "waiting in orders.*CPU/pod")
     time.sleep(20)  # until the CPU figures are those of the load
     save(page, "page-at-rest")
+    if "--at-rest" in options:
+        return
 
     node = kubectl("get", "pod", primary_of(page), "-o", "jsonpath={.spec.nodeName}")
     subprocess.run([cluster, "node", "off", node], check=True)
