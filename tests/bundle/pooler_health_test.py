@@ -140,6 +140,17 @@ class FalseAlarms(Poolers):
 
 
 class Resuming(Poolers):
+    def test_clients_wait_until_the_last_of_two_overlapping_changes_is_over(self) -> None:
+        def tell(*requests: tuple[str, str]) -> None:
+            self.primary.evaluate("from scalableapp import http_api\nfor path, change in values[1]:\n"
+                                  "    http_api.call(values[0], path, {'change': change}, 60)", FIRST, requests)
+
+        tell(("/pause", "first"), ("/pause", "second"), ("/resume", "first"))
+        eventually("the first pause ends", lambda: "resumed after" in self.poolers[0].read("log"))
+        self.assertEqual(self.primary.run("timeout", "3", "psql", URL, "-Atc", "SELECT 1").stdout, "")
+        tell(("/resume", "second"))
+        self.assertEqual(self.primary.run("timeout", "15", "psql", URL, "-Atc", "SELECT 1").stdout, "1\n")
+
     def logins_of_a_poll(self, paused_seconds: int) -> int:
         return int(self.primary.evaluate("""
 from types import SimpleNamespace

@@ -223,8 +223,12 @@ class Pooler(Lab):
         self.primary.environment["AGENT_PASSWORD"] = "agent-password"
         started = time.monotonic()
         self.post("/pause")
+        time.sleep(12)
+        repeated = time.monotonic()
+        self.post("/pause")
         self.assertEqual(self.psql(URL).stdout, "app\n")
         self.assertGreaterEqual(time.monotonic() - started, 20)
+        self.assertLess(time.monotonic() - repeated, 20, "a second pause moved the deadline")
 
         authority = os.path.join(self.pooler.folder, "mounts/ca/ca.crt")
         self.assertEqual(self.psql(f"{URL}_ro?sslmode=verify-full&sslrootcert={authority}").stdout, "app\n")

@@ -3,6 +3,7 @@ the operator or from the preStop hook, so a drain is covered even while the oper
 import concurrent.futures
 import contextlib
 import logging
+import secrets
 import threading
 import urllib.parse
 from collections.abc import Callable, Iterator
@@ -29,10 +30,10 @@ def addresses(namespace: str, selector: str) -> dict[str, bool]:
             if pod["status"].get("phase") == "Running" and "podIP" in pod["status"] and "deletionTimestamp" not in pod["metadata"]}
 
 
-def tell_all(hosts: list[str], path: str, cluster: int) -> None:
+def tell_all(hosts: list[str], path: str, change: dict[str, Any]) -> None:
     def tell(host: str) -> None:
         try:
-            if http_api.call(host, path, {"cluster": cluster}, timeout=pause.DRAIN_SECONDS + 2).get("drained") is False:
+            if http_api.call(host, path, change, timeout=pause.DRAIN_SECONDS + 2).get("drained") is False:
                 logger.warning("the pooler %s still has open transactions, which will fail", host)
         except OSError as error:
             logger.warning("POST %s to the pooler %s: %s", path, host, error)
@@ -49,11 +50,12 @@ def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
     except OSError as error:
         logger.warning("cannot find the poolers: %s", error)
         hosts = []
-    tell_all(hosts, "/pause", cluster)
+    change = {"cluster": cluster, "change": secrets.token_hex(8)}
+    tell_all(hosts, "/pause", change)
     try:
         yield
     finally:
-        tell_all(hosts, "/resume", cluster)
+        tell_all(hosts, "/resume", change)
 
 
 def checkpoint_ahead(server: Any) -> None:

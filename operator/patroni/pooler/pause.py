@@ -29,15 +29,17 @@ def accepts_at_once(host: str) -> bool:
 
 
 class Pause:
-    """Of the databases on one cluster."""
+    """Of the databases on one cluster, for one change. Each has its own hold, because the next member may begin to restart before the
+    pause for the previous one has ended."""
 
     def __init__(self, settings: contract.PoolerSettings, cluster: int, routes: Routes, holds: Holds) -> None:
         self._cluster, self._routes, self._holds = cluster, routes, holds
         self._write_host, self._read_host = routes.hosts_of(cluster)["write"], routes.hosts_of(cluster)["read"]
         self._longest = settings.longest_pause_seconds or LONGEST_PAUSE_SECONDS
-        self._lock = threading.Lock()
-        self._paused = False
-        self._change_is_over = False
+        self._holder = f"pause {id(self)}"
+        self.started = time.monotonic()
+        self.change_is_over = False
+        self.has_resumed = False
 
     def _ask(self, host: str, query: str) -> Any:
         return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.server_login())
@@ -46,28 +48,18 @@ class Pause:
         """Identifies the server process that accepts writes. Asked by the Service, which on this node may lag behind Patroni."""
         return self._ask(self._write_host, "SELECT pg_postmaster_start_time() WHERE NOT pg_is_in_recovery()")
 
-    def begin(self) -> tuple[int, Any]:
-        with self._lock:
-            self._change_is_over = False
-            if self._paused:
-                return 200, {"drained": True}
-            before = self._primary()
-            started = time.monotonic()
-            drained = self._holds.hold(f"cluster {self._cluster}", self._routes.all_names_on(self._cluster), DRAIN_SECONDS)
-            self._paused = True
-            threading.Thread(target=self._resume_in_time, args=(before, started), daemon=True).start()
-        return 200, {"drained": drained}
-
-    def end(self) -> tuple[int, Any]:
-        with self._lock:
-            self._change_is_over = True
-        return 200, {}
+    def begin(self) -> bool:
+        """True if the open transactions have ended."""
+        before = self._primary()
+        drained = self._holds.hold(self._holder, self._routes.all_names_on(self._cluster), DRAIN_SECONDS)
+        threading.Thread(target=self._resume_in_time, args=(before, self.started), daemon=True).start()
+        return drained
 
     def _servers_are_back(self, before: Any, paused_seconds: float) -> bool:
         if paused_seconds < QUICK_POLLS_SECONDS and not all(map(accepts_at_once, (self._write_host, self._read_host))):
             return False
         now = self._primary()
-        changed = self._change_is_over or (before is not None and now != before)
+        changed = self.change_is_over or (before is not None and now != before)
         return now is not None and changed and self._ask(self._read_host, "SELECT 1") is not None
 
     def _resume_in_time(self, before: Any, started: float) -> None:
@@ -75,25 +67,35 @@ class Pause:
             while (seconds := time.monotonic() - started) < self._longest and not self._servers_are_back(before, seconds):
                 time.sleep(0.1)
         finally:
-            with self._lock:
-                self._holds.release(f"cluster {self._cluster}")
-                self._paused = False
+            self._holds.release(self._holder)
+            self.has_resumed = True
         logger.info("resumed after %.1f s", time.monotonic() - started)
+
+
+def change_of(body: dict[str, Any]) -> tuple[int, str]:
+    """Members with a bundle before 0.4 do not identify their changes."""
+    return body.get("cluster", 0), body.get("change", "")
 
 
 class Pauses:
     def __init__(self, settings: contract.PoolerSettings, routes: Routes, holds: Holds) -> None:
         self._settings, self._routes, self._holds = settings, routes, holds
-        self._pauses: dict[int, Pause] = {}
-
-    def _of(self, body: dict[str, Any]) -> Pause | None:
-        cluster = body.get("cluster", 0)
-        if not self._routes.hosts_of(cluster):
-            return None
-        return self._pauses.setdefault(cluster, Pause(self._settings, cluster, self._routes, self._holds))
+        self._lock = threading.Lock()
+        self._open: list[tuple[tuple[int, str], Pause]] = []
 
     def begin(self, body: dict[str, Any]) -> tuple[int, Any]:
-        return pause.begin() if (pause := self._of(body)) else (200, {"drained": True})
+        cluster, _ = change = change_of(body)
+        if not self._routes.hosts_of(cluster):
+            return 200, {"drained": True}
+        pause = Pause(self._settings, cluster, self._routes, self._holds)
+        with self._lock:
+            self._open = [(other, one) for other, one in self._open if not one.has_resumed] + [(change, pause)]
+            # Overlapping pauses share one deadline, so that repeated attempts cannot hold clients forever.
+            pause.started = min(one.started for (number, _), one in self._open if number == cluster)
+        return 200, {"drained": pause.begin()}
 
     def end(self, body: dict[str, Any]) -> tuple[int, Any]:
-        return pause.end() if (pause := self._of(body)) else (200, {})
+        for change, pause in self._open:
+            if change == change_of(body):
+                pause.change_is_over = True
+        return 200, {}
