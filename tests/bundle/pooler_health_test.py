@@ -151,23 +151,6 @@ class Resuming(Poolers):
         tell(("/resume", "second"))
         self.assertEqual(self.primary.run("timeout", "15", "psql", URL, "-Atc", "SELECT 1").stdout, "1\n")
 
-    def logins_of_a_poll(self, paused_seconds: int) -> int:
-        return int(self.primary.evaluate("""
-from types import SimpleNamespace
-from scalableapp.pooler import pause, pgbouncer
-routes, logins = SimpleNamespace(hosts_of=lambda _: {"write": values[0], "read": values[0]}), []
-pgbouncer.first_row = lambda query, _seconds, **_address: logins.append(query)
-pause.Pause(SimpleNamespace(longest_pause_seconds=None), 0, routes, None)._servers_are_back(None, values[1])
-result = len(logins)""", HOSTS["pg"], paused_seconds))
-
-    def test_no_login_waits_for_a_service_that_drops_connections_early_in_a_pause(self) -> None:
-        self.assertEqual(self.logins_of_a_poll(0), 1)
-        sh("nft", "-f", "-", input=f"""table ip node {{
-            chain in {{ type filter hook input priority 0; ip daddr {HOSTS["pg"]} tcp dport 5432 drop; }}
-        }}""")
-        self.addCleanup(sh, "nft", "flush", "ruleset")
-        self.assertEqual((self.logins_of_a_poll(0), self.logins_of_a_poll(5)), (0, 1))
-
 
 class WithoutDns(Poolers):
     def test_lookups_block_nothing_and_the_last_address_is_kept(self) -> None:

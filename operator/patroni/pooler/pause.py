@@ -1,31 +1,18 @@
 """Holds the clients' queries during a planned change. The pooler ends each pause by itself, so nothing that dies can leave it paused."""
-import contextlib
 import logging
-import socket
 import threading
 import time
 from typing import Any
 
-from .. import contract, resolver
+from .. import contract
 from . import pgbouncer
 from .holds import Holds
 from .routes import Routes
 
 DRAIN_SECONDS = 5  # for open transactions; a longer one is cut off by the change
 LONGEST_PAUSE_SECONDS = 30
-CONNECT_SECONDS = 0.1
-QUICK_POLLS_SECONDS = 5  # after that, a network that needs longer than CONNECT_SECONDS gets its time
 
 logger = logging.getLogger("pooler")
-
-
-def accepts_at_once(host: str) -> bool:
-    """A Service without an endpoint soon drops connections instead of refusing them, because the kernel limits the rate of its ICMP
-    errors. A login that began then would wait out its timeout although the new primary serves."""
-    for address in resolver.addresses(host, CONNECT_SECONDS):
-        with contextlib.suppress(OSError), socket.create_connection((address, pgbouncer.PORT), CONNECT_SECONDS):
-            return True
-    return False
 
 
 class Pause:
@@ -55,16 +42,14 @@ class Pause:
         threading.Thread(target=self._resume_in_time, args=(before, self.started), daemon=True).start()
         return drained
 
-    def _servers_are_back(self, before: Any, paused_seconds: float) -> bool:
-        if paused_seconds < QUICK_POLLS_SECONDS and not all(map(accepts_at_once, (self._write_host, self._read_host))):
-            return False
+    def _servers_are_back(self, before: Any) -> bool:
         now = self._primary()
         changed = self.change_is_over or (before is not None and now != before)
         return now is not None and changed and self._ask(self._read_host, "SELECT 1") is not None
 
     def _resume_in_time(self, before: Any, started: float) -> None:
         try:
-            while (seconds := time.monotonic() - started) < self._longest and not self._servers_are_back(before, seconds):
+            while time.monotonic() - started < self._longest and not self._servers_are_back(before):
                 time.sleep(0.1)
         finally:
             self._holds.release(self._holder)
