@@ -28,7 +28,7 @@ TEST_F(CacheMembers, PrimaryThatDiesAtOnceIsReplaced) {
 }
 
 TEST_F(CacheMembers, PrimaryThatHangsIsReplacedAndFollowsWhenItWakes) {
-    ASSERT_NO_FATAL_FAILURE(begin());
+    ASSERT_NO_FATAL_FAILURE(begin({.environment = {"CHECK_TIMEOUT=1000ms"}}));
     const size_t hung = leader();
     members_->startProxy(0);
     const auto writes = [&](const char* key) {
