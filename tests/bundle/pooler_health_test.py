@@ -16,6 +16,21 @@ from pooler_test import URL, TwoPoolers
 PODS = FIRST, SECOND = HOSTS["pooler"], HOSTS["pooler-2"]
 LONGER_THAN_ANY_VERDICT_SECONDS = 10
 PTRACE_ATTACH = 16
+PAUSE_WITHOUT_A_THREAD = """
+from types import SimpleNamespace
+from scalableapp.pooler import holds, pause
+
+def no_thread(**_):
+    raise RuntimeError("can't start new thread")
+
+routes = SimpleNamespace(hosts_of=lambda _: {"write": "pg", "read": "pg"}, all_names_on=lambda _: ["app"])
+failing = pause.Pause(SimpleNamespace(longest_pause_seconds=600), pause.Change(0, ""), routes, holds.Holds())
+pause.threading = SimpleNamespace(Thread=no_thread)
+try:
+    failing.begin()
+except RuntimeError:
+    result = failing.has_resumed
+"""
 
 
 def passes(pod: str, path: str = "/ready") -> bool:
@@ -149,6 +164,10 @@ class Resuming(Poolers):
         eventually("the first pause ends", lambda: "resumed after" in self.poolers[0].read("log"))
         self.assertEqual(self.primary.run("timeout", "3", "psql", URL, "-Atc", "SELECT 1").stdout, "")
         tell(("/resume", "second"))
+        self.assertEqual(self.primary.run("timeout", "15", "psql", URL, "-Atc", "SELECT 1").stdout, "1\n")
+
+    def test_a_pause_that_fails_to_begin_holds_no_client(self) -> None:
+        self.assertTrue(self.poolers[0].evaluate(PAUSE_WITHOUT_A_THREAD))
         self.assertEqual(self.primary.run("timeout", "15", "psql", URL, "-Atc", "SELECT 1").stdout, "1\n")
 
 

@@ -2,7 +2,7 @@
 import logging
 import threading
 import time
-from typing import Any
+from typing import Any, NamedTuple
 
 from .. import contract
 from . import pgbouncer
@@ -15,13 +15,18 @@ LONGEST_PAUSE_SECONDS = 30
 logger = logging.getLogger("pooler")
 
 
+class Change(NamedTuple):
+    cluster: int
+    name: str
+
+
 class Pause:
     """Of the databases on one cluster, for one change. Each has its own hold, because the next member may begin to restart before the
     pause for the previous one has ended."""
 
-    def __init__(self, settings: contract.PoolerSettings, cluster: int, routes: Routes, holds: Holds) -> None:
-        self._cluster, self._routes, self._holds = cluster, routes, holds
-        self._write_host, self._read_host = routes.hosts_of(cluster)["write"], routes.hosts_of(cluster)["read"]
+    def __init__(self, settings: contract.PoolerSettings, change: Change, routes: Routes, holds: Holds) -> None:
+        self.change, self._routes, self._holds = change, routes, holds
+        self._write_host, self._read_host = routes.hosts_of(change.cluster)["write"], routes.hosts_of(change.cluster)["read"]
         self._longest = settings.longest_pause_seconds or LONGEST_PAUSE_SECONDS
         self._holder = f"pause {id(self)}"
         self.started = time.monotonic()
@@ -37,50 +42,59 @@ class Pause:
 
     def begin(self) -> bool:
         """True if the open transactions have ended."""
-        before = self._primary()
-        drained = self._holds.hold(self._holder, self._routes.all_names_on(self._cluster), DRAIN_SECONDS)
-        threading.Thread(target=self._resume_in_time, args=(before, self.started), daemon=True).start()
+        try:
+            before = self._primary()
+            drained = self._holds.hold(self._holder, self._routes.all_names_on(self.change.cluster), DRAIN_SECONDS)
+            threading.Thread(target=self._resume_in_time, args=(before,), daemon=True).start()
+        except Exception:
+            self._resume()
+            raise
         return drained
+
+    def _resume(self) -> None:
+        try:
+            self._holds.release(self._holder)
+        finally:
+            self.has_resumed = True
 
     def _servers_are_back(self, before: Any) -> bool:
         now = self._primary()
         changed = self.change_is_over or (before is not None and now != before)
         return now is not None and changed and self._ask(self._read_host, "SELECT 1") is not None
 
-    def _resume_in_time(self, before: Any, started: float) -> None:
+    def _resume_in_time(self, before: Any) -> None:
         try:
-            while time.monotonic() - started < self._longest and not self._servers_are_back(before):
+            while time.monotonic() - self.started < self._longest and not self._servers_are_back(before):
                 time.sleep(0.1)
         finally:
-            self._holds.release(self._holder)
-            self.has_resumed = True
-        logger.info("resumed after %.1f s", time.monotonic() - started)
+            self._resume()
+        logger.info("resumed after %.1f s", time.monotonic() - self.started)
 
 
-def change_of(body: dict[str, Any]) -> tuple[int, str]:
+def change_of(body: dict[str, Any]) -> Change:
     """Members with a bundle before 0.4 do not identify their changes."""
-    return body.get("cluster", 0), body.get("change", "")
+    return Change(body.get("cluster", 0), body.get("change", ""))
 
 
 class Pauses:
     def __init__(self, settings: contract.PoolerSettings, routes: Routes, holds: Holds) -> None:
         self._settings, self._routes, self._holds = settings, routes, holds
         self._lock = threading.Lock()
-        self._open: list[tuple[tuple[int, str], Pause]] = []
+        self._open: list[Pause] = []
 
     def begin(self, body: dict[str, Any]) -> tuple[int, Any]:
-        cluster, _ = change = change_of(body)
-        if not self._routes.hosts_of(cluster):
+        change = change_of(body)
+        if not self._routes.hosts_of(change.cluster):
             return 200, {"drained": True}
-        pause = Pause(self._settings, cluster, self._routes, self._holds)
+        pause = Pause(self._settings, change, self._routes, self._holds)
         with self._lock:
-            self._open = [(other, one) for other, one in self._open if not one.has_resumed] + [(change, pause)]
+            self._open = [one for one in self._open if not one.has_resumed] + [pause]
             # Overlapping pauses share one deadline, so that repeated attempts cannot hold clients forever.
-            pause.started = min(one.started for (number, _), one in self._open if number == cluster)
+            pause.started = min(one.started for one in self._open if one.change.cluster == change.cluster)
         return 200, {"drained": pause.begin()}
 
     def end(self, body: dict[str, Any]) -> tuple[int, Any]:
-        for change, pause in self._open:
-            if change == change_of(body):
+        for pause in self._open:
+            if pause.change == change_of(body):
                 pause.change_is_over = True
         return 200, {}
