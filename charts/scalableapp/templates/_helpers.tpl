@@ -176,7 +176,7 @@ spec:
 
 {{/*
 Requests and limits without those that somebody took away with null: an upgrade with --reuse-values hands the null on, and
-the API server would read it as 0.
+the API server would read it as 0. The default CPU requests yield to a lower limit, which was valid with an earlier release's.
 */}}
 {{- define "scalableapp.resources" }}
 {{- $kept := dict }}
@@ -189,6 +189,14 @@ the API server would read it as 0.
 {{- end }}
 {{- if $those }}
 {{- $_ := set $kept $kind $those }}
+{{- end }}
+{{- end }}
+{{- $request := dig "requests" "cpu" "" $kept | toString }}
+{{- $limit := dig "limits" "cpu" "" $kept | toString }}
+{{- if and $limit (has $request (list "50m" "100m")) }}
+{{- $millicores := ternary (trimSuffix "m" $limit | float64) (mulf $limit 1000) (hasSuffix "m" $limit) }}
+{{- if lt $millicores (trimSuffix "m" $request | float64) }}
+{{- $_ := set $kept.requests "cpu" $limit }}
 {{- end }}
 {{- end }}
 {{- toYaml $kept }}
