@@ -392,14 +392,14 @@ bool contains(const std::string& text, const std::string& part) {
 }
 
 std::string fixFor(const std::string& fix, const std::string& tier) {
+    // The Job of `copy.mask` has the web pods' settings, and further clusters have the first one's.
+    if (tier == "copy" || tier == "sharding") {
+        return fixFor(fix, tier == "copy" ? "web" : "database");
+    }
     bool task = tier == "migration" || tier == "jobs";
-    // The Job of `copy.mask` has the settings of the web pods.
-    const bool mask = tier == "copy";
-    bool application = task || mask || tier == "web" || tier == "canary" || tier == "workers";
+    bool application = task || tier == "web" || tier == "canary" || tier == "workers";
     bool list = tier == "workers" || tier == "jobs";
-    std::string of = tier.empty() ? "" : fieldOfTier(mask ? "web" : tier) + (list ? "[]." : ".");
-    // Further clusters have the settings of the first.
-    of = tier == "sharding" ? "database." : of;
+    std::string of = tier.empty() ? "" : fieldOfTier(tier) + (list ? "[]." : ".");
     // One field of the cache decides about all of its memory.
     bool cache = tier == "cache";
     std::string out = fix;
@@ -423,7 +423,7 @@ std::string fixFor(const std::string& fix, const std::string& tier) {
         fillIn(out, "`$TIER.image`", "the chart value bucket.image");
     }
     fillIn(out, "`$TIER.image`",
-           of.starts_with("database.") && tier != "database" && tier != "sharding"
+           of.starts_with("database.") && tier != "database"
                ? "the chart value database.patroniImage"
                : "`$TIER.image`");
     fillIn(out, "$TIER.image", task ? "web.image" : of + "image");
