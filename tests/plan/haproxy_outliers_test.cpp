@@ -17,6 +17,8 @@ using std::this_thread::sleep_for;
 using testing::HasSubstr;
 using testing::Not;
 
+constexpr int kFirstStart = 1000;
+
 class OutliersInHaproxy : public plan_test::Balancing {
   protected:
     // The status of the response of the pod with that index.
@@ -91,6 +93,16 @@ class OutliersInHaproxy : public plan_test::Balancing {
             sleep_for(200ms);
         }
         return false;
+    }
+
+    void failOnceReadyAgain(int containerStart) {
+        balancer_.emplace(comparing(), plan_test::PodsByPool{{"web", pods(3)}});
+        const auto started = "started 127.0.0.1:" + std::to_string(pod(0).port()) + " ";
+        balancer_->tell(started + std::to_string(kFirstStart) + "\n");
+        EXPECT_TRUE(reports("reaches some"));
+        balancer_->tell(line(pod(0), 1s) + started + std::to_string(containerStart) + "\n");
+        pod(0).status = 503;
+        visit(2);
     }
 
     // For twice as long as a failing pod takes.
@@ -251,6 +263,16 @@ TEST_F(OutlierScenesInHaproxy, APodThatWarmsUpStays) {
     visit(2);
     expectNobodyTakenOut();
     EXPECT_THAT(report(), Not(HasSubstr("suspect")));
+}
+
+TEST_F(OutlierScenesInHaproxy, APodWarmsUpAgainAfterARestart) {
+    failOnceReadyAgain(kFirstStart + 1);
+    expectNobodyTakenOut();
+}
+
+TEST_F(OutlierScenesInHaproxy, APodThatWasOnlyUnreadyIsWarm) {
+    failOnceReadyAgain(kFirstStart);
+    EXPECT_TRUE(reports(finding("out", pod(0).port()))) << balancer_->log();
 }
 
 TEST_F(OutlierScenesInHaproxy, AnIdleBalancerReportsOnlyWhetherItReachesPods) {

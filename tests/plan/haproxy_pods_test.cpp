@@ -43,6 +43,16 @@ TEST(PodsText, NamesTheNewestPodsByPoolAddressPortAndSince) {
               "zone-z1 10.0.0.2 8000 660\nweb 10.0.0.1 8000 600\n");
 }
 
+TEST(PodsText, HasTheLastContainerStartAlsoOfAnOldPod) {
+    auto old = readyPod("10.0.0.1", "1970-01-01T00:03:00Z");
+    for (const char* at : {"1970-01-01T00:02:00Z", "1970-01-01T00:01:00Z"}) {
+        old["status"]["containerStatuses"].push_back(
+            {{"state", {{"running", {{"startedAt", at}}}}}});
+    }
+    EXPECT_EQ(toldOfBalancers({old, readyPod("10.0.0.2", "1970-01-01T00:11:00Z")}),
+              "web 10.0.0.2 8000 660\nstarted 10.0.0.1:8000 120\n");
+}
+
 TEST(PodsText, LeavesOutWhatNamesHaveLongToldOf) {
     EXPECT_EQ(toldOfBalancers({readyPod("10.0.0.1", "1970-01-01T00:10:00Z"),
                                readyPod("10.0.0.2", "1970-01-01T01:00:00Z")}),

@@ -25,7 +25,8 @@ struct WebPod {
     std::string pool;
     std::string address;
     int64_t port = 0;
-    int64_t since = 0;  // ready since, or minus the time when it is to be gone
+    int64_t since = 0;    // ready since, or minus the time when it is to be gone
+    int64_t started = 0;  // when a container last started
 };
 
 int64_t webPortOf(const Json& pod) {
@@ -58,6 +59,16 @@ int64_t readySince(const Json& pod) {
     return 0;
 }
 
+int64_t lastContainerStart(const Json& pod) {
+    int64_t out = 0;
+    for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
+        for (const auto& container : base::arrayAt(pod, list)) {
+            out = std::max(out, secondsOf(base::textAt(container, "/state/running/startedAt")));
+        }
+    }
+    return out;
+}
+
 std::vector<WebPod> podsToTell(const Observed& observed) {
     std::vector<WebPod> out;
     auto children = childrenOf(observed, kWebTier);
@@ -73,7 +84,8 @@ std::vector<WebPod> podsToTell(const Observed& observed) {
             .pool = tierOf(*child) == kCanaryTier ? kCanaryBackend : poolName(zoneOf(*child)),
             .address = address,
             .port = webPortOf(*child),
-            .since = goneAt > 0 ? -goneAt : readySince(*child)};
+            .since = goneAt > 0 ? -goneAt : readySince(*child),
+            .started = lastContainerStart(*child)};
         if (pod.port > 0 && pod.since != 0) {
             out.push_back(std::move(pod));
         }
@@ -84,6 +96,14 @@ std::vector<WebPod> podsToTell(const Observed& observed) {
 std::string lineOf(const WebPod& pod) {
     return pod.pool + " " + pod.address + " " + std::to_string(pod.port) + " " +
            std::to_string(pod.since) + "\n";
+}
+
+std::string startLineOf(const WebPod& pod) {
+    if (pod.started == 0) {
+        return "";
+    }
+    return "started " + pod.address + ":" + std::to_string(pod.port) + " " +
+           std::to_string(pod.started) + "\n";
 }
 
 }  // namespace
@@ -98,12 +118,6 @@ std::string podsText(const Observed& observed) {
     for (const auto& pod : pods) {
         newest = std::max(newest, pod.since);
     }
-    // Beside the newest, not beside now: what is told changes only when pods do.
-    pods.erase(std::remove_if(pods.begin(), pods.end(),
-                              [&](const WebPod& pod) {
-                                  return pod.since > 0 && pod.since < newest - kNewSeconds;
-                              }),
-               pods.end());
     std::sort(pods.begin(), pods.end(), [](const WebPod& a, const WebPod& b) {
         return a.since != b.since ? a.since > b.since : a.address < b.address;
     });
@@ -115,7 +129,8 @@ std::string podsText(const Observed& observed) {
             going += lineOf(pod);
         } else if (told < kMostLines) {
             ++told;
-            came += lineOf(pod);
+            // Beside the newest, not beside now: what is told changes only when pods do.
+            came += (pod.since >= newest - kNewSeconds ? lineOf(pod) : "") + startLineOf(pod);
         }
     }
     return came + going;

@@ -9,6 +9,9 @@
 // it, a pod that goes gets nothing new. Names stay the truth: what is told grows old by itself, so
 // that nothing depends on the operator, and a HAProxy without Lua follows names alone.
 //
+// A line "started ADDRESS:PORT TIME" lets outlier detection tell a restarted container, which has
+// to warm up again, from a pod that was only unready.
+//
 // With SourceIPHash a pod that came takes clients twice: to its own server, and again once names
 // tell of it, because a server's place on the ring is its number (3.0 and later know `hash-key`,
 // 2.x does not). With a bulkhead it may have twice what it allows at once, while requests are under

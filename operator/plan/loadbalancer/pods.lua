@@ -8,15 +8,19 @@ local named_since = {}  -- by address: a newcomer that names know, by when it go
 local gone_seconds = 60  -- after that, the address is somebody else's
 
 local function read_file()
-    local came, going = {}, {}
+    local came, going, started = {}, {}, {}
     local file = io.open(file_name)
     if file == nil then
-        return came, going
+        return came, going, false, started
     end
     local now = core.now().sec
     local held = false
     for line in file:lines() do
         held = held or line == "hold"
+        local running, start = line:match("^started (%S+) (%d+)$")
+        if running ~= nil then
+            started[running] = start
+        end
         local pool, ip, port, since = line:match("^(%S+) (%S+) (%d+) (%-?%d+)$")
         if pool ~= nil then
             local address = ip .. ":" .. port
@@ -32,7 +36,7 @@ local function read_file()
     for address in pairs(going) do
         came[address] = nil
     end
-    return came, going, held
+    return came, going, held, started
 end
 
 local function is_up(server)

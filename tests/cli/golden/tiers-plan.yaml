@@ -728,15 +728,19 @@ spec:
           local gone_seconds = 60  -- after that, the address is somebody else's
 
           local function read_file()
-              local came, going = {}, {}
+              local came, going, started = {}, {}, {}
               local file = io.open(file_name)
               if file == nil then
-                  return came, going
+                  return came, going, false, started
               end
               local now = core.now().sec
               local held = false
               for line in file:lines() do
                   held = held or line == "hold"
+                  local running, start = line:match("^started (%S+) (%d+)$")
+                  if running ~= nil then
+                      started[running] = start
+                  end
                   local pool, ip, port, since = line:match("^(%S+) (%S+) (%d+) (%-?%d+)$")
                   if pool ~= nil then
                       local address = ip .. ":" .. port
@@ -752,7 +756,7 @@ spec:
               for address in pairs(going) do
                   came[address] = nil
               end
-              return came, going, held
+              return came, going, held, started
           end
 
           local function is_up(server)
@@ -905,6 +909,7 @@ spec:
           local outlier_mode = os.getenv("OUTLIERS")  -- "remove", "report" or nil
 
           local warm_up_ms = 120000
+          local remembered_ms = 3600000  -- for a pod that is unready
           local shortest_window_ms, longest_window_ms = 1900, 60000
           local slow_ms = 2000
           local shortest_trial_ms, longest_trial_ms = tonumber(os.getenv("SHORTEST_TRIAL_MS") or 6000), 120000
@@ -917,6 +922,7 @@ spec:
 
           local pods = {}  -- by address: those that pass their check
           local pod_count = 0
+          local warm_ups = {}  -- by address: when the pod first served after a start of its containers
           local on_trial = {}  -- a list of pods; replaced as a whole, because requests interrupt the task that builds it
           local samples, first_sample, last_sample = {}, 1, 0  -- by number: sampled requests that wait for a response
           local started_at, window_began, busy_at, reach_changed_at = nil, 0, 0, 0
@@ -973,6 +979,22 @@ spec:
                   reach_changed_at = now
               end
               pods, pod_count = found, number
+          end
+
+          -- A pod that was only unready is still warm.
+          local function keep_first_warm_ups(now, started)
+              for address, start in pairs(started) do
+                  local pod, known = pods[address], warm_ups[address]
+                  if pod then
+                      pod.since = known and known.start == start and known.since or pod.since
+                      warm_ups[address] = { start = start, since = pod.since, seen_at = now }
+                  end
+              end
+              for address, known in pairs(warm_ups) do
+                  if now - known.seen_at > remembered_ms then
+                      warm_ups[address] = nil
+                  end
+              end
           end
 
           local function lower_median(values)
@@ -1134,8 +1156,9 @@ spec:
               if started_at == nil then
                   started_at, window_began, reach_changed_at = now, now, now
               end
-              local came, _, held = read_file()
+              local came, _, held, started = read_file()
               read_pods(now, came)
+              keep_first_warm_ups(now, started)
               settle_overdue(now)
               run_trials(now, held, update_suspicions(now))
               report = report_of(now)
