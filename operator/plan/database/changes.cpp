@@ -19,14 +19,25 @@ std::string nameOf(const Json& pod) {
     return base::textAt(pod, "/metadata/name");
 }
 
-// Each of them runs and follows, or leads.
+// `count` of them follow or lead, and neither the primary nor its successor is terminating.
 bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pods, int64_t count) {
     auto well = std::count_if(pods.begin(), pods.end(), [&](const Json* pod) {
         const auto* member = cluster.find(nameOf(*pod));
         return isReadyPod(*pod) && member != nullptr &&
                (member->streams() || member == cluster.primary());
     });
-    return cluster.primary() != nullptr && well == count;
+    const bool neededOneLeaves = std::ranges::any_of(pods, [&](const Json* pod) {
+        const auto* member = cluster.find(nameOf(*pod));
+        return !isReadyPod(*pod) && member != nullptr &&
+               (member->isSynchronous() || member == cluster.primary());
+    });
+    return cluster.primary() != nullptr && well == count && !neededOneLeaves;
+}
+
+// A member that is scaled away never returns, so a failed preStop hook would leave no primary. In a
+// region that follows, any standby may take over.
+bool mustSwitchOverFirst(const DatabaseCluster& cluster, const std::string& leaving) {
+    return !cluster.follows && cluster.primary() != nullptr && cluster.primary()->name == leaving;
 }
 
 // Patroni promotes only the synchronous standby, and appoints one about 2 s after it streams. A
@@ -136,7 +147,7 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
     // The last one may be the one that is broken.
     auto staying = view.pods;
     std::string last = set.name + "-" + std::to_string(count - 1);
-    if (awaitsSuccessor(cluster, last)) {
+    if (mustSwitchOverFirst(cluster, last) || awaitsSuccessor(cluster, last)) {
         return count;
     }
     std::erase_if(staying, [&](const Json* pod) { return nameOf(*pod) == last; });
@@ -144,18 +155,26 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
                                                                                       : count;
 }
 
-DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed) {
+DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed,
+                      int64_t size) {
     if (view.statefulSet == nullptr) {
         return {};
     }
     auto cluster = databaseCluster(db, observed);
-    bool well =
-        allWell(cluster, view.pods, base::intAt(*view.statefulSet, "/spec/replicas").value_or(0));
+    const int64_t count = base::intAt(*view.statefulSet, "/spec/replicas").value_or(0);
+    const bool well = allWell(cluster, view.pods, count);
     auto switchover = switchoverOf(db, view, cluster, observed);
     DatabaseStep out{.command = std::move(switchover.command),
                      .answered = std::move(switchover.removedRequests),
                      .allSynchronous = switchover.allSynchronous};
-    if (!switchover.progress.running()) {
+    if (well && count > size) {
+        const auto last = db.name() + "-" + std::to_string(count - 1);
+        if (size > 0 && !out.command && mustSwitchOverFirst(cluster, last) &&
+            !awaitsSuccessor(cluster, last) && !cannotHandOver(cluster)) {
+            out.command =
+                databaseCommand(db, observed, last, "POST", "/switchover", {{"leader", last}});
+        }
+    } else if (!switchover.progress.running()) {
         const auto* pod = nextOutdated(view, replaceOrder(cluster, well));
         if (pod != nullptr && !awaitsSuccessor(cluster, nameOf(*pod))) {
             out.replaced = pod;

@@ -1,6 +1,6 @@
 // One change at a time: which member may be made anew, restart or go now.
 //
-//   auto step = plan::nextStep(db, view, observed);
+//   auto step = plan::nextStep(db, view, observed, size);
 //   if (step.replaced != nullptr) { ... delete that pod ... }
 //
 // Standbys first, each until it follows again; the primary last, which hands over as it leaves
@@ -36,6 +36,8 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
 // server runs in them, so all of them can be replaced at once.
 std::vector<const base::Json*> strandedMembers(const SetView& view);
 
-DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed);
+// `size`: the number of members to end with. A primary that is next to be scaled away switches over.
+DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed,
+                      int64_t size);
 
 }  // namespace plan

@@ -201,7 +201,7 @@ TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
     out.objects.push_back(databasePolicy(db, observed));
     out.objects.push_back(std::move(object).value());
     growVolumes(withRoomToGrow(db, set, view, cluster), view, observed, out);
-    auto step = nextStep(db, view, observed);
+    auto step = nextStep(db, view, observed, upgrade.mostMembers.value_or(set.size));
     out.commands = passwordCommands(db, observed, cluster);
     changeSettings(db, observed, cluster, step, upgrade.mostMembers.has_value(), out);
     out.replaced = strandedMembers(view);

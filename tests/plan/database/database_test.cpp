@@ -34,6 +34,15 @@ std::vector<std::string> replaced(const plan::Plan& plan) {
     return out;
 }
 
+// The StatefulSet's replicas, and the request for a switchover if there is one.
+std::string scalingStep(const plan::Plan& plan) {
+    auto out = find(plan, "StatefulSet", "shop-pg")->at("spec").at("replicas").dump();
+    for (const auto& command : plan.commands) {
+        out += command.path == "/switchover" ? " " + command.body : "";
+    }
+    return out;
+}
+
 std::vector<Member> with(std::vector<Member> members, size_t which, const Condition& condition) {
     members[which].condition = condition;
     return members;
@@ -233,14 +242,40 @@ TEST(Database, ThePrimaryStaysUntilAStandbyMayTakeOver) {
 }
 
 // A primary that is scaled away never returns, and no other member could lead.
-TEST(Database, ThePrimaryIsNotScaledAwayUntilAStandbyMayTakeOver) {
+TEST(Database, ThePrimarySwitchesOverBeforeItIsScaledAway) {
     auto spec = app(R"({"replicas":1})");
-    auto count = [&](const std::vector<Member>& members) {
-        auto plan = plan::planApp(spec, running(spec, members));
-        return base::intAt(*find(plan, "StatefulSet", "shop-pg"), "/spec/replicas");
+    auto step = [&](const std::vector<Member>& members) {
+        return scalingStep(plan::planApp(spec, running(spec, members)));
     };
-    EXPECT_EQ(count({{"replica"}, {"replica"}, {"leader"}}), 3);
-    EXPECT_EQ(count({{"replica"}, {"sync_standby"}, {"leader"}}), 2);
+    EXPECT_EQ(step({{"replica"}, {"replica"}, {"leader"}}), "3");
+    EXPECT_EQ(step({{"replica"}, {"sync_standby"}, {"leader"}}), R"(3 {"leader":"shop-pg-2"})");
+    EXPECT_EQ(step({{"replica"}, {"leader"}, {"replica"}}), "2");
+}
+
+TEST(Database, ScalingDownWaitsForATerminatingPrimaryOrSuccessor) {
+    auto spec = app(R"({"replicas":0})");
+    auto step = [&](const std::vector<Member>& members) {
+        auto seen = running(spec, members);
+        for (auto& child : seen.children) {
+            if (child["kind"] == "StatefulSet") {
+                child["spec"]["replicas"] = 2;
+            } else if (child["metadata"]["name"] == "shop-pg-2") {
+                child["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+            }
+        }
+        return scalingStep(plan::planApp(spec, seen));
+    };
+    EXPECT_EQ(step({{"replica"}, {"sync_standby"}, {"leader"}}), "2");
+    EXPECT_EQ(step({{"replica"}, {"leader"}, {"sync_standby"}}), "2");
+    EXPECT_EQ(step({{"leader"}, {"sync_standby"}, {"replica"}}), "1");
+}
+
+TEST(Database, ThePrimaryIsNotReplacedWhileItsSuccessorIsScaledAway) {
+    auto spec = app(R"({"replicas":0})");
+    auto plan =
+        plan::planApp(spec, running(spec, {{"leader", {.outdated = true}}, {"sync_standby"}}));
+    EXPECT_EQ(scalingStep(plan), "1");
+    EXPECT_THAT(replaced(plan), testing::IsEmpty());
 }
 
 // Else a mistaken image could never be corrected.
@@ -261,7 +296,7 @@ TEST(Database, StandbysGoOneByOne) {
     // Its place would go to a member that leaves as well.
     EXPECT_EQ(count({{"replica"}, {"replica", {.state = "starting"}}, {"leader"}}), 3);
     EXPECT_EQ(count({{"replica"}, {"leader"}}), 2);
-    EXPECT_EQ(count({{"sync_standby"}, {"leader"}}), 1);
+    EXPECT_EQ(count({{"leader"}, {"sync_standby"}}), 1);
 }
 
 TEST(Database, SettingsAreSentToThePrimary) {
