@@ -86,12 +86,13 @@ Purge purgeOf(const ScalableApp& app, const Observed& observed, const std::vecto
     return out;
 }
 
-// It serves, so that it runs: the operator is kept from asking it.
+// Kubernetes still reports the pod as ready.
 std::string silence(const std::string& pod) {
     return pod.empty()
                ? ""
                : ", " + pod + " does not answer: allow the operator's pods to reach its port " +
-                     std::to_string(kEdgeAdminPort) + " (NetworkPolicy)";
+                     std::to_string(kEdgeAdminPort) +
+                     " (NetworkPolicy), unless it hangs or its node is down";
 }
 
 std::string purgeProgress(const Purge& purge) {
