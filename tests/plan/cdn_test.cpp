@@ -5,6 +5,7 @@
 
 #include "plan/cdn/cdn.h"
 #include "plan/cdn/epoch.h"
+#include "plan/cdn/nginx.h"
 #include "plan/cdn/reports.h"
 #include "plan/common/children.h"
 #include "plan/objects.h"
@@ -60,6 +61,23 @@ TEST(Cdn, IsMadeOfTheseObjects) {
     EXPECT_EQ(cluster.last.status["singlePointsOfFailure"][0]["tier"], "cdn");
 }
 
+std::string& startScriptIn(Simulation& cluster) {
+    const Json::json_pointer script("/spec/template/spec/containers/0/command/2");
+    return cluster.find("Deployment", "shop-edge")->at(script).get_ref<std::string&>();
+}
+
+TEST(Cdn, EdgesKeepTheirStartScriptUntilTheyRollAnyway) {
+    Simulation cluster(app(kWeb, kCdn));
+    cluster.settle();
+    const auto current = startScriptIn(cluster);
+    startScriptIn(cluster) = plan::withoutLateLookup(current);
+    cluster.settle();
+    EXPECT_NE(startScriptIn(cluster), current);
+    cluster.app.cdn->image = "nginx:other";
+    cluster.settle();
+    EXPECT_EQ(startScriptIn(cluster), current);
+}
+
 TEST(Cdn, EdgesKeepTheConfigurationOfTheEarlierReleaseUntilTheyRollAnyway) {
     const Json::json_pointer config(
         "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
@@ -73,6 +91,7 @@ TEST(Cdn, EdgesKeepTheConfigurationOfTheEarlierReleaseUntilTheyRollAnyway) {
         };
         std::string earlier = edges()[config];
         edges()[config] = earlier.erase(earlier.find(fix), fix.size());
+        startScriptIn(cluster) = plan::withoutLateLookup(startScriptIn(cluster));
         cluster.settle();
         EXPECT_EQ(edges()[config], earlier);
         EXPECT_THAT(warnings(), HasSubstr("tier=cdn scalableapp.dev/restart-requested=true"));

@@ -21,10 +21,12 @@ std::string makeFolder() {
 }
 
 // What the container does before its nginx.
-void start(const std::string& folder) {
+void start(const std::string& folder, const std::string& webHost) {
     std::string script = plan::nginxStart("shop-origin");
-    // Stands in for the cluster's DNS at the moment of the start.
-    script = std::regex_replace(script, std::regex("getent hosts"), "echo 127.0.0.1");
+    // Stands in for the cluster's DNS at the start. "late-origin" resolves only once nginx runs.
+    const auto* lookUp =
+        webHost == "late-origin" ? "test -s /tmp/nginx.pid && echo 127.0.0.1" : "echo 127.0.0.1";
+    script = std::regex_replace(script, std::regex("getent hosts"), lookUp);
     script = std::regex_replace(script, std::regex("/tmp/"), folder + "/");
     script = std::regex_replace(script, std::regex("while sleep(.|\n)*"), "");
     auto done = e2e::run({"/usr/bin/env", kEdgeKey, "/bin/sh", "-c", script});
@@ -49,7 +51,7 @@ void writeConfig(const std::string& folder, const plan::NginxModel& model, int p
         put("worker_connections [0-9]+;", "worker_connections 400;");
     }
     std::ofstream(folder + "/nginx.conf") << config;
-    start(folder);
+    start(folder, model.webHost);
     for (const auto& [asked, given] : {std::pair{8080, port}, std::pair{8405, adminPort}}) {
         std::string file = folder + "/ipv6-" + std::to_string(asked) + ".conf";
         std::ostringstream text;

@@ -130,6 +130,14 @@ TEST_F(Edge, ReachesTheWebOriginWhileDnsDoesNotAnswer) {
     EXPECT_THAT(edge.get("/static/c").body, HasSubstr("3 /static/c "));
 }
 
+TEST_F(Edge, GetsItsFallbackAlsoIfDnsDidNotAnswerAtItsStart) {
+    Origin origin;
+    auto model = edgeModel();
+    model.webHost = "late-origin";
+    EdgeProcess edge(model, origin.port());
+    EXPECT_TRUE(plan_test::soon([&] { return edge.get("/").status == 200; })) << edge.log();
+}
+
 TEST_F(Edge, ServesRangesThatTheOriginDoesNotAnnounce) {
     Origin origin;
     EdgeProcess edge(edgeModel(), origin.port());

@@ -140,15 +140,23 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) 
 }
 
 // An operator upgrade alone does not replace edges and their caches: they keep the configuration
-// of 0.2 until their template changes anyway, or until a user asks for the new one.
-void keepEarlierConfig(Json& pod, const Json* running) {
+// of 0.2 or 0.3 until their template changes anyway, or until a user asks for the new one.
+void keepEarlierConfig(const ScalableApp& app, Json& pod, const Json* running) {
     const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
     if (runningPod == nullptr || !annotationOf(*running, kRestartRequested).empty()) {
         return;
     }
     Json earlier = pod;
-    earlier["metadata"]["annotations"][kNginxConfigAnnotation] =
-        withoutBodilessRetries(annotationOf(pod, kNginxConfigAnnotation));
+    const auto script = nginxStart(webHostOf(app));
+    for (auto& container : earlier["spec"]["containers"]) {
+        if (base::viewAt(container, "/command/2") == script) {
+            container["command"][2] = withoutLateLookup(script);
+        }
+    }
+    if (differs(earlier, *runningPod)) {
+        earlier["metadata"]["annotations"][kNginxConfigAnnotation] =
+            withoutBodilessRetries(annotationOf(pod, kNginxConfigAnnotation));
+    }
     if (!differs(earlier, *runningPod)) {
         pod = std::move(earlier);
     }
@@ -161,7 +169,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
     if (!pod) {
         return base::fail(pod.error().message);
     }
-    keepEarlierConfig(*pod, findChild(observed, "Deployment", group.name));
+    keepEarlierConfig(app, *pod, findChild(observed, "Deployment", group.name));
     Json out = childOf(app, "apps/v1", "Deployment", group.name, kEdgeTier);
     out["metadata"]["labels"].update(selectorIn(app, group.zone));
     // Not of the pods: it would be a rollout.

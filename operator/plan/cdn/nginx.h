@@ -69,6 +69,9 @@ std::string withoutBodilessRetries(std::string config);
 // For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
 std::string nginxStart(const std::string& webHost);
 
+// A result of nginxStart as releases 0.2 and 0.3 rendered it: the web origin is looked up only once.
+std::string withoutLateLookup(std::string script);
+
 // Before a pod ends: answers carry "Connection: close" from now on.
 std::string nginxLeave(int64_t drainSeconds);
 

@@ -25,6 +25,17 @@ done
 for port in "{{port}}" "{{adminPort}}"; do
     if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096;"; fi >"/tmp/ipv6-$port.conf"
 done
+# DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
+if [ "$address" = "{{webHost}}" ]; then
+    rm -f /tmp/nginx.pid
+    {
+        until [ -s /tmp/nginx.pid ] && found=$(timeout 5 getent hosts "$address."); do sleep 2; done
+        address=${found%% *}
+        case $address in *:*) address="[$address]" ;; esac
+        echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+        kill -HUP "$(cat /tmp/nginx.pid)"
+    } >/dev/null 2>&1 &
+fi
 # Counters start anew before they need room, and what was not kept is forgotten.
 while sleep 60; do
     find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
