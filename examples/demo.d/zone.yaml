@@ -1,5 +1,6 @@
 # The zone of the database's primary loses power under traffic: until the cluster has noticed, a part of the requests goes to pods that are dead.
-# When it is back, its nodes start on the same CPUs as all others; the large CPU request keeps the probe measuring.
+# When it is back, its nodes start on the same CPUs as all others. The light load leaves them room, and
+# the large CPU request keeps the probe measuring.
 # Its nodes carry pods of the demo's own cluster too (the operator, its DNS, the visitors): that is accepted here.
 apiVersion: scalableapp.dev/v1alpha1
 kind: ChaosExperiment
@@ -8,7 +9,7 @@ spec:
   app: shop
   target: {zone: ZONE}
   fault: {type: ZoneOutage, method: Power, durationSeconds: 20}
-  load: {requestsPerSecond: 50, writesPerSecond: 20, cpuMillicores: 600}
+  load: {requestsPerSecond: 20, writesPerSecond: 5, cpuMillicores: 600}
   steadyState: {holdSeconds: 5}
   expectations: {maxErrorSeconds: 20, webErrorPercent: 20, maxReadOutageSeconds: 15, lostWrites: 0}
   safety: {maxTargets: 12, maxTargetsPercent: 67, abortAfterSeconds: 200, allowSharedNodes: true}
