@@ -182,9 +182,10 @@ std::vector<std::chrono::steady_clock::time_point> Pod::arrivals() const {
 }
 
 Balancer::Balancer(const plan::HaproxyModel& model, const PodsByPool& pods,
-                   const std::vector<int>& ports) {
+                   const std::vector<int>& ports, const std::string& tuning) {
     auto servers = serversOf(pods, ports);
-    folder_ = writeFolder(onLoopback(plan::haproxyConfig(model), port_, adminPort_, servers));
+    const auto config = replaced(plan::haproxyConfig(model), "\nglobal\n", "$&" + tuning + "\n");
+    folder_ = writeFolder(onLoopback(config, port_, adminPort_, servers));
     process_ = std::make_unique<e2e::Background>(
         std::vector<std::string>{"/usr/bin/env", kEdgeKey, haproxyBinary(), "-db", "-f",
                                  folder_ + "/haproxy.cfg"},

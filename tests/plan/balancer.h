@@ -78,9 +78,9 @@ using PodsByPool = std::map<std::string, std::vector<const Pod*>>;
 class Balancer {
   public:
     // Starts it and waits until it is ready; without any pod: until it listens. `ports`: of what
-    // else serves, in the pool "web".
+    // else serves, in the pool "web". `tuning`: a line for the section `global`.
     Balancer(const plan::HaproxyModel& model, const PodsByPool& pods,
-             const std::vector<int>& ports = {});
+             const std::vector<int>& ports = {}, const std::string& tuning = "");
     // One that finds its pods by names, as deployed.
     Balancer(const plan::HaproxyModel& model, const DnsStub& dns);
     ~Balancer();

@@ -246,6 +246,24 @@ TEST_F(ToldBalancing, TheLastOnesAreAskedWhileTheyAnswer) {
     EXPECT_GT(pod(0).hits(), 0);
 }
 
+TEST_F(ToldBalancing, TheLastNewcomerLeavesOnlyAfterDrainedPodsAreBack) {
+    auto all = pods(2);
+    // Requests then interrupt the script between any two of its steps.
+    Balancer balancer(model(), {{"web", {all[0]}}}, {}, "tune.lua.forced-yield 5");
+    const auto servesAlone = [&](size_t index) {
+        const int before = pod(1 - index).hits();
+        EXPECT_EQ(support::crowd({.to = {balancer.port()}, .clients = 8, .requests = 200}).failed,
+                  0);
+        return pod(1 - index).hits() == before;
+    };
+    for (int round = 0; round < 3; ++round) {
+        balancer.tell(line(pod(1), 1s) + going(pod(0)));
+        ASSERT_TRUE(soon([&] { return servesAlone(1); }));
+        balancer.tell("");
+        ASSERT_TRUE(soon([&] { return servesAlone(0); }));
+    }
+}
+
 TEST_F(ToldBalancing, ComingAndGoingFailsNobody) {
     auto all = pods(4);
     Balancer balancer(model(), {{"web", {all[0], all[1]}}});

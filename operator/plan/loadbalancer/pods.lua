@@ -44,14 +44,14 @@ local function is_up(server)
 end
 
 -- Somebody who stays: nothing is taken from the last ones.
-local function others_serve(named, newcomers, going)
+local function others_serve(named, newcomers, came, going)
     for _, server in pairs(named) do
         if not going[server:get_addr()] and is_up(server) then
             return true
         end
     end
     for key, server in pairs(newcomers) do
-        if given[key] ~= nil and not going[given[key]] and is_up(server) then
+        if came[given[key]] ~= nil and is_up(server) then
             return true
         end
     end
@@ -134,9 +134,13 @@ local function follow()
                 known[server:get_addr()] = true
             end
         end
+        -- Requests interrupt this task, so drained servers return before the last newcomer leaves.
+        if next(drained) ~= nil and not others_serve(named, newcomers, came, going) then
+            drain(named, came, going, false)
+        end
         serve_newcomers(newcomers, known, came)
         if next(going) ~= nil or next(drained) ~= nil then
-            drain(named, came, going, others_serve(named, newcomers, going))
+            drain(named, came, going, others_serve(named, newcomers, came, going))
         end
     end
     forget_names_of_others(came)
