@@ -122,15 +122,6 @@ scaleOut() {
     stopClient load
 }
 
-runPhase() {
-    inShop get chaosrun "$1" -o 'jsonpath={.status.phase}' 2>/dev/null || echo "not there yet"
-}
-
-# The last thing that a run has told.
-lastOf() {
-    inShop get chaosrun "$1" -o 'jsonpath={.status.timeline[-1:].what}' 2>/dev/null
-}
-
 runDone() {
     verdict=$(inShop get chaosrun "$1" -o 'jsonpath={.status.verdict}' 2>/dev/null)
     [ -n "$verdict" ]
@@ -186,10 +177,9 @@ pickZone() {
     zoneOfPod "$(primaryOf)"
 }
 
+# One call of kubectl: several at once take the CPU time that the run's observer needs.
 zoneStatus() {
-    echo "$(runPhase lose-a-zone-1): $(lastOf lose-a-zone-1); nodes of $zone: $(kube --request-timeout=4s get nodes \
-        -l "topology.kubernetes.io/zone=$zone" --no-headers 2>/dev/null | awk '{ printf "%s ", $2 }'), $(
-        readyOutside "$zone") pods ready elsewhere"
+    inShop get chaosrun lose-a-zone-1 -o 'jsonpath={.status.phase}: {.status.timeline[-1:].what}' 2>/dev/null
 }
 
 nodesBack() {

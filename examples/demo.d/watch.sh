@@ -36,11 +36,6 @@ zoneOfPod() {
     kube get node "$node" -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}'
 }
 
-# Ready pods on nodes that are not in a zone.
-readyOutside() {
-    readyPods | grep -cvFwf <(nodesOf "$1")
-}
-
 # startClient NAME PATH RATE SECONDS: a pod that asks the shop at a steady rate and logs what it met.
 startClient() {
     sed -e "s,NAME,$1," -e "s,URL,http://shop.shop.svc$2," -e "s,RATE,$3," -e "s,SECONDS,$4," \
