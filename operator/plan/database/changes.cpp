@@ -19,6 +19,14 @@ std::string nameOf(const Json& pod) {
     return base::textAt(pod, "/metadata/name");
 }
 
+bool isPrimaryMember(const DatabaseCluster& cluster, const std::string& name) {
+    return cluster.primary() != nullptr && cluster.primary()->name == name;
+}
+
+std::string lastMemberOf(const std::string& set, int64_t count) {
+    return set + "-" + std::to_string(count - 1);
+}
+
 // `count` of them follow or lead, and neither the primary nor its successor is terminating.
 bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pods, int64_t count) {
     auto well = std::count_if(pods.begin(), pods.end(), [&](const Json* pod) {
@@ -37,19 +45,29 @@ bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pod
 // A member that is scaled away never returns, so a failed preStop hook would leave no primary. In a
 // region that follows, any standby may take over.
 bool mustSwitchOverFirst(const DatabaseCluster& cluster, const std::string& leaving) {
-    return !cluster.follows && cluster.primary() != nullptr && cluster.primary()->name == leaving;
+    return !cluster.follows && isPrimaryMember(cluster, leaving);
 }
 
 // Patroni promotes only the synchronous standby, and appoints one about 2 s after it streams. A
 // primary that leaves before then has no successor, and writes stop until it is back.
 bool awaitsSuccessor(const DatabaseCluster& cluster, const std::string& name) {
-    return cluster.primary() != nullptr && cluster.primary()->name == name &&
-           cluster.members.size() > 1 && cluster.synchronous() == nullptr;
+    return isPrimaryMember(cluster, name) && cluster.members.size() > 1 &&
+           cluster.synchronous() == nullptr;
+}
+
+std::optional<PodRequest> switchoverBeforeRemoval(const Cluster& db, const Observed& observed,
+                                                  const DatabaseCluster& cluster,
+                                                  const std::string& leaving) {
+    if (!mustSwitchOverFirst(cluster, leaving) || awaitsSuccessor(cluster, leaving) ||
+        cannotHandOver(cluster)) {
+        return std::nullopt;
+    }
+    return databaseCommand(db, observed, leaving, "POST", "/switchover", {{"leader", leaving}});
 }
 
 // A standby that has every write is replaced after the others, the primary at last.
 int turnOf(const DatabaseCluster& cluster, const std::string& name) {
-    if (cluster.primary() != nullptr && cluster.primary()->name == name) {
+    if (isPrimaryMember(cluster, name)) {
         return 2;
     }
     return cluster.synchronous() != nullptr && cluster.synchronous()->name == name ? 1 : 0;
@@ -146,7 +164,7 @@ int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseClus
     }
     // The last one may be the one that is broken.
     auto staying = view.pods;
-    std::string last = set.name + "-" + std::to_string(count - 1);
+    const auto last = lastMemberOf(set.name, count);
     if (mustSwitchOverFirst(cluster, last) || awaitsSuccessor(cluster, last)) {
         return count;
     }
@@ -168,11 +186,9 @@ DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& ob
                      .answered = std::move(switchover.removedRequests),
                      .allSynchronous = switchover.allSynchronous};
     if (well && count > size) {
-        const auto last = db.name() + "-" + std::to_string(count - 1);
-        if (size > 0 && !out.command && mustSwitchOverFirst(cluster, last) &&
-            !awaitsSuccessor(cluster, last) && !cannotHandOver(cluster)) {
+        if (size > 0 && !out.command) {
             out.command =
-                databaseCommand(db, observed, last, "POST", "/switchover", {{"leader", last}});
+                switchoverBeforeRemoval(db, observed, cluster, lastMemberOf(db.name(), count));
         }
     } else if (!switchover.progress.running()) {
         const auto* pod = nextOutdated(view, replaceOrder(cluster, well));
