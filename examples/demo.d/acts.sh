@@ -182,6 +182,10 @@ zoneStatus() {
     inShop get chaosrun lose-a-zone-1 -o 'jsonpath={.status.phase}: {.status.timeline[-1:].what}' 2>/dev/null
 }
 
+nodeStatus() {
+    kube --request-timeout=4s get nodes -l "topology.kubernetes.io/zone=$zone" --no-headers 2>/dev/null | awk '{ printf "%s %s  ", $1, $2 }'
+}
+
 nodesBack() {
     ! kube --request-timeout=4s get nodes --no-headers 2>/dev/null | grep -qw NotReady && clusterIsUp
 }
@@ -200,7 +204,7 @@ loseZone() {
     judged=$(plugin chaos report lose-a-zone-1 -o text)
     # The verdict, what was predicted beside what was seen, and what happened when.
     echo "   ${judged//$'\n'/$'\n'   }"
-    await 60 "its nodes are Ready" nodesBack zoneStatus || return
+    await 60 "its nodes are Ready" nodesBack nodeStatus || return
     dark=
     outcome="$(sed -n '1s/^Warning: .*/&; /p' <<<"$judged")$verdict; $(
         sed -n '/^  /{s/^ *//p;q}' <<<"$judged"); $(writesOf lose-a-zone-1); $(
