@@ -2,6 +2,11 @@
 // without pods, and when a new epoch begins.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <openssl/sha.h>
+
+#include <array>
+#include <iomanip>
+#include <sstream>
 
 #include "plan/cdn/cdn.h"
 #include "plan/cdn/epoch.h"
@@ -64,6 +69,20 @@ TEST(Cdn, IsMadeOfTheseObjects) {
 std::string& startScriptIn(Simulation& cluster) {
     const Json::json_pointer script("/spec/template/spec/containers/0/command/2");
     return cluster.find("Deployment", "shop-edge")->at(script).get_ref<std::string&>();
+}
+
+// Any other text, even in a comment, makes an operator upgrade replace the edges of release 0.3.
+TEST(Cdn, TheEarlierStartScriptIsTheReleasedOne) {
+    const auto script = plan::withoutLateLookup(plan::nginxStart("web"));
+    const std::vector<unsigned char> bytes(script.begin(), script.end());
+    std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
+    SHA256(bytes.data(), bytes.size(), digest.data());
+    std::ostringstream hex;
+    for (const int byte : digest) {
+        hex << std::hex << std::setw(2) << std::setfill('0') << byte;
+    }
+    EXPECT_EQ(hex.str(), "1980c7ff407dce713d70f2a2d70da013538f26b21dd6f41e867d1490cde55020")
+        << script;
 }
 
 TEST(Cdn, EdgesKeepTheirStartScriptUntilTheyRollAnyway) {
@@ -224,7 +243,8 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     EXPECT_EQ(cluster.last.annotations[0].value, epoch);
     EXPECT_EQ(condition(cluster.last, "CDNReady")->reason, "Purging");
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
-                HasSubstr("b does not answer: allow the operator's pods to reach its port 8405"));
+                HasSubstr("b does not answer: allow the operator's pods to reach its port 8405 "
+                          "(NetworkPolicy), unless it hangs or its node is down"));
     saysEdge(cluster.seen, "a", "older");
     saysEdge(cluster.seen, "b", epoch);
     cluster.step();
