@@ -148,7 +148,7 @@ void Pod::release() {
 
 void Pod::answer(const support::StubRequest& request, support::StubReply& reply) {
     if (request.target == "/healthz") {
-        reply.send(200, "ok");
+        reply.send(healthStatus, "ok");
         return;
     }
     std::shared_ptr<support::Gate> gate;

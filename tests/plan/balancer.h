@@ -52,6 +52,7 @@ class Pod {
 
     // 0: breaks off without an answer.
     std::atomic<int> status = 200;
+    std::atomic<int> healthStatus = 200;
     // Requests in order of arrival.
     std::vector<support::StubRequest> requests() const;
     std::vector<std::chrono::steady_clock::time_point> arrivals() const;

@@ -95,12 +95,20 @@ class OutliersInHaproxy : public plan_test::Balancing {
         return false;
     }
 
-    void failOnceReadyAgain(int containerStart) {
+    std::string startLine(int containerStart) {
+        return "started 127.0.0.1:" + std::to_string(pod(0).port()) + " " +
+               std::to_string(containerStart) + "\n";
+    }
+
+    void startWithWarmPods() {
         balancer_.emplace(comparing(), plan_test::PodsByPool{{"web", pods(3)}});
-        const auto started = "started 127.0.0.1:" + std::to_string(pod(0).port()) + " ";
-        balancer_->tell(started + std::to_string(kFirstStart) + "\n");
+        balancer_->tell(startLine(kFirstStart));
         EXPECT_TRUE(reports("reaches some"));
-        balancer_->tell(line(pod(0), 1s) + started + std::to_string(containerStart) + "\n");
+    }
+
+    void failOnceReadyAgain(int containerStart) {
+        startWithWarmPods();
+        balancer_->tell(line(pod(0), 1s) + startLine(containerStart));
         pod(0).status = 503;
         visit(2);
     }
@@ -273,6 +281,18 @@ TEST_F(OutlierScenesInHaproxy, APodWarmsUpAgainAfterARestart) {
 TEST_F(OutlierScenesInHaproxy, APodThatWasOnlyUnreadyIsWarm) {
     failOnceReadyAgain(kFirstStart);
     EXPECT_TRUE(reports(finding("out", pod(0).port()))) << balancer_->log();
+}
+
+TEST_F(OutlierScenesInHaproxy, APodThatReturnsWarmsUpUntilAnOperatorRulesOutARestart) {
+    startWithWarmPods();
+    pod(0).healthStatus = 503;
+    sleep_for(5s);
+    pod(0).status = 503;
+    pod(0).healthStatus = 200;
+    visit(2);
+    sleep_for(24s);  // asking for the report would count as the operator's poll
+    EXPECT_THAT(report(), Not(HasSubstr("out ")));
+    EXPECT_TRUE(reports(finding("out", pod(0).port()), 45s)) << balancer_->log();
 }
 
 TEST_F(OutlierScenesInHaproxy, AnIdleBalancerReportsOnlyWhetherItReachesPods) {

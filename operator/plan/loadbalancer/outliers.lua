@@ -23,7 +23,7 @@ local warm_ups = {}  -- by address: when the pod first served after a start of i
 local on_trial = {}  -- a list of pods; replaced as a whole, because requests interrupt the task that builds it
 local samples, first_sample, last_sample = {}, 1, 0  -- by number: sampled requests that wait for a response
 local started_at, window_began, busy_at, reach_changed_at = nil, 0, 0, 0
-local report = ""
+local report, polled_at = "", 0
 
 local function now_ms()
     local now = core.now()
@@ -61,7 +61,8 @@ local function read_pods(now, came)
         end
         if not same then
             local since = pod and pod.since or (now - started_at < lasting_ms and 0 or now)
-            pod = { address = address, backend = backend, name = name, server = server, since = since, abandoned = 0, rests_until = 0 }
+            pod = { address = address, backend = backend, name = name, server = server, since = since, abandoned = 0, rests_until = 0,
+                    up_since = pod and pod.up_since or since }
         end
         pod.since = came[address] and came[address].since * 1000 or pod.since
         count(pod, stats, now)
@@ -78,11 +79,13 @@ local function read_pods(now, came)
     pods, pod_count = found, number
 end
 
--- A pod that was only unready is still warm.
+-- A pod that was only unready is still warm. The file shows a restart only while an operator runs, which its polls prove.
 local function keep_first_warm_ups(now, started)
     for address, start in pairs(started) do
         local pod, known = pods[address], warm_ups[address]
-        if pod then
+        if pod and known and polled_at < pod.up_since then
+            pod.since = math.max(pod.since, pod.up_since)
+        elseif pod then
             pod.since = known and known.start == start and known.since or pod.since
             warm_ups[address] = { start = start, since = pod.since, seen_at = now }
         end
@@ -315,6 +318,7 @@ if outlier_mode ~= nil then
     core.register_fetches("draw_sample", draw_sample)
     core.register_fetches("end_sample", end_sample)
     core.register_fetches("outliers", function()
+        polled_at = now_ms()
         return report
     end)
     repeat_task("outliers", 1000, compare)
