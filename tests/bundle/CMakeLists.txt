@@ -41,6 +41,7 @@ bundle_test(Shards.InASplit.On18 shard_schemas CLASSES InASplit ENVIRONMENT POST
 foreach(class Hung SessionState Peers FalseAlarms Resuming WithoutDns)
   bundle_test(Pooler.${class} pooler_health CLASSES ${class})
 endforeach()
+bundle_test(Pooler.AbortedLogins pooler_logins CLASSES AbortedLogins)
 bundle_test(Patches patches)
 bundle_test(Shards.Keys shard_keys CLASSES AfterARestore)
 bundle_test(Shards.Keys.Failover shard_keys CLASSES AfterAFailover

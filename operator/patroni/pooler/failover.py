@@ -1,12 +1,14 @@
 """Closes the server connections to a former primary as soon as the write Service leads to another one. Nothing closes them when
 that primary's node is lost, and their clients would wait for the TCP timeout, which is longer than a failover."""
 import concurrent.futures
+import contextlib
 import logging
 import time
 from typing import Any
 
-from .. import logins, paths
-from . import pgbouncer
+import psycopg2
+
+from . import pgbouncer, pool_commands
 from .holds import Holds
 from .routes import Routes
 
@@ -23,6 +25,13 @@ def servers_of(databases: list[str]) -> list[dict[str, Any]]:
     return [one for one in pgbouncer.show("SERVERS") if one["database"] in databases and one["state"] != "new"]
 
 
+def reconnect_between_logins(database: str) -> None:
+    """`Holds.reconnect` needs a working server connection, and could get one of the former primary."""
+    with (contextlib.suppress(psycopg2.Error, TimeoutError),
+          pool_commands.sent_between_logins("RECONNECT", [database], time.monotonic() + ANSWER_SECONDS) as (command,)):
+        pgbouncer.finishes(command, time.monotonic() + ANSWER_SECONDS)
+
+
 def close(databases: list[str], dead: set[int]) -> None:
     """dead: ids of server connections. A client that has none of them keeps its connection, which KILL would close."""
     servers = servers_of(databases)
@@ -31,7 +40,7 @@ def close(databases: list[str], dead: set[int]) -> None:
         if all(are_dead):  # this also ends a login that still waits for the lost node
             pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), ANSWER_SECONDS)
         elif any(are_dead):
-            pgbouncer.reconnect(database, ANSWER_SECONDS)
+            reconnect_between_logins(database)
     in_use = {one["ptr"] for one in servers_of(databases) if one["id"] in dead}
     waiting = [client["id"] for client in pgbouncer.show("CLIENTS") if client["link"] in in_use]
     for client in waiting:
@@ -44,6 +53,7 @@ class Primary:
 
     def __init__(self, holds: Holds) -> None:
         self._holds = holds
+        self._checked_at = time.monotonic()
         self._identity: Any = None
         self._dead: set[int] | None = None  # the connections that were open when it stopped answering
 
@@ -57,12 +67,14 @@ class Primary:
             return
         identity = None
         if not self.is_lost():  # through PgBouncer, which costs no further connection
-            identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, host=paths.WORK, user=logins.OWNER, dbname=servers[0]["database"])
+            identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, **pgbouncer.as_client(servers[0]["database"]))
         if identity is None:
             servers = servers_of(databases)
             identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, host=host, application_name="scalableapp-pooler",
                                            **pgbouncer.server_login())
-        if self._holds.has_any(databases):  # a planned change closes its own connections, and must cause no error
+        # A planned change closes its own connections, and must cause no error. It can be shorter than this check.
+        previous_check, self._checked_at = self._checked_at, time.monotonic()
+        if self._holds.held_any_since(previous_check, databases):
             self._identity, self._dead = None, None
         elif identity is not None:
             if self._dead is not None and identity != self._identity:

@@ -8,8 +8,8 @@ import logging
 import time
 from typing import Any
 
-from .. import logins, paths
 from . import jdbc, pgbouncer
+from .holds import Holds
 
 POLL_SECONDS = 1
 ANSWER_SECONDS = 2
@@ -28,11 +28,12 @@ logger = logging.getLogger("pooler")
 
 
 def ask(database: str, query: str) -> Any:
-    return pgbouncer.first_row(query, ANSWER_SECONDS, host=paths.WORK, user=logins.OWNER, dbname=database)
+    return pgbouncer.first_row(query, ANSWER_SECONDS, **pgbouncer.as_client(database))
 
 
 class Freshness:
-    def __init__(self) -> None:
+    def __init__(self, holds: Holds) -> None:
+        self._holds = holds
         self._settings: dict[str, Any] = {}  # the last answers, by database
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
@@ -74,7 +75,7 @@ class Freshness:
         self._jdbc.disconnect_outdated()
 
     def _reconnect(self, database: str, is_repetition: bool = False) -> None:
-        if not pgbouncer.reconnect(database, ANSWER_SECONDS):
+        if not self._holds.reconnect(database, ANSWER_SECONDS):
             self._repeat_at[database] = time.monotonic()
         elif database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
             self._repeat_at[database] = time.monotonic() + REPEAT_AFTER_SECONDS

@@ -6,31 +6,60 @@ import time
 
 import psycopg2
 
-from . import pgbouncer
+from . import pgbouncer, pool_commands
+
+LOGIN_SECONDS = 1  # a pause waits that long for a server login in progress
 
 logger = logging.getLogger("pooler")
 
 
 class Holds:
     def __init__(self) -> None:
-        self._lock = threading.Lock()
+        self._lock = threading.Condition()
         self._names: dict[str, list[str]] = {}  # by holder
+        self._released_at: dict[str, float] = {}  # by name
+        self._reconnecting: set[str] = set()
 
     def hold(self, holder: str, names: list[str], seconds: float) -> bool:
         """True if their open transactions have ended in time. They stay paused either way."""
         with contextlib.suppress(psycopg2.Error, TimeoutError), contextlib.ExitStack() as stack:
             with self._lock:
-                self._names[holder] = [name + suffix for name in names for suffix in ("", pgbouncer.READ_SUFFIX)]
+                own = self._names[holder] = [name + suffix for name in names for suffix in ("", pgbouncer.READ_SUFFIX)]
+                deadline = time.monotonic() + LOGIN_SECONDS
+                self._lock.wait_for(lambda: self._reconnecting.isdisjoint(own), LOGIN_SECONDS)
+                if holder not in self._names:  # released during the wait
+                    return False
                 # All at once, because PgBouncer answers only when the database is idle.
-                commands = [stack.enter_context(pgbouncer.started("PAUSE " + pgbouncer.quoted(name, '"'), 2, **pgbouncer.ADMIN))
-                            for name in self._names[holder]]
+                commands = stack.enter_context(pool_commands.sent_between_logins("PAUSE", own, deadline))
             deadline = time.monotonic() + seconds
-            return all(pgbouncer.finishes(command.connection, deadline) for command in commands)
+            return all(pgbouncer.finishes(command, deadline) for command in commands)
         return False
 
-    def has_any(self, names: list[str]) -> bool:
+    def held_any_since(self, moment: float, names: list[str]) -> bool:
         with self._lock:
-            return any(name in held for held in self._names.values() for name in names)
+            return any(self._is_held(name) or self._released_at.get(name, moment) > moment for name in names)
+
+    def _is_held(self, name: str) -> bool:
+        with self._lock:
+            return any(name in held for held in self._names.values())
+
+    def reconnect(self, name: str, seconds: float) -> bool:
+        """Has each server connection closed when its transaction has ended. False if that has to be repeated, as during a pause,
+        which would abort the login that follows."""
+        if self._is_held(name):
+            return False
+        with contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds):
+            with self._lock:
+                if self._is_held(name):
+                    return False
+                self._reconnecting.add(name)
+            try:
+                return pool_commands.reconnect_and_await_login(name, seconds)
+            finally:
+                with self._lock:
+                    self._reconnecting.discard(name)
+                    self._lock.notify_all()
+        return False
 
     def release(self, holder: str) -> None:
         with self._lock:
@@ -38,3 +67,4 @@ class Holds:
             for name in set(own).difference(*self._names.values()):
                 if not any(pgbouncer.admin("RESUME " + pgbouncer.quoted(name, '"'), 2) for _ in range(3)):
                     logger.error("PgBouncer did not confirm RESUME %s", name)
+                self._released_at[name] = time.monotonic()

@@ -86,7 +86,7 @@ def main() -> None:
     region = forced.ForcedFailover(shards, held)
     shards.after_refresh = region.follow
     threading.Thread(target=shards.follow, daemon=True).start()
-    threading.Thread(target=freshness.Freshness().follow, daemon=True).start()
+    threading.Thread(target=freshness.Freshness(held).follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
     if settings.peers_host:
         threading.Thread(target=peers.follow, args=(settings.peers_host, on_peers), daemon=True).start()

@@ -120,21 +120,25 @@ def finishes(connection: Any, deadline: float) -> bool:
 
 
 @contextlib.contextmanager
-def started(query: str, seconds: float, **address: Any) -> Iterator[Any]:
-    """Yields the cursor once the query is sent. libpq's own timeout is two seconds at least, and does not cover the query."""
+def connected(seconds: float, **address: Any) -> Iterator[Any]:
+    """Yields a cursor. libpq's own timeout is two seconds at least, and does not cover a query."""
     deadline = time.monotonic() + seconds
     with contextlib.closing(psycopg2.connect(async_=True, port=PORT, **resolver.resolved(address, seconds))) as connection:
         if not finishes(connection, deadline):
             raise TimeoutError
-        cursor = connection.cursor()
-        cursor.execute(query)
-        yield cursor
+        yield connection.cursor()
+
+
+def as_client(database: str) -> dict[str, str]:
+    """The address of a pool, for this pod's own queries."""
+    return {"host": paths.WORK, "user": logins.OWNER, "dbname": database}
 
 
 def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[Any]] | None:
     """The names of the columns and the rows, or None if they do not come in time."""
     deadline = time.monotonic() + seconds
-    with contextlib.suppress(psycopg2.Error, TimeoutError), started(query, seconds, **address) as cursor:
+    with contextlib.suppress(psycopg2.Error, TimeoutError), connected(seconds, **address) as cursor:
+        cursor.execute(query)
         if finishes(cursor.connection, deadline):
             return ([column.name for column in cursor.description], cursor.fetchall()) if cursor.description else ([], [()])
     return None
@@ -153,20 +157,3 @@ def show(subject: str) -> list[dict[str, Any]]:
 
 def admin(command: str, seconds: float) -> bool:
     return first_row(command, seconds, **ADMIN) is not None
-
-
-def reconnect(database: str, seconds: float) -> bool:
-    """Has each server connection closed when its transaction has ended. PgBouncer would count one that is just logging in as a failed
-    login, and reject clients until the next has succeeded, so this waits for a moment without one."""
-    deadline = time.monotonic() + seconds
-    with contextlib.suppress(psycopg2.Error, TimeoutError), started("SHOW POOLS", seconds, **ADMIN) as cursor:
-        while finishes(cursor.connection, deadline):
-            pools = [dict(zip((column.name for column in cursor.description), row)) for row in cursor.fetchall()]
-            if not any(pool["database"] == database and pool["sv_login"] for pool in pools):
-                cursor.execute("RECONNECT " + quoted(database, '"'))
-                return finishes(cursor.connection, deadline)
-            if time.monotonic() > deadline:
-                break
-            time.sleep(0.005)
-            cursor.execute("SHOW POOLS")
-    return False

@@ -1,0 +1,63 @@
+"""Sends PAUSE and RECONNECT without costing clients an error.
+
+Both commands abort a server login that is in progress, and PgBouncer counts that as a failed login. Until the next login succeeds, it
+disconnects every client that starts a query while the pool has no server connection ("server login has been failing")."""
+import contextlib
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import psycopg2
+
+from . import pgbouncer
+
+CONSOLE_SECONDS = 2
+POLL_SECONDS = 0.005
+
+
+def run(cursor: Any, query: str, seconds: float) -> None:
+    cursor.execute(query)
+    if not pgbouncer.finishes(cursor.connection, time.monotonic() + seconds):
+        raise TimeoutError
+
+
+def logging_in(console: Any) -> set[str]:
+    """The databases with a server login in progress."""
+    run(console, "SHOW POOLS", CONSOLE_SECONDS)
+    columns = [column.name for column in console.description]
+    database, logins = columns.index("database"), columns.index("sv_login")
+    return {row[database] for row in console.fetchall() if row[logins]}
+
+
+@contextlib.contextmanager
+def sent_between_logins(command: str, databases: list[str], deadline: float) -> Iterator[list[Any]]:
+    """Sends the command for each database as soon as it has no login in progress, or at the deadline. Yields the connections on which
+    the answers arrive. They are opened first, because a login can still begin between the check and the command."""
+    with contextlib.ExitStack() as stack:
+        console, *cursors = (stack.enter_context(pgbouncer.connected(CONSOLE_SECONDS, **pgbouncer.ADMIN))
+                             for _ in range(len(databases) + 1))
+        unsent = dict(zip(databases, cursors, strict=True))
+        while unsent:
+            for name in unsent.keys() - (logging_in(console) if time.monotonic() < deadline else set()):
+                unsent.pop(name).execute(command + " " + pgbouncer.quoted(name, '"'))
+            if unsent:
+                time.sleep(POLL_SECONDS)
+        yield [cursor.connection for cursor in cursors]
+
+
+@contextlib.contextmanager
+def server_in_use(database: str, seconds: float) -> Iterator[None]:
+    """Keeps one server connection in the pool, so that PgBouncer queues clients after a failed login."""
+    with pgbouncer.connected(seconds, **pgbouncer.as_client(database)) as cursor:
+        run(cursor, "BEGIN", seconds)
+        yield
+
+
+def reconnect_and_await_login(database: str, seconds: float) -> bool:
+    """To be called within `server_in_use`. True if PgBouncer has confirmed RECONNECT."""
+    if not pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), seconds):
+        return False
+    # After RECONNECT, PgBouncer admits a new client only when a server login has succeeded. It starts one even if the pool is full.
+    with contextlib.suppress(psycopg2.Error, TimeoutError), pgbouncer.connected(seconds, **pgbouncer.as_client(database)):
+        pass
+    return True

@@ -1,0 +1,99 @@
+"""The pooler's own commands must not make PgBouncer reject clients with "server login has been failing"."""
+import signal
+import unittest
+from typing import Any
+
+from pooler_test import TwoPoolers
+
+# Runs in the pooler pod. `client` is logged in, and the pool has no server connection.
+PRELUDE = """
+import os, signal, threading, time, psycopg2
+from scalableapp.pooler import failover, holds, pgbouncer
+
+def connect():
+    connection = psycopg2.connect("postgresql://app:of-clients@pooler/app")
+    connection.autocommit = True
+    return connection.cursor()
+
+def outcome(cursor):
+    try:
+        cursor.execute("SELECT 'served'")
+        return cursor.fetchone()[0]
+    except psycopg2.Error as error:
+        return str(error)
+
+def begin_slow_login():
+    os.kill(values[0], signal.SIGSTOP)
+    threading.Thread(target=outcome, args=(other,)).start()
+    while not any(pool["sv_login"] for pool in pgbouncer.show("POOLS")):
+        time.sleep(0.005)
+    threading.Timer(0.3, os.kill, (values[0], signal.SIGCONT)).start()
+
+def before_reconnect(action):
+    quoted = pgbouncer.quoted  # its last step before the command is sent
+    def once(*words):
+        pgbouncer.quoted = quoted
+        action()
+        return quoted(*words)
+    pgbouncer.quoted = once
+
+holds.LOGIN_SECONDS = 30
+held, client, other = holds.Holds(), connect(), connect()
+assert outcome(client) == "served" and held.hold("empty", ["app"], 30)
+held.release("empty")
+"""
+
+
+class AbortedLogins(TwoPoolers):
+    def scene(self, code: str) -> Any:
+        """The scene takes the place of the pod's program, whose polls would open server connections."""
+        self.processes[0].send_signal(signal.SIGSTOP)
+        pooler = self.poolers[0]
+        pooler.evaluate("from scalableapp.pooler import pgbouncer\n"
+                        "assert pgbouncer.admin('KILL app', 30) and pgbouncer.admin('RESUME app', 30)")
+        return pooler.evaluate(PRELUDE + code, self.primary.server.pid)
+
+    def test_a_login_begins_just_before_a_reconnect(self) -> None:
+        self.assertEqual(self.scene("""
+before_reconnect(begin_slow_login)
+result = [held.reconnect("app", 30), outcome(client)]"""), [True, "served"])
+
+    def test_a_pause_begins_during_a_login(self) -> None:
+        self.assertEqual(self.scene("""
+begin_slow_login()
+drained = held.hold("change", ["app"], 30)
+held.release("change")
+result = [drained, outcome(client)]"""), [True, "served"])
+
+    def test_a_pause_begins_during_a_reconnect_and_postpones_the_next(self) -> None:
+        self.assertEqual(self.scene("""
+pausing = threading.Thread(target=held.hold, args=("change", ["app"], 30))
+before_reconnect(lambda: (pausing.start(), time.sleep(0.3)))
+result = [held.reconnect("app", 10)]
+pausing.join()
+result.append(held.reconnect("app", 10))
+held.release("change")
+result.append(outcome(client))"""), [True, False, "served"])
+
+    def test_a_pause_that_is_shorter_than_a_check_is_no_lost_primary(self) -> None:
+        self.assertEqual(self.scene("""
+primary, first_row = failover.Primary(held), pgbouncer.first_row
+failover.ANSWER_SECONDS = 30
+
+def is_lost_after_unanswered_check(meanwhile):
+    pgbouncer.first_row = first_row
+    outcome(client)
+    primary.check("pg", ["app"])
+    pgbouncer.first_row = lambda query, *more, **address: meanwhile() if query == failover.IDENTITY else first_row(query, *more, **address)
+    primary.check("pg", ["app"])
+    return primary.is_lost()
+
+def pause():
+    held.hold("change", ["app"], 30)
+    held.release("change")
+
+result = [is_lost_after_unanswered_check(meanwhile) for meanwhile in (pause, lambda: None)]"""), [False, True])
+
+
+if __name__ == "__main__":
+    unittest.main()
