@@ -10,14 +10,14 @@ PRELUDE = """
 import os, signal, threading, time, psycopg2
 from scalableapp.pooler import failover, holds, pgbouncer
 
-def connect():
-    connection = psycopg2.connect("postgresql://app:of-clients@pooler/app")
+def connect(database="app"):
+    connection = psycopg2.connect("postgresql://app:of-clients@pooler/" + database)
     connection.autocommit = True
     return connection.cursor()
 
-def outcome(cursor):
+def outcome(cursor, query="SELECT 'served'"):
     try:
-        cursor.execute("SELECT 'served'")
+        cursor.execute(query)
         return cursor.fetchone()[0]
     except psycopg2.Error as error:
         return str(error)
@@ -74,6 +74,29 @@ pausing.join()
 result.append(held.reconnect("app", 10))
 held.release("change")
 result.append(outcome(client))"""), [True, False, "served"])
+
+    def test_a_client_connects_while_a_paused_shard_gets_its_new_route(self) -> None:
+        self.primary.sql("CREATE DATABASE moved OWNER app")
+        self.assertEqual(self.scene("""
+from types import SimpleNamespace
+from scalableapp.pooler import configuration, moves
+configured = configuration.Configuration(contract.load(contract.PoolerSettings, "settings.json"))
+moving = moves.Moves(SimpleNamespace(located={"shard_0": None}, refresh=lambda _: None), held, configured)
+errors = []
+holds.logger.error = lambda *words: errors.append(words)
+
+def route_to(database):
+    configured.apply([pgbouncer.Database("shard_0", {"write": "pg", "read": "pg"}, database, 1, None)])
+
+route_to("app")
+client = connect("shard_0")
+moving.pause({"name": "shard_0"})
+route_to("moved")
+connecting = threading.Thread(target=connect, args=("shard_0",))
+connecting.start()
+connecting.join(2)
+moving.resume({"name": "shard_0"})
+result = [outcome(client, "SELECT current_database()"), errors]"""), ["moved", []])
 
     def test_a_pause_that_is_shorter_than_a_check_is_no_lost_primary(self) -> None:
         self.assertEqual(self.scene("""

@@ -61,10 +61,11 @@ class Holds:
                     self._lock.notify_all()
         return False
 
-    def release(self, holder: str) -> None:
+    def release(self, holder: str, with_reload: bool = False) -> None:
         with self._lock:
-            own = self._names.pop(holder, [])
-            for name in set(own).difference(*self._names.values()):
-                if not any(pgbouncer.admin("RESUME " + pgbouncer.quoted(name, '"'), 2) for _ in range(3)):
+            names = set(self._names.pop(holder, [])).difference(*self._names.values())
+            has_resumed = with_reload and pool_commands.reload_and_resume(names)
+            for name in names:
+                if not has_resumed and not any(pgbouncer.admin("RESUME " + pgbouncer.quoted(name, '"'), 2) for _ in range(3)):
                     logger.error("PgBouncer did not confirm RESUME %s", name)
                 self._released_at[name] = time.monotonic()

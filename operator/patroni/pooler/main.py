@@ -9,29 +9,9 @@ import time
 from .. import certificates, contract, http_api, logins, paths, waits
 from ..shards import number_of
 from . import failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
+from .configuration import Configuration
 
 REFRESH_EVERY_SECONDS = 3
-
-
-class Configuration:
-    def __init__(self, settings: contract.PoolerSettings) -> None:
-        self._settings = settings
-        self._lock = threading.Lock()
-        self._databases: list[pgbouncer.Database] = []
-        self._others: list[str] = []
-        self._must_reload = False
-
-    def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False,
-              others: list[str] | None = None) -> None:
-        """Raises OSError unless PgBouncer has it afterwards."""
-        with self._lock:
-            self._databases = self._databases if databases is None else databases
-            self._others = self._others if others is None else others
-            self._must_reload |= has_new_certificate
-            self._must_reload |= pgbouncer.configure(self._settings, self._databases, self._others)
-            if self._must_reload and not pgbouncer.admin("RELOAD", 5):
-                raise OSError("PgBouncer did not confirm RELOAD")
-            self._must_reload = False
 
 
 def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
@@ -82,7 +62,7 @@ def main() -> None:
         configuration.apply(others=found)
 
     shards = routes.Routes(settings, configuration.apply)
-    pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held)
+    pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held, configuration)
     region = forced.ForcedFailover(shards, held)
     shards.after_refresh = region.follow
     threading.Thread(target=shards.follow, daemon=True).start()

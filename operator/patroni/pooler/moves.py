@@ -5,6 +5,7 @@ from typing import Any
 
 from ..shards import records
 from . import pause
+from .configuration import Configuration
 from .holds import Holds
 from .routes import Routes
 
@@ -13,8 +14,8 @@ LEASE_SECONDS = 5
 
 
 class Moves:
-    def __init__(self, routes: Routes, holds: Holds) -> None:
-        self._routes, self._holds = routes, holds
+    def __init__(self, routes: Routes, holds: Holds, configuration: Configuration) -> None:
+        self._routes, self._holds, self._configuration = routes, holds, configuration
         self._lock = threading.Lock()
         self._paused: dict[str, float] = {}  # since when, by name
 
@@ -28,6 +29,7 @@ class Moves:
             return 404, {}
         with self._lock:
             self._paused[name] = started = time.monotonic()
+            self._configuration.pin(name)
         threading.Thread(target=self._resume_in_time, args=(name, started), daemon=True).start()
         return 200, {"drained": self._holds.hold(name, [name], DRAIN_SECONDS)}
 
@@ -46,7 +48,10 @@ class Moves:
         with self._lock:
             if started is not None and self._paused.get(name) == started:
                 del self._paused[name]
-                self._holds.release(name)
+                try:
+                    self._configuration.unpin(name)
+                finally:  # an outdated route leads to a fenced copy
+                    self._holds.release(name, with_reload=True)
 
     def _resume_in_time(self, name: str, started: float) -> None:
         """If the mover dies behind the fence, clients wait for its successor instead of failing."""

@@ -1,8 +1,9 @@
-"""Sends PAUSE and RECONNECT without costing clients an error.
+"""Sends PAUSE, RECONNECT and the RELOAD of a new route without costing clients an error.
 
-Both commands abort a server login that is in progress, and PgBouncer counts that as a failed login. Until the next login succeeds, it
+Each of them aborts a server login that is in progress, and PgBouncer counts that as a failed login. Until the next login succeeds, it
 disconnects every client that starts a query while the pool has no server connection ("server login has been failing")."""
 import contextlib
+import socket
 import time
 from collections.abc import Iterator
 from typing import Any
@@ -13,6 +14,7 @@ from . import pgbouncer
 
 CONSOLE_SECONDS = 2
 POLL_SECONDS = 0.005
+READY_FOR_QUERY, RESUMED = b"Z\0\0\0\5I", b"C\0\0\0\x0bRESUME\0"  # messages of PostgreSQL's protocol
 
 
 def run(cursor: Any, query: str, seconds: float) -> None:
@@ -61,3 +63,22 @@ def reconnect_and_await_login(database: str, seconds: float) -> bool:
     with contextlib.suppress(psycopg2.Error, TimeoutError), pgbouncer.connected(seconds, **pgbouncer.as_client(database)):
         pass
     return True
+
+
+def query_message(query: str) -> bytes:
+    body = query.encode() + b"\0"
+    return b"Q" + (len(body) + 4).to_bytes(4, "big") + body
+
+
+def reload_and_resume(databases: set[str]) -> bool:
+    """True if all have resumed. Once a database has a new route, a connecting client starts a server login even during a pause, which
+    aborts it. PgBouncer serves no client between commands that arrive in one write, but libpq sends only one at a time."""
+    commands = ["RELOAD", *("RESUME " + pgbouncer.quoted(name, '"') for name in databases)]
+    answers = b""
+    with (contextlib.suppress(psycopg2.Error, OSError), pgbouncer.connected(CONSOLE_SECONDS, **pgbouncer.ADMIN) as cursor,
+          socket.fromfd(cursor.connection.fileno(), socket.AF_UNIX, socket.SOCK_STREAM) as console):
+        console.settimeout(CONSOLE_SECONDS)
+        console.sendall(b"".join(map(query_message, commands)))
+        while answers.count(READY_FOR_QUERY) < len(commands) and (received := console.recv(4096)):
+            answers += received
+    return answers.count(RESUMED) == len(databases)

@@ -1,0 +1,42 @@
+"""Keeps PgBouncer's configuration in line with the shards' routes, the peers, the logins and the certificate."""
+import threading
+
+from .. import contract
+from . import pgbouncer
+
+
+class Configuration:
+    def __init__(self, settings: contract.PoolerSettings) -> None:
+        self._settings = settings
+        self._lock = threading.Lock()
+        self._databases: list[pgbouncer.Database] = []
+        self._pinned: dict[str, pgbouncer.Database] = {}
+        self._others: list[str] = []
+        self._must_reload = False
+
+    def _write(self) -> None:
+        databases = [self._pinned.get(one.name, one) for one in self._databases]
+        self._must_reload |= pgbouncer.configure(self._settings, databases, self._others)
+
+    def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False,
+              others: list[str] | None = None) -> None:
+        """Raises OSError unless PgBouncer has it afterwards, apart from pinned routes."""
+        with self._lock:
+            self._databases = self._databases if databases is None else databases
+            self._others = self._others if others is None else others
+            self._must_reload |= has_new_certificate
+            self._write()
+            if self._must_reload and not pgbouncer.admin("RELOAD", 5):
+                raise OSError("PgBouncer did not confirm RELOAD")
+            self._must_reload = False
+
+    def pin(self, name: str) -> None:
+        """Keeps the route of a paused database: see `pool_commands.reload_and_resume`."""
+        with self._lock:
+            self._pinned = {one.name: one for one in self._databases if one.name == name} | self._pinned
+
+    def unpin(self, name: str) -> None:
+        """Writes the current route, and leaves RELOAD to the caller. The next `apply` repeats it, in case that fails."""
+        with self._lock:
+            self._pinned.pop(name, None)
+            self._write()
