@@ -8,7 +8,8 @@ from pooler_test import TwoPoolers
 # Runs in the pooler pod. `client` is logged in, and the pool has no server connection.
 PRELUDE = """
 import os, signal, threading, time, psycopg2
-from scalableapp.pooler import failover, holds, pgbouncer
+from types import SimpleNamespace
+from scalableapp.pooler import configuration, failover, forced, holds, moves, pgbouncer
 
 def connect(database="app"):
     connection = psycopg2.connect("postgresql://app:of-clients@pooler/" + database)
@@ -22,11 +23,14 @@ def outcome(cursor, query="SELECT 'served'"):
     except psycopg2.Error as error:
         return str(error)
 
-def begin_slow_login():
+def begin_login_that_hangs():
     os.kill(values[0], signal.SIGSTOP)
     threading.Thread(target=outcome, args=(other,)).start()
     while not any(pool["sv_login"] for pool in pgbouncer.show("POOLS")):
         time.sleep(0.005)
+
+def begin_slow_login():
+    begin_login_that_hangs()
     threading.Timer(0.3, os.kill, (values[0], signal.SIGCONT)).start()
 
 def before_reconnect(action):
@@ -65,6 +69,18 @@ drained = held.hold("change", ["app"], 30)
 held.release("change")
 result = [drained, outcome(client)]"""), [True, "served"])
 
+    def test_a_forced_failover_waits_for_no_login(self) -> None:
+        self.assertEqual(self.scene("""
+pgbouncer.admin("SET server_connect_timeout = 600", 30)
+begin_login_that_hangs()
+routes = SimpleNamespace(forced_term=2, routing={"repaired": 1}, located={}, all_names_on=lambda _: ["app"])
+holding = threading.Thread(target=forced.ForcedFailover(routes, held).follow)
+holding.start()
+holding.join(holds.LOGIN_SECONDS / 2)
+result = sorted(one["name"] for one in pgbouncer.show("DATABASES") if one["paused"])
+os.kill(values[0], signal.SIGCONT)
+held.release(forced.HOLDER)"""), ["app", "app_ro"])
+
     def test_a_pause_begins_during_a_reconnect_and_postpones_the_next(self) -> None:
         self.assertEqual(self.scene("""
 pausing = threading.Thread(target=held.hold, args=("change", ["app"], 30))
@@ -78,8 +94,6 @@ result.append(outcome(client))"""), [True, False, "served"])
     def test_a_client_connects_while_a_paused_shard_gets_its_new_route(self) -> None:
         self.primary.sql("CREATE DATABASE moved OWNER app")
         self.assertEqual(self.scene("""
-from types import SimpleNamespace
-from scalableapp.pooler import configuration, moves
 configured = configuration.Configuration(contract.load(contract.PoolerSettings, "settings.json"))
 moving = moves.Moves(SimpleNamespace(located={"shard_0": None}, refresh=lambda _: None), held, configured)
 errors = []

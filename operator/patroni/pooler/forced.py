@@ -37,7 +37,7 @@ class ForcedFailover:
             is_pending = routes.routing.get(records.REPAIRED, self._term) < self._term
             must_hold = is_pending and time.monotonic() < self._until
             if must_hold and not self._is_holding:
-                self._holds.hold(HOLDER, sorted({*routes.all_names_on(0), *routes.located}), DRAIN_SECONDS)
+                self._holds.hold(HOLDER, sorted({*routes.all_names_on(0), *routes.located}), DRAIN_SECONDS, at_once=True)
             elif self._is_holding and not must_hold:
                 if is_pending:
                     logger.warning("admitting clients, although the mover has not repaired the failover of term %d", self._term)
