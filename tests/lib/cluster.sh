@@ -89,11 +89,11 @@ makeImages() {
 }
 
 # loadImages BUILD [NAME...]: loads these images into every node. Without names it loads what the default tests use: all of
-# ours, and the PostgreSQL that a major upgrade starts from.
+# ours, the tools, and the PostgreSQL that a major upgrade starts from.
 loadImages() {
     local name
     if [ $# = 1 ]; then
-        "$cluster" load-oldest postgres || return
+        "$cluster" load-tools && "$cluster" load-oldest postgres || return
         set -- "$1" "${ourImages[@]}"
     fi
     for name in "${@:2}"; do

@@ -1,9 +1,8 @@
-# The programs of the cluster, each kept under the hash of its sources: the add-ons, which are always compiled, and one folder
+# The programs of the cluster, each kept under the hash of its sources: the add-ons, and one folder
 # for each version of Kubernetes, which comes from conda-forge or is compiled from the published Go modules.
 
 KUBERNETES_PROGRAMS="kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl helm"
-# conda-forge's etcd is 3.4.16. With it the API server refuses the streaming lists that the operator uses on real clusters.
-ADDON_PROGRAMS="etcd metrics-server disk-service"
+ADDON_PROGRAMS="metrics-server disk-service"
 
 binaries_key() {
     local -a sources
@@ -29,7 +28,7 @@ linker_flags() {
         "-X $package.gitMinor=${COMPILED_KUBERNETES#1.} -X $package.gitTreeState=clean"
 }
 
-# go_build OUT PACKAGE...
+# go_build OUT [FLAG...] PACKAGE...
 go_build() {
     local out=$1 go
     shift
@@ -40,14 +39,29 @@ go_build() {
         die "compiling failed: $(grep -v '^go: downloading' "$CACHE/go-build.log" | tail -n 3)"
 }
 
+# download_etcd OUT: Debian 13's needs only libc. Debian 12 and conda-forge have 3.4, with which the API server refuses the
+# streaming lists that the operator uses on real clusters.
+download_etcd() (
+    # shellcheck source=tests/cluster/images/debian.sh
+    . "$HERE/images/debian.sh"
+    DEBS=$1/apt MIRROR=$(debian_mirror)
+    add_suite trixie
+    unpack trixie "$DEBS/root" <<<etcd-server
+    mv "$DEBS/root/usr/bin/etcd" "$1/"
+    rm -rf "$DEBS"
+)
+
 addons_build() {
-    local out name
+    local out name flags=()
     out=$(addons_folder)
     [ ! -e "$out/done" ] || return 0
-    say "binaries: compiling etcd, CoreDNS and the other add-ons (a few minutes, once per machine)"
+    say "binaries: compiling metrics-server, CoreDNS and the other add-ons (a few minutes, once per machine)"
     rm -rf "$out"
     mkdir -p "$out"
-    go_build "$out" ./addons ./coredns ./network-policies
+    download_etcd "$out"
+    # A compiled Kubernetes shares most of their packages, and has to be optimized.
+    [ "$KUBERNETES" = "$COMPILED_KUBERNETES" ] || flags=("${GO_UNOPTIMIZED[@]}")
+    go_build "$out" "${flags[@]}" ./addons ./coredns ./network-policies
     for name in $ADDON_PROGRAMS; do ln -s addons "$out/$name"; done
     touch "$out/done"
 }
@@ -60,7 +74,7 @@ binaries_build() {
     rm -rf "$out"
     mkdir -p "$out"
     if [ "$KUBERNETES" = "$COMPILED_KUBERNETES" ]; then compile_kubernetes "$out"; else download_kubernetes "$out"; fi
-    for name in $ADDON_PROGRAMS network-policies; do ln -s "../$(basename "$(addons_folder)")/$name" "$out/"; done
+    for name in $ADDON_PROGRAMS etcd network-policies; do ln -s "../$(basename "$(addons_folder)")/$name" "$out/"; done
     touch "$out/done"
     say "binaries: $("$out/kube-apiserver" --version) is ready"
 }

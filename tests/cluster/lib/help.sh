@@ -8,7 +8,7 @@ show_help() {
         component) help_component ;;
         network-policies) help_network_policies ;;
         exec | kubectl | helm | kubeconfig | netns | forward) help_access ;;
-        load-image | load-oldest) help_load_image ;;
+        load-image | load-oldest | load-tools) help_load_image ;;
         *) help_small "${1:-}" ;;
     esac
 }
@@ -33,6 +33,7 @@ help_verbs() {
 	  cluster images                     print the images of the current servers, as "postgres postgres:17.12"
 	  cluster load-image FILE.tar        an OCI or docker archive into every node
 	  cluster load-oldest SERVER...      build and load the oldest supported version of a server
+	  cluster load-tools                 build and load base:1 and tools:1
 	  cluster logs [-f] COMPONENT        of the control plane or of NODE/DAEMON
 
 	  cluster node off|on|freeze|thaw|cut|heal NODE...       power, pause and cable of nodes
@@ -152,8 +153,11 @@ help_load_image() {
 	  tests/cluster/image --name shop:1 --entrypoint /usr/bin/shop --out shop.tar build/dev/examples/shop/shop
 	  cluster load-image shop.tar
 
-	Images every node has from the start: those of "cluster images", and
-	for tests base:1 (a Debian), tools:1 (dig, ping, tcpdump), web:1 (a tiny web server), pause:1.
+	Images every node has from the start: those of "cluster images", web:1 (a tiny web server) and pause:1.
+
+	cluster load-tools
+
+	Builds base:1 (a Debian) and tools:1 (dig, ping, tcpdump), once per machine, and loads them.
 
 	cluster load-oldest SERVER...      ($OLDEST_SERVERS)
 
@@ -166,7 +170,7 @@ help_small() {
     case $1 in
         down) echo "cluster down: ends every process and removes every namespace, mount, cgroup and file of the cluster. Caches stay. Twice is harmless." ;;
         status) echo "cluster status: what is up, and whether each part runs. Exit 0 when a cluster is up, 1 when not." ;;
-        build) echo "cluster build: downloads or compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --print only the names of the folders it fills." ;;
+        build) echo "cluster build: downloads or compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --test-images also base:1, tools:1 and the oldest PostgreSQL, which the default tests load. With --print only the names of the folders it fills." ;;
         version) echo "cluster version: the Kubernetes version of the cluster that is up, as X.Y. When none is up, the version that 'cluster up' would start." ;;
         images) echo "cluster images: one line for each current server, its name and its image. The tag is the version that Debian had when the image was built." ;;
         preflight) echo "cluster preflight: names what this machine lacks, each with its remedy. Changes nothing. Exit 0 when nothing is lacking." ;;

@@ -35,25 +35,30 @@ why_no_mirror() {
 images_built() { [ -e "$(images_folder)/done" ] && [ -e "$(servers_folder)/done" ]; }
 
 images_build() {
-    images_with images/build "$(images_folder)" "test images"
+    images_with images/build "$(images_folder)" "pause:1 and web:1"
     images_with images/servers "$(servers_folder)" "current servers"
 }
 
-oldest_folder() { echo "$(images_folder)/$1-$(content_key images/oldest)"; }
+tools_folder() { echo "$(images_folder)/tools-$(content_key images/tools)"; }
+oldest_folder() { echo "$(tools_folder)/$1-$(content_key images/oldest)"; }
 
-# oldest_build SERVER: one at a time, because all builds share the work folder and the package cache.
-oldest_build() (
+# test_images_build [SERVER...]: base:1, tools:1 and the oldest version of these servers. One build runs at a time, because all
+# share the work folder and the package cache.
+test_images_build() (
     exec 9>"$CACHE/oldest.lock"
     flock 9
     images_build
-    images_with images/oldest "$(oldest_folder "$1")" "the oldest $1" "$(images_folder)/base" "$1"
+    images_with images/tools "$(tools_folder)" "base:1 and tools:1"
+    for server; do
+        images_with images/oldest "$(oldest_folder "$server")" "the oldest $server" "$(tools_folder)/base" "$server"
+    done
 )
 
 # images_with SCRIPT OUT_FOLDER WHAT [ARGUMENT...]
 images_with() {
     local out=$2 work=$CACHE/images-work mirror
     [ ! -e "$out/done" ] || return 0
-    say "images: building $3 from Debian packages (a few minutes, once per machine)"
+    say "images: building $3 (once per machine)"
     rm -rf --one-file-system "$work" "$out"
     mkdir -p "$work" "$out" "$CACHE/packages"/{bootstrap,archives,lists}
     mirror=$(debian_mirror)

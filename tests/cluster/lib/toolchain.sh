@@ -13,6 +13,10 @@ with_go_env() (
     "$@"
 )
 
+# Compiles faster, for programs that have little work in a test. The standard library, which does their TLS, stays optimized.
+# shellcheck disable=SC2034  # used by binaries.sh and tests/bundle/store-server
+GO_UNOPTIMIZED=('-gcflags=all=-N -l -dwarf=false' -gcflags=std=-dwarf=false)
+
 is_right_go() { [ "$("$1" env GOVERSION 2>/dev/null)" = "go$GO_VERSION" ]; }
 
 # Every go command of this machine, also where Debian and the upstream archive put it.

@@ -90,6 +90,11 @@ verb_build() {
         printf '%s\n' "$(addons_folder)" "$(binaries_folder)" "$(images_folder)" "$(servers_folder)" "$(store_folder)" "$PKI_CACHE"
         return
     fi
+    if [ "$*" = --test-images ]; then
+        verb_build
+        test_images_build postgres
+        return
+    fi
     no_arguments build "$@"
     need_root build
     caches_filled && say "caches are filled: $CACHE" && return
@@ -304,9 +309,16 @@ verb_load_oldest() {
     done
     need_up
     for server; do
-        oldest_build "$server"
+        test_images_build "$server"
         load_image "$(oldest_folder "$server")/image.tar"
     done
+}
+
+verb_load_tools() {
+    no_arguments load-tools "$@"
+    need_up
+    test_images_build
+    load_image "$(tools_folder)/image.tar"
 }
 
 verb_images() {

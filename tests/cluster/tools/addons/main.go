@@ -1,4 +1,4 @@
-// addons is one binary for what every version of Kubernetes runs with: etcd, metrics-server and the
+// addons is one binary for what every version of Kubernetes runs with: metrics-server and the
 // disk service. The program is chosen by the name it is called by (symbolic links).
 package main
 
@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"go.etcd.io/etcd/server/v3/etcdmain"
 	apiserver "k8s.io/apiserver/pkg/server"
 	"k8s.io/component-base/logs"
 	metrics "sigs.k8s.io/metrics-server/cmd/metrics-server/app"
@@ -19,15 +18,9 @@ func runMetricsServer() error {
 	return metrics.NewMetricsServerCommand(apiserver.SetupSignalHandler()).Execute()
 }
 
-func runEtcd() error {
-	etcdmain.Main(os.Args)
-	return nil
-}
-
 func main() {
 	programs := map[string]func() error{
 		"metrics-server": runMetricsServer,
-		"etcd":           runEtcd,
 		"disk-service":   runDiskService,
 	}
 	name := filepath.Base(os.Args[0])
