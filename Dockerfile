@@ -6,6 +6,7 @@
 #   docker build -t scalableapp-bucket:0.4.0 --target bucket .      the same with versitygw and restic, for `bucket`
 # And for a machine that is not Debian:
 #   docker build --target plugin --output . .          ./kubectl-scalableapp, a static program for any Linux
+#   docker build -t kubectl-scalableapp --target plugin .    the same as an image, for `docker run` on a Mac
 #   docker build -t scalableapp-test --target test .   the sources and what tests/run needs; `docker run scalableapp-test` runs it
 # Options, each as --build-arg NAME=VALUE:
 #   DEBIAN    a newer Debian 12, or one from a registry of yours
@@ -23,11 +24,14 @@ WORKDIR /source
 COPY tests/setup tests/setup
 RUN tests/setup/install build
 
-FROM compiler AS build
+FROM compiler AS configured
 COPY . .
-ARG JOBS CXXFLAGS
-RUN cmake --preset release -DBUILD_TESTING=OFF && \
-    cmake --build --preset release --parallel "${JOBS:-$(tests/setup/compile-jobs)}" \
+ARG CXXFLAGS
+RUN cmake --preset release -DBUILD_TESTING=OFF
+
+FROM configured AS build
+ARG JOBS
+RUN cmake --build --preset release --parallel "${JOBS:-$(tests/setup/compile-jobs)}" \
         --target scalableapp-operator scalableapp-chaos scalableapp-probe scalableapp-ledger shop
 RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && \
     bundle() { \
@@ -40,7 +44,7 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
         build/release/chaos/scalableapp-probe build/release/chaos/scalableapp-ledger && \
     bundle /shop build/release/examples/shop/shop && cp --parents /etc/ssl/certs/ca-certificates.crt /shop
 
-FROM build AS plugin-build
+FROM configured AS plugin-build
 ARG JOBS
 RUN cmake --build --preset release --parallel "${JOBS:-$(tests/setup/compile-jobs)}" --target kubectl-scalableapp-static
 
@@ -73,7 +77,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-cer
 COPY tests/bundle/store-server /source/tests/bundle/
 COPY tests/cluster/lib /source/tests/cluster/lib
 COPY tests/cluster/images/bucket-tools tests/cluster/images/debian.sh /source/tests/cluster/images/
-RUN /source/tests/cluster/images/bucket-tools /image
+RUN SCALABLEAPP_OPTIMIZE=yes /source/tests/cluster/images/bucket-tools /image
 
 FROM patroni AS bucket
 COPY --from=bucket-build /image /

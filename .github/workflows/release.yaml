@@ -14,7 +14,12 @@ jobs:
   test:
     uses: ./.github/workflows/test.yaml
   files:
-    runs-on: ubuntu-24.04
+    strategy:
+      matrix:
+        include:
+          - {architecture: amd64, runner: ubuntu-24.04}
+          - {architecture: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
@@ -23,7 +28,7 @@ jobs:
       - run: .ci/release files
       - uses: actions/upload-artifact@v5
         with:
-          name: release-files
+          name: release-files-${{ matrix.architecture }}
           path: build/release-files
           if-no-files-found: error
   images:
@@ -54,8 +59,8 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v6
         with:
-          name: release-files
-          path: build/release-files
+          pattern: release-files-*
+          path: build
       - run: .ci/release publish
         env:
           GH_TOKEN: ${{ github.token }}

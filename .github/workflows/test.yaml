@@ -1,9 +1,11 @@
 # UNTESTED: this workflow passes actionlint, but has not run on GitHub yet.
-# The local cluster needs 9 GB of disk beside the build. The repository variable TEST_RUNNER selects a larger runner.
+# The local cluster needs 9 GB of disk beside the build. The repository variable TEST_RUNNER selects a larger runner,
+# except for pull requests from forks, because the tests run in a privileged container.
 name: Test
 on:
   push:
-    branches: ["**"]
+    branches: [main]
+  pull_request:
   workflow_call:
     inputs:
       long-stage:
@@ -13,12 +15,15 @@ permissions:
   contents: read
 jobs:
   test:
-    runs-on: ${{ vars.TEST_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ${{ !github.event.pull_request.head.repo.fork && vars.TEST_RUNNER || 'ubuntu-24.04' }}
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0  # the upgrade tests build earlier releases
           persist-credentials: false
+      - name: Free disk space  # GitHub promises 14 GB, and the tests need 20
+        if: ${{ runner.environment == 'github-hosted' }}
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
