@@ -9,6 +9,7 @@ add_dependencies(plan_test shop)
 add_subdirectory(bucket)
 add_subdirectory(cache)
 add_subdirectory(database)
+add_subdirectory(released)
 
 # People's images have newer proxies than Debian 12.
 add_test(NAME unit.Proxies.OfTheNewestVersionsDoTheSame

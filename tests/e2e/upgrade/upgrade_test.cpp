@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -80,7 +79,8 @@ class EarlierRelease : public DatabaseTest {
         releaseInstalled_ = true;
         auto installed =
             helm({"-n", kSystemNamespace, "upgrade", "scalableapp",
-                  folder + "/source/charts/scalableapp", "--reset-values", "--set-string",
+                  folder + "/source/charts/scalableapp", "--reset-values", "-f",
+                  folder + "/values.yaml", "--set-string",
                   "image.tag=" + commit_ + ",database.patroniImage=scalableapp-patroni:" + commit_,
                   "--set", "chaos.enabled=false,resources.limits.cpu=null", "--wait"});
         ASSERT_TRUE(installed.ok()) << installed.err;
@@ -162,6 +162,21 @@ class EarlierRelease : public DatabaseTest {
                    });
         }));
         ASSERT_TRUE(becomesReady("shop", 180s));
+    }
+
+    std::string inWorker(const std::string& script) const {
+        const auto done =
+            kubectl({"exec", "deployment/shop-worker-client", "--", "bash", "-ec", script});
+        EXPECT_TRUE(done.ok()) << done.err;
+        return done.out;
+    }
+
+    std::string requestFile(const std::string& options = "") const {
+        return inWorker(R"(curl -fsS --aws-sigv4 "aws:amz:$BUCKET_REGION:s3" )"
+                        R"(-u "$BUCKET_ACCESS_KEY_ID:$BUCKET_SECRET_ACCESS_KEY" )"
+                        R"(-H "x-amz-content-sha256: UNSIGNED-PAYLOAD" )"
+                        R"("$BUCKET_ENDPOINT/$BUCKET_NAME/kept.txt" )" +
+                        options);
     }
 
   private:
@@ -321,21 +336,14 @@ class ThirdRelease : public EarlierRelease {
   protected:
     ThirdRelease() : EarlierRelease("e03de7d") {}
 
-    // The release's build has the cluster's images as its defaults, which get full names. The
-    // checkout gets short ones as chart values, and that change would restart the servers.
-    static std::string imageIn(const char* variable) {
-        const char* image = std::getenv(variable);
-        return image == nullptr ? "" : image;
-    }
-
     // The worker belongs to the release, and is the test's client of the bucket.
     static std::string withVersion(const std::string& version) {
         return appYaml("shop",
                        "replicas: 1, drainSeconds: 1, canary: {seconds: 30, promotion: Manual}") +
                "  env: [{name: APP_VERSION, value: " + version + "}]" +
-               "\n  loadBalancer: {image: '" + imageIn("HAPROXY_IMAGE") + "'}" +
-               "\n  database: {image: '" + imageIn("POSTGRES_IMAGE") +
-               R"(', replicas: 1, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
+               R"(
+  loadBalancer: {}
+  database: {replicas: 1, storage: {sizeGiB: 1}, backup: {storage: {sizeGiB: 1}}}
   runAsUser: 1000
   bucket: {storage: {sizeGiB: 1}}
   migration: {command: [/usr/bin/shop, --help]}
@@ -343,21 +351,6 @@ class ThirdRelease : public EarlierRelease {
     - {name: client, image: "base:1", health: {minReadySeconds: 0},
        command: [sh, -c, 'trap exit TERM; while sleep 1; do :; done']}
 )";
-    }
-
-    std::string inWorker(const std::string& script) const {
-        const auto pod = base::textAt(readyPods("shop", "workers").at(0), "/metadata/name");
-        const auto done = kubectl({"exec", pod, "--", "bash", "-ec", script});
-        EXPECT_TRUE(done.ok()) << done.err;
-        return done.out;
-    }
-
-    std::string requestFile(const std::string& options = "") const {
-        return inWorker(R"(curl -fsS --aws-sigv4 "aws:amz:$BUCKET_REGION:s3" )"
-                        R"(-u "$BUCKET_ACCESS_KEY_ID:$BUCKET_SECRET_ACCESS_KEY" )"
-                        R"(-H "x-amz-content-sha256: UNSIGNED-PAYLOAD" )"
-                        R"("$BUCKET_ENDPOINT/$BUCKET_NAME/kept.txt" )" +
-                        options);
     }
 
     std::string canaryStep() const { return field("scalableapp", "shop", "/status/canary/step"); }
@@ -433,6 +426,56 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
     EXPECT_EQ(missing(stored(), written.numbers), 0U);
     EXPECT_EQ(requestFile(), "uploaded");
     EXPECT_EQ(ask(primary(), "select count(*), sum(n) from kept"), "1000|500500\n");
+    ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
+    EXPECT_TRUE(eventually(180s, "the release's backup is restored",
+                           [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
+}
+
+class FourthRelease : public EarlierRelease {
+  protected:
+    FourthRelease() : EarlierRelease("677c2f8") {}
+};
+
+TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+    ASSERT_TRUE(loadOldest("redis"));
+    ASSERT_NO_FATAL_FAILURE(installRelease());
+    apply(appYaml("shop", "replicas: 1") + R"(  runAsUser: 1000
+  loadBalancer: {}
+  cdn: {cacheSizeMiB: 64, paths: [{match: "/static/*", ttlSeconds: 60}]}
+  database: {replicas: 1, storage: {sizeGiB: 1}, pooler: {}, backup: {storage: {sizeGiB: 1}}}
+  cache: {purpose: Session}
+  queue: {replicas: 1, queues: [{name: orders}, {name: kept}]}
+  bucket: {storage: {sizeGiB: 1}}
+  migration: {command: [/usr/bin/shop, --help]}
+  workers:
+    - {name: orders, queue: orders, args: [worker], scaling: {minReplicas: 1}}
+    - {name: client, image: "base:1", health: {minReadySeconds: 0},
+       command: [sh, -c, 'trap exit TERM; while sleep 1; do :; done']}
+)");
+    ASSERT_TRUE(becomesReady("shop", 420s));
+    apply(kClients);
+    ASSERT_TRUE(kubectl({"wait", "--for=condition=Ready", "pod/clients"}).ok());
+    fill();
+    requestFile("-X PUT -H 'Content-Type: text/plain' --data-binary uploaded");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+    ASSERT_FALSE(HasFailure());
+    const auto* longRunning = "scalableapp.dev/app=shop,!job-name";
+    const auto pods = podsOf(longRunning);
+    const auto migrations = podsOf("scalableapp.dev/tier=migration");
+
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+    ASSERT_TRUE(eventually(120s, "the new operator reports the pending restarts",
+                           [&] { return conditionIs("shop", "RestartPending", "True"); }));
+    ASSERT_TRUE(becomesReady("shop", 120s));
+    EXPECT_TRUE(throughout(15s, "every pod stays", [&] { return podsOf(longRunning) == pods; }));
+    EXPECT_EQ(podsOf(longRunning), pods);
+    EXPECT_EQ(podsOf("scalableapp.dev/tier=migration"), migrations);
+
+    for (const std::string tier : {"database", "pooler", "bucket", "cache", "queue"}) {
+        ASSERT_NO_FATAL_FAILURE(restart(tier));
+    }
+    expectAllData();
+    EXPECT_EQ(requestFile(), "uploaded");
     ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
     EXPECT_TRUE(eventually(180s, "the release's backup is restored",
                            [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
