@@ -127,6 +127,7 @@ const std::vector<Example>& examples() {
         {"chaos suite shop", "test every tier, and print a scorecard"},
         {"chaos suite shop --only web-pod,zone -o junit", "two experiments, for a pipeline"},
         {"chaos suite shop --print > suite.yaml", "the experiments and weekly schedules"},
+        {"chaos scorecard pod-kill-1 zone-outage-1", "one scorecard for these runs"},
         {"chaos list", "all runs, with their verdicts"},
         {"chaos watch pod-kill-1", "the progress of a run until it ends"},
         {"chaos report pod-kill-1 -o html > report.html", "with a chart of errors and latency"},

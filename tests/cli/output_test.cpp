@@ -203,6 +203,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"version", {}},
         {"chaos run", {"-f", file("experiment")}},
         {"chaos suite", {"shop"}},
+        {"chaos scorecard", {"run"}},
         {"chaos list", {}},
         {"chaos watch", {"run"}},
         {"chaos report", {"run"}},

@@ -70,10 +70,11 @@ class SuiteCommand : public testing::Test {
     }
 
     // The experiment is accepted, and its run has `status`.
-    void runHas(const std::string& name, const Json& status) {
+    void runHas(const std::string& name, const Json& status, const char* app = "shop") {
         cluster.answer(experimentPath(name), {{200, stored("ChaosExperiment", name)}});
         auto run = stored("ChaosRun", name + "-1");
         run["metadata"]["ownerReferences"] = Json::array({{{"uid", name}}});
+        run["spec"]["app"] = app;
         run["status"] = status;
         cluster.answer(std::string(kGroupPath) + "chaosruns/shop-suite-" + name + "-1",
                        {{200, run}});
@@ -137,6 +138,32 @@ TEST_F(SuiteCommand, ContinuesAfterAFailureAndExitsWithOne) {
     EXPECT_EQ(result.exitCode, 1);
     EXPECT_THAT(result.out, AllOf(testing::StartsWith("Chaos suite of shop in ns: Failed"),
                                   HasSubstr("1 held, 1 did not hold")));
+}
+
+TEST_F(SuiteCommand, AScorecardOfFinishedRunsCountsEachOnceAndStartsNothing) {
+    runEnds("a", "Resilient", "AllHold");
+    runEnds("b", "Failed", "WebErrors");
+    EXPECT_EQ(cluster.run({"chaos", "scorecard", "shop-suite-a-1"}).exitCode, 0);
+    const auto result = cluster.run(
+        {"chaos", "scorecard", "shop-suite-a-1", "shop-suite-b-1", "shop-suite-a-1", "-o", "json"});
+    EXPECT_EQ(result.exitCode, 1);
+    EXPECT_THAT(rows(result),
+                ElementsAre("shop-suite-a-1 Resilient AllHold", "shop-suite-b-1 Failed WebErrors"));
+    EXPECT_THAT(written(), IsEmpty());
+}
+
+TEST_F(SuiteCommand, AScorecardRefusesRunsThatAreMissingUnfinishedOrOfAnotherApplication) {
+    runEnds("a", "Resilient", "AllHold");
+    runHas("b", {{"phase", "Injecting"}});
+    runHas("c", {{"verdict", "Resilient"}}, "blog");
+    for (const auto& [name, message] : {std::pair{"shop-suite-b-1", "has no verdict yet"},
+                                        {"shop-suite-c-1", "tested blog, not shop"},
+                                        {"none", "ns/none"}}) {
+        const auto result = cluster.run({"chaos", "scorecard", "shop-suite-a-1", name});
+        EXPECT_EQ(result.exitCode, 1);
+        EXPECT_THAT(result.err, HasSubstr(message));
+        EXPECT_THAT(result.out, IsEmpty());
+    }
 }
 
 TEST_F(SuiteCommand, FailsIfEveryRunIsRefused) {

@@ -5,6 +5,7 @@
 
 #include "cli/chaos/chaos_command.h"
 #include "cli/chaos/suite/command.h"
+#include "cli/chaos/suite/scorecard_command.h"
 #include "cli/common/declare.h"
 #include "cli/common/options.h"
 
@@ -73,6 +74,16 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
         ->capture_default_str();
 }
 
+void declareScorecard(CLI::App& chaos, CommandLine& line) {
+    auto [command, flags] = declareVerb<suite::ScorecardFlags>(
+        chaos, line, "scorecard", "print one scorecard for several finished runs",
+        suite::scorecardCommand);
+    command->add_option("name", flags->runs, "the ChaosRuns")->required()->type_name("RUN");
+    addChoice(*command, "-o,--output", flags->format, {"text", "json", "yaml", "html", "junit"},
+              "how to print")
+        ->capture_default_str();
+}
+
 }  // namespace
 
 void declareChaos(CLI::App& app, CommandLine& line) {
@@ -88,6 +99,7 @@ void declareChaos(CLI::App& app, CommandLine& line) {
     run->add_flag("--no-wait", flags->noWait, "only start it, and print the name of its first run");
     addOutput(*run, line.globals);
     declareSuite(*chaos, line);
+    declareScorecard(*chaos, line);
     addOutput(*verb(*chaos, line, flags, "list", "the runs, the oldest first", chaosList),
               line.globals);
     auto* watch =
