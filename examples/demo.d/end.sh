@@ -1,6 +1,6 @@
 # How the demonstration ends, whichever way: what it raised goes, what it found stays as it was.
 #
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 
 raised=     # we raised the cluster
 installed=  # the operator and the shop are on a cluster that was there before us, and were not
@@ -11,6 +11,7 @@ finish() {
     local code=$?
     trap - EXIT
     trap '' INT TERM
+    titlePrefix=
     stopStep
     besideEnds
     closePage
@@ -74,5 +75,6 @@ howToReach() {
     note "$cluster forward 8080 & $cluster exec -- $(built kubectl-scalableapp "${build#"$PWD/"}") open shop -n shop --port 8080"
     ! service=$(shopService 2>/dev/null) || note "$cluster forward $shopPort $service      the shop, at $shopAddress"
     note "$cluster zone off z1; $cluster zone on z1"
+    note "examples/demo.d/add-images      for examples with a bucket or with the image tools:1"
     note "$cluster down      takes it away"
 }

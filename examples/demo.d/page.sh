@@ -1,4 +1,4 @@
-# The acts that give a browser something to open: the shop, the live page, and the scorecard of a game day.
+# The acts that give a browser something to open: the shop and the live page.
 #
 # shellcheck shell=bash disable=SC2034,SC2154
 
@@ -68,14 +68,4 @@ closePage() {
     for pid in "${pagePids[@]}"; do
         endGroup "$pid"
     done
-}
-
-# Two experiments that the other acts do not show. The whole suite takes several times as long.
-gameDay() {
-    local scorecard=$results/scorecard.html
-    title "$actTitle"
-    plugin chaos suite shop --only web-pod,cache-primary --rate 20 -o html 2>&1 >"$scorecard" | sed -u 's/^/   /'
-    local code=${PIPESTATUS[0]}
-    outcome="scorecard in ${scorecard#"$PWD/"}"
-    [ "$code" = 0 ] && good "$outcome"
 }

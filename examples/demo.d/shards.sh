@@ -4,10 +4,6 @@
 
 ordered=0 refused=0
 
-conditionOfShop() {
-    inShop get scalableapp shop -o "jsonpath={.status.conditions[?(@.type==\"$1\")].$2}" 2>/dev/null
-}
-
 shardsStatus() {
     echo "$(conditionOfShop ShardsPlaced message); $(conditionOfShop Ready message | cut -c1-80)"
 }

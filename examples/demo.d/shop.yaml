@@ -1,4 +1,4 @@
-# The application of the demonstration: every tier there is, and a web tier that scales by itself. Chaos may touch it.
+# The shop of first-shop.yaml, grown by load balancer, edge cache, Redis, queue and workers.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -16,7 +16,6 @@ spec:
     image: shop:1
     resources: {requests: {cpu: 50m, memory: 16Mi}, limits: {memory: 128Mi}}
     autoscaling: {minReplicas: 3, maxReplicas: 6, targetCPUUtilizationPercent: 60, scaleDownStabilizationSeconds: 30}
-    canary: {seconds: 30}
   loadBalancer: {algorithm: LeastConnections}
   cdn:
     replicasPerZone: 2

@@ -2,8 +2,27 @@
 #
 # shellcheck shell=bash
 
+# Each poll starts kubectl, on the CPUs that the shop needs.
+# shellcheck disable=SC2034  # read by await
+awaitPause=2
+
 inShop() {
     kube -n shop --request-timeout=4s "$@"
+}
+
+conditionOfShop() {
+    inShop get scalableapp shop -o "jsonpath={.status.conditions[?(@.type==\"$1\")].$2}" 2>/dev/null
+}
+
+# Whether the shop is Ready with its current spec.
+shopReady() {
+    local ready='.status.conditions[?(@.type=="Ready")]'
+    inShop get scalableapp shop -o "jsonpath={$ready.status} {$ready.observedGeneration} {.metadata.generation}" 2>/dev/null |
+        grep -qxE 'True ([0-9]+) \1'
+}
+
+shopStatus() {
+    conditionOfShop Ready message | cut -c 1-160
 }
 
 # Ready pods of the web tier: "pod node" a line.

@@ -25,7 +25,7 @@ else
 fi
 
 title() {
-    printf '%s== %s%s\n' "$bold" "$*" "$plain"
+    printf '%s== %s%s\n' "$bold" "${titlePrefix:-}$*" "$plain"
 }
 
 note() {
