@@ -260,9 +260,10 @@ TEST_F(Wire, ASplitLineComesInPieces) {
     auto from = server->version();
     server->inject({.kind = Fault::Kind::Split, .part = "/pods", .bytes = 7});
     server->put(kPods, podJson("a"));
+    // The server's clock stands still, so a later timeout would never end the watch.
     auto answer =
         support::ask(front.port(),
-                     {.path = pods("?watch=true&timeoutSeconds=1&resourceVersion=" + from).target});
+                     {.path = pods("?watch=true&timeoutSeconds=0&resourceVersion=" + from).target});
     EXPECT_THAT(answer.body, testing::StartsWith("7\r\n{\"type\"\r\n7\r\n"));
 }
 

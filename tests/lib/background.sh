@@ -1,9 +1,10 @@
-# Stages that run beside others: the soak, which mostly waits, and clang-tidy, on the CPU time that the e2e tests leave.
+# Stages that run beside others: the soak, which mostly waits, and the linters, on the CPU time that the e2e tests leave.
 #
 # shellcheck shell=bash disable=SC2154
 
 declare -gA backgroundStages=()  # the process group of each
 idleCgroup=
+bundleBuild=
 
 # beginInBackground STAGE JOBS [WRAPPER]: in the stage's own build folder, because ctest keeps notes where it runs.
 beginInBackground() {
@@ -24,10 +25,17 @@ whenIdle() {
     echo $BASHPID >"$idleCgroup/cgroup.procs" && chrt --idle --pid 0 $BASHPID && "$@"
 }
 
-# Without the cgroup, clang-tidy runs after the e2e tests.
+# Without the cgroup, the linters run after the e2e tests.
 beginLintBesideE2e() {
-    [ -z "$kubeconfig" ] && lintIsOnlyTidy && wants lint && matches lint && makeIdleCgroup scalableapp-idle || return 0
+    [ -z "$kubeconfig" ] && wants lint && matches lint && makeIdleCgroup scalableapp-idle || return 0
     beginInBackground lint 1 whenIdle
+}
+
+# Building the bundle is mostly downloading. If it fails here, the first test that needs it tries again and shows why.
+beginBundleBuild() {
+    [ -z "$list$filter$changed" ] && wants bundle && tests/bundle/can-run >/dev/null || return 0
+    background "$LOGS/background-bundle.log" tests/cluster/images/patroni --folder "$build/images"
+    bundleBuild=$backgroundPid
 }
 
 awaitBackgroundStage() {
@@ -42,6 +50,7 @@ awaitBackgroundStage() {
 stopBackgroundStages() {
     local pid
     for pid in "${backgroundStages[@]}"; do endGroup "$pid"; done
+    [ -z "$bundleBuild" ] || ! grep -qx "$bundleBuild" <<<"$(jobs -pr)" || endGroup "$bundleBuild"
     backgroundStages=()
     [ -z "$idleCgroup" ] || await 10 "the processes of $idleCgroup have ended" removeIdleCgroup
 }

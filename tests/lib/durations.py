@@ -2,6 +2,7 @@
 
     durations.py update RESULTS.xml...    records the tests that passed in these JUnit files
     durations.py expected JOBS            reads `ctest --show-only=json-v1`; prints the expected seconds and how many tests are guessed"""
+import collections
 import json
 import pathlib
 import sys
@@ -31,7 +32,8 @@ def update(results: list[str]) -> None:
 
 def expected(tests: list[dict[str, Any]], known: dict[str, int], jobs: int) -> tuple[int, int]:
     """Serial tests add up. The others take as long as the longest, those that share a lock, or all of them on `jobs` slots."""
-    serial = locked = slots = longest = 0.0
+    serial = slots = longest = 0.0
+    locked: dict[str, float] = collections.defaultdict(float)
     guessed = 0
     for test in tests:
         name, properties = test["name"].split()[0], {one["name"]: one["value"] for one in test.get("properties", [])}
@@ -41,10 +43,11 @@ def expected(tests: list[dict[str, Any]], known: dict[str, int], jobs: int) -> t
         if properties.get("RUN_SERIAL"):
             serial += seconds
             continue
-        locked += seconds if properties.get("RESOURCE_LOCK") else 0
+        for lock in properties.get("RESOURCE_LOCK", []):
+            locked[lock] += seconds
         slots += seconds * min(jobs, properties.get("PROCESSORS", 1)) / jobs
         longest = max(longest, seconds)
-    return round(serial + max(locked, slots, longest)), guessed
+    return round(serial + max(slots, longest, *locked.values())), guessed
 
 
 if __name__ == "__main__":

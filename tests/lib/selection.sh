@@ -20,10 +20,22 @@ patternOf() {
     echo "^[a-z0-9]+\.($(grep -v '^#' "$1" | paste -sd '|'))\$"
 }
 
-# choice STAGE: ctest's arguments for the tests that -k names, or all but the long ones. What lint shares with unit runs once.
+# The check of the chart needs the Helm that the stage component builds.
+labelsOutsideLint() {
+    local labels=none
+    { [ -z "${rest:-}" ] && ! wants unit; } || labels+='|unit'
+    wants component || labels+='|component'
+    echo "$labels"
+}
+
+# choice STAGE: ctest's arguments for the tests that -k names, or all but the long ones.
+# STAGE can be several, as in unit+bundle. A test that lint shares with another stage runs once.
 choice() {
-    printf '%s\n' -L "^$1\$"
-    [ "$1" != lint ] || ! lintIsOnlyTidy || printf '%s\n' -LE '^unit$'
+    printf '%s\n' -L "^(${1//+/|})\$"
+    case $1 in
+        component) ! wants lint || printf '%s\n' -LE '^lint$' ;;
+        lint) printf '%s\n' -LE "^($(labelsOutsideLint))\$" ;;
+    esac
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
     elif [ -z "${long:-}" ]; then

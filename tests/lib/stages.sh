@@ -21,11 +21,6 @@ wants() {
     return 1
 }
 
-# The stage unit includes all of lint except clang-tidy.
-lintIsOnlyTidy() {
-    [ -n "${rest:-}" ] || wants unit
-}
-
 needsLocalCluster() {
     [ -z "$kubeconfig" ] && wants component e2e cluster
 }
@@ -42,6 +37,7 @@ prepare() {
     # After the packages, which bring Python and git, and before the build.
     beginSelection "$preset ${kubeconfig:-$("$cluster" version)}" || exit 2
     must "Configure ($preset)" cmake --preset "$preset" || return
+    beginBundleBuild
     mapfile -t targets < <(buildTargets)
     [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target "${targets[@]}"
 }
@@ -72,6 +68,15 @@ runStage() {
         cluster) takeDown || return ;;
     esac
     runTests "$stage"
+}
+
+# One ctest runs both, so that short unit tests fill the time while the last bundle tests end.
+runUnitAndBundle() {
+    local stage both=
+    for stage in unit bundle; do
+        ! wants $stage || ! matches $stage || both+=${both:++}$stage
+    done
+    [ -z "$both" ] || runTests "$both"
 }
 
 # bringUp NODES: a cluster with at least so many nodes. One that is up already is used as it is, and left up.
@@ -182,12 +187,21 @@ testsOf() {
 jobsOf() {
     case $1 in
         cluster) echo 1 ;;  # its tests raise and take down the one cluster of this machine
+        e2e) echo "${jobs:-$((2 * $(nproc) - 1))}" ;;  # on 2 CPUs: two lanes of servers, and one small test
         *) echo "${jobs:-$((2 * $(nproc)))}" ;;  # about half of them wait for a server at any time
     esac
 }
 
+# ctest starts the longest tests first, but a new build folder has no times yet.
+seedTestCosts() {
+    local costs=$build/Testing/Temporary/CTestCostData.txt
+    mkdir -p "${costs%/*}"
+    grep -qs ' ' "$costs" || awk '!/^#/ { print $2, 1, $1 } END { print "---" }' tests/durations >"$costs"
+}
+
 runTests() {
     local stage=$1
+    seedTestCosts
     mkdir -p "$LOGS/e2e"
     STEP_TAIL=0 step "Tests: $stage" testsOf "$stage" "$build" "$(jobsOf "$stage")"
     resultsIn "$stage"

@@ -8,6 +8,7 @@ foreach(layer base kube runtime api plan reconcile chaos cli shop)
 endforeach()
 file(GENERATE OUTPUT ${table} CONTENT "${lines}")
 
+# The timeouts are long because the stage runs on the CPU time that the e2e tests leave.
 function(lint name)
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME lint.${name} COMMAND ${here}/${name} ${PROJECT_SOURCE_DIR} ${ARGN})
@@ -17,12 +18,12 @@ function(lint name)
     add_test(NAME lint.planted.${name} COMMAND ${here}/planted ${name})
   endif()
   set_tests_properties(lint.${name} lint.planted.${name} PROPERTIES
-                       LABELS "unit;lint" SKIP_RETURN_CODE 77 TIMEOUT 120 ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
+                       LABELS lint SKIP_RETURN_CODE 77 TIMEOUT 3600 ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
 endfunction()
 
 lint(layers ${table})
 lint(headers ${table})
-set_tests_properties(lint.headers PROPERTIES TIMEOUT 1800 COST 50 PROCESSORS 2)
+set_tests_properties(lint.headers PROPERTIES COST 50 PROCESSORS 2)
 lint(includes)
 lint(format)
 lint(scripts)
@@ -36,9 +37,12 @@ add_test(NAME lint.analyzer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy-new ${PROJE
 # A batch hides that a source lacks an include, or uses a local name of another source.
 add_test(NAME lint.unbatched WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
          COMMAND sh -c "cmake --preset unbatched && cmake --build --preset unbatched -j `tests/setup/compile-jobs` --target programs")
-# Their first runs take many minutes, so they are no part of the stage unit. CI runs the first, and the others are long tests.
+# CI runs the first, and the others are long tests.
 set_tests_properties(lint.tidy-new lint.analyzer lint.unbatched PROPERTIES
                      LABELS lint SKIP_RETURN_CODE 77 TIMEOUT 14400 COST 40 PROCESSORS 2 RESOURCE_LOCK unbatched)
+
+add_test(NAME charts.check COMMAND ${PROJECT_SOURCE_DIR}/tests/charts/check)
+set_tests_properties(charts.check PROPERTIES LABELS "component;lint" SKIP_RETURN_CODE 77 TIMEOUT 3600)
 
 if(SCALABLEAPP_BATCHES)
   add_test(NAME lint.batches WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
