@@ -199,4 +199,21 @@ TEST(PodParts, MistakesAreNamed) {
     }
 }
 
+TEST(IdleCost, NoServerHasAFrequentExecProbe) {
+    const auto shop = plan_test::app(
+        R"({"image":"shop:1"})",
+        R"({"database":{},"cache":{"highlyAvailable":false},"queue":{"queues":[{"name":"a"}]}})");
+    int found = 0;
+    for (const auto& [workload] : plan::objectsOf(shop).intents) {
+        for (const auto& container : base::arrayAt(workload, "/spec/template/spec/containers")) {
+            if (base::at(container, "/readinessProbe/exec") != nullptr) {
+                ++found;
+                EXPECT_GE(base::intAt(container, "/readinessProbe/periodSeconds"), 5)
+                    << container["name"];
+            }
+        }
+    }
+    EXPECT_EQ(found, 2);
+}
+
 }  // namespace

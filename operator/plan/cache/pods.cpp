@@ -170,7 +170,8 @@ Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
             "REDISCLI_AUTH=${ADMIN_PASSWORD:-$REDISCLI_AUTH} redis-cli "
             "${ADMIN_PASSWORD:+--user admin} ping | grep -q PONG";
         ready["exec"] = {{"command", {"/bin/sh", "-c", ping}}};
-        ready["timeoutSeconds"] = 5;
+        // Each exec probe costs the container runtime tens of milliseconds of CPU time.
+        ready.update({{"periodSeconds", 5}, {"timeoutSeconds", 5}, {"failureThreshold", 2}});
     }
     out["readinessProbe"] = std::move(ready);
     return out;

@@ -64,8 +64,9 @@ Json readinessOf(const ScalableApp& app) {
                 {"timeoutSeconds", 2},
                 {"failureThreshold", 3}};
     }
+    // Each exec probe costs the container runtime tens of milliseconds of CPU time.
     return {{"exec", {{"command", script("ready.sh")}}},
-            {"periodSeconds", 3},
+            {"periodSeconds", 5},
             {"timeoutSeconds", 10},
             {"failureThreshold", 2}};
 }
