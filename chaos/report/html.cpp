@@ -152,7 +152,7 @@ std::string comparison(const base::Json& document) {
         out += "<tr>" + cell(base::textAt(line, "/what")) + cell(base::textAt(line, "/predicted")) +
                cell(base::textAt(line, "/observed")) +
                (holds ? cell(*holds ? "as predicted" : "not as predicted", *holds ? "yes" : "no")
-                      : cell(open ? "nothing predicted" : "not watched")) +
+                      : cell(open ? "nothing predicted" : "could not be checked")) +
                "</tr>";
     }
     return out + "</table>\n";

@@ -43,7 +43,7 @@ std::string padded(const std::string& text, size_t width) {
 std::string finding(const base::Json& line) {
     auto holds = base::boolAt(line, "/holds");
     if (!holds) {
-        return base::textAt(line, "/predicted") == run::kNotKnown ? "" : " not watched";
+        return base::textAt(line, "/predicted") == run::kNotKnown ? "" : " (could not be checked)";
     }
     return *holds ? "" : " not as predicted";
 }

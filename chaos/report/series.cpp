@@ -48,9 +48,8 @@ std::string proved(const Statistics& all) {
                inSeconds(all.p95Milliseconds) + " at the 95th percentile, " +
                inSeconds(all.maxMilliseconds) + " at most";
         if (all.recovered < all.judged) {
-            out += ", of the " + std::to_string(all.recovered) +
-                   " that were: " + std::to_string(all.judged - all.recovered) +
-                   " were not while they were watched";
+            out += "; this leaves out " + std::to_string(all.judged - all.recovered) + " of " +
+                   std::to_string(all.judged) + " runs, in which no recovery was observed";
         }
         out += "\n";
     }

@@ -157,7 +157,7 @@ TEST(Report, RunsThatWereNeverWholeAreNotLeftOutOfTheSeriesWords) {
     };
     EXPECT_NE(said({run(1, 2000), run(2, 3000)}).find("3.0 s at most\n"), std::string::npos);
     auto text = said({run(1, 2000), run(2, std::nullopt), run(3, 3000)});
-    EXPECT_NE(text.find("3.0 s at most, of the 2 that were: 1 were not while they were watched"),
+    EXPECT_NE(text.find("3.0 s at most; this leaves out 1 of 3 runs, in which no recovery"),
               std::string::npos)
         << text;
 }
