@@ -49,6 +49,7 @@ buy() {
     await 60 "the order is written" orderTaken shopStatus || return
     await 60 "a worker has handled it" orderHandled shopStatus || return
     outcome="ordered, queued and handled by a worker"
+    good "$outcome"
 }
 
 metricSeen() {

@@ -128,10 +128,10 @@ await() {
             return 1
         fi
         if [ -n "$liveOutput" ]; then
-            printf '\r\e[K   %s%s  %s: %s%s' "$dim" "$(spell $((SECONDS - began)))" "$what" "$("$status")" "$plain"
+            printf '\r\e[K   %s%s  %s: %s%s' "$dim" "$(spell $((SECONDS - began)))" "until $what" "$("$status")" "$plain"
         elif [ $((SECONDS - shown)) -ge 5 ]; then
             shown=$SECONDS
-            note "$(spell $((SECONDS - began)))  $what: $("$status")"
+            note "$(spell $((SECONDS - began)))  until $what: $("$status")"
         fi
         sleep "${awaitPause:-0.5}"
     done

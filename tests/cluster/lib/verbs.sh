@@ -90,12 +90,12 @@ verb_build() {
         printf '%s\n' "$(addons_folder)" "$(binaries_folder)" "$(images_folder)" "$(servers_folder)" "$(store_folder)" "$PKI_CACHE"
         return
     fi
-    if [ "$*" = --test-images ]; then
-        verb_build
-        test_images_build postgres
-        return
-    fi
-    no_arguments build "$@"
+    [ "$*" = --test-images ] || no_arguments build "$@"
+    fill_caches
+    [ $# = 0 ] || test_images_build postgres
+}
+
+fill_caches() {
     need_root build
     caches_filled && say "caches are filled: $CACHE" && return
     lock
