@@ -13,6 +13,14 @@ double failedShareOfSide(const VisitorCounts& side) {
                : static_cast<double>(side.failed) / static_cast<double>(side.visitors);
 }
 
+// A release that fails often, but not always, also has draws without a failure.
+bool failsOftenInTest(const SideCounts& test, int64_t percent) {
+    constexpr int64_t kFewestFailures = 3;
+    return test.ofNew.failed >= kFewestFailures && failedShareOfSide(test.ofNew) > 1.0 / 3 &&
+           failedShareOfSide(test.ofNew) > 4 * failedShareOfSide(test.ofOld) &&
+           evidenceOfHarm(test.ofNew.failed, test.ofOld.failed, percent) > 1;
+}
+
 }  // namespace
 
 DrawOutcome judgeDraw(const SideCounts& draw, const SideCounts& test, int64_t percent) {
@@ -35,7 +43,8 @@ DrawOutcome judgeDraw(const SideCounts& draw, const SideCounts& test, int64_t pe
     }
     const bool rejects = side.isAtLeastHalf(side.rejected) &&
                          evidenceOfHarm(test.ofNew.rejected, test.ofOld.rejected, percent) > 1;
-    return rejects ? DrawOutcome::Inconclusive : DrawOutcome::Good;
+    return rejects || failsOftenInTest(test, percent) ? DrawOutcome::Inconclusive
+                                                      : DrawOutcome::Good;
 }
 
 SideCounts withWaitingAsFailed(SideCounts counts) {

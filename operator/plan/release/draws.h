@@ -16,7 +16,7 @@ enum class DrawOutcome : uint8_t {
     OnlyOldVisitors,
     Unanswered,    // the outcome depends on requests that are still open
     Bad,           // at least half of the new side failed, and a smaller share of the old side
-    Inconclusive,  // both sides failed, or the new side got 4xx responses
+    Inconclusive,  // both sides failed, or the new side got 4xx responses or often failed before
     Good,
 };
 

@@ -16,6 +16,8 @@ namespace {
 using namespace canary_step;
 using std::chrono::seconds;
 
+// People abort for what the canary cannot see, so another test of that release would pass.
+constexpr const char* kAbortedByPerson = "Aborted";
 constexpr int64_t kEnoughVisitors = 100;
 constexpr int64_t kMostRestarts = 1;
 constexpr int64_t kMostInterruptions = 2;
@@ -40,7 +42,7 @@ class CanarySteps {
         }
         if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.step))) {
             reset(seen_.isNew ? kWaiting : kIdle);
-        } else if (record_.isWithdrawn() && isUnlistedRelease(app_, observed_)) {
+        } else if (record_.isWithdrawn() && !isAborted() && isUnlistedRelease(app_, observed_)) {
             startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
         // A migration that is added or corrected also keeps the id.
@@ -59,6 +61,8 @@ class CanarySteps {
     }
 
   private:
+    bool isAborted() const { return record_.isWithdrawn() && record_.reason == kAbortedByPerson; }
+
     void advance() {
         const auto step = record_.step;
         if (step == kWaiting && mayRollOut(app_, observed_)) {
@@ -132,7 +136,7 @@ class CanarySteps {
         }
         const auto counts = record_.percent > 0 ? ": " + countsText(record_) : "";
         if (seen_.request == "abort") {
-            withdraw("Aborted", "aborted on request" + counts);
+            withdraw(kAbortedByPerson, "aborted on request" + counts);
         } else {
             promote("PromotedOnRequest", "promoted on request" + counts);
         }
@@ -332,12 +336,35 @@ class CanarySteps {
         return outcome;
     }
 
+    bool drawHasBeenGood() const {
+        return record_.doubt.empty() && record_.redrawnAt != base::WallTime();
+    }
+
+    // A good draw lasts until its visitors meet an error, and one without new visitors only seconds.
+    // Replacing every such draw would charge the errors of both releases to the new one. Twice is
+    // enough to find a release that breaks late: at its first errors, and at the end of the test.
+    bool mayLeaveGoodDraw() const {
+        if (now_ >= record_.endsAt) {
+            return record_.drawnAt() < record_.endsAt;
+        }
+        const auto draw = seen_.countsOfDraw(record_.draw()).ofNew;
+        const auto all = seen_.countsOfTest(record_.test()).ofNew;
+        return all.failed == draw.failed && all.rejected == draw.rejected;
+    }
+
     void followDraw() {
         const auto outcome = outcomeOfDraw();
         if (outcome != DrawOutcome::Unanswered) {
             record_.unansweredSince = {};
         } else if (record_.unansweredSince == base::WallTime()) {
             record_.unansweredSince = now_;
+        }
+        if (drawHasBeenGood() &&
+            (outcome == DrawOutcome::Bad || outcome == DrawOutcome::Inconclusive)) {
+            if (mayLeaveGoodDraw()) {
+                drawAgain(kInconclusiveDraw);
+            }
+            return;
         }
         switch (outcome) {
             case DrawOutcome::NoVisitors:

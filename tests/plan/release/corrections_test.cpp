@@ -43,6 +43,21 @@ TEST_F(CanaryCorrections, PodsOfTheTemplateBeforeItEarnNoPromotion) {
     EXPECT_EQ(recordedStep(), "Testing");
 }
 
+TEST_F(CanaryCorrections, AnAbortHoldsUntilTheIdChangesOrAPersonEndsIt) {
+    for (const std::string end : {"retry", "promote", "image"}) {
+        begin();
+        test();
+        request("abort");
+        cluster_.app.jobs.at(0).schedule = "@hourly";
+        cluster_.app.web.port = 9000;
+        steps();
+        EXPECT_EQ(recordedStep() + " " + said("reason") + " " + image(),
+                  "Withdrawn Aborted shop:1");
+        end == "image" ? test("shop:3") : request(end);
+        EXPECT_EQ(recordedStep(), end == "promote" ? "Promoted" : "Testing");
+    }
+}
+
 using CanaryDrain = CanaryCorrections;
 
 TEST_F(CanaryDrain, ItsPodsOutlastATerminatingBalancerThatHasTheShare) {

@@ -55,7 +55,7 @@ class CanaryDraws : public testing::Test {
 
     // Every further draw gets these visitors.
     std::string finish(const VisitorCounts& ofNew = {}, const VisitorCounts& ofOld = {}) {
-        for (int i = 0; i < 60 && record_.step == "Testing"; ++i) {
+        for (int i = 0; i < 90 && record_.step == "Testing"; ++i) {
             if (pass()) {
                 count(true, ofNew);
                 count(false, ofOld);
@@ -67,21 +67,22 @@ class CanaryDraws : public testing::Test {
 
     // One test with steady clients. `fails` gets a client's number and the seconds so far.
     bool withdraws(size_t clients, std::mt19937& random,
-                   const std::function<bool(size_t, int)>& fails) {
+                   const std::function<bool(size_t, int)>& fails,
+                   const VisitorCounts& error = {.failed = 1}) {
         start();
-        std::vector<bool> isNew(clients);
+        isNew_.assign(clients, false);
         std::vector<bool> failed(clients);
         bool drawn = true;
         for (int second = 0; record_.step == "Testing"; second += 5) {
             for (size_t i = 0; i < clients; ++i) {
                 if (drawn) {
-                    isNew[i] = random() % 4 == 0;
+                    isNew_[i] = static_cast<int64_t>(random() % 100) < record_.percent;
                     failed[i] = false;
-                    count(isNew[i], kServed);
+                    count(isNew_[i], kServed);
                 }
                 if (!failed[i] && fails(i, second)) {
                     failed[i] = true;
-                    count(isNew[i], {.failed = 1});
+                    count(isNew_[i], error);
                 }
             }
             drawn = pass();
@@ -89,6 +90,18 @@ class CanaryDraws : public testing::Test {
         return record_.isWithdrawn();
     }
 
+    // Both releases give each client an error every `meanSeconds` on average.
+    int equalWithdrawn(int runs, size_t clients, unsigned meanSeconds, const VisitorCounts& error) {
+        const auto fails = [&](size_t, int) { return lots_() % meanSeconds < 5; };
+        int out = 0;
+        for (int run = 0; run < runs; ++run) {
+            out += withdraws(clients, lots_, fails, error) ? 1 : 0;
+        }
+        return out;
+    }
+
+    std::mt19937 lots_{static_cast<unsigned>(GTEST_FLAG_GET(random_seed))};
+    std::vector<bool> isNew_;
     api::ScalableApp app_ = plan_test::app(R"({"image":"shop:2","canary":{"seconds":30}})");
     plan::Observed observed_{.children = {}, .now = plan_test::clockStart()};
     plan::CanaryRecord record_;
@@ -188,6 +201,68 @@ TEST_F(CanaryDraws, TroubleThatIsNotTheReleasesRarelyWithdrawsIt) {
         }
         std::cout << name << ": " << withdrawn << " of 150 good releases withdrawn\n";
         EXPECT_LE(withdrawn, 1) << name;
+    }
+}
+
+TEST_F(CanaryDraws, ALongTestDoesNotChargeCommonErrorsToTheRelease) {
+    app_.web.canary = api::Canary{.seconds = 1800};
+    EXPECT_EQ(equalWithdrawn(6, 1, 120, {.failed = 1}), 0);
+    EXPECT_EQ(equalWithdrawn(6, 1, 120, {.rejected = 1}), 0);
+}
+
+TEST_F(CanaryDraws, AReleaseThatBreaksLateIsWithdrawnAtOnceOrAfterEarlierErrorsAtTheEnd) {
+    app_.web.canary = api::Canary{.seconds = 300};
+    for (const bool failedEarlier : {false, true}) {
+        start();
+        count(failedEarlier, failedEarlier ? kFailed : kServed);
+        EXPECT_TRUE(pass());
+        count(true, kServed);
+        EXPECT_FALSE(pass());
+        count(true, {.failed = 1});
+        EXPECT_EQ(finish(kFailed, kServed),
+                  failedEarlier ? "VisitorsFailed after 330" : "VisitorsFailed after 50");
+    }
+}
+
+TEST_F(CanaryDraws, AReleaseThatFailsOftenIsNotSavedByALuckyDraw) {
+    app_.web.canary = api::Canary{.seconds = 300};
+    const auto fails = [&](size_t client, int) { return isNew_[client] && lots_() % 2 == 0; };
+    int withdrawn = 0;
+    for (int run = 0; run < 40; ++run) {
+        withdrawn += withdraws(4, lots_, fails) ? 1 : 0;
+    }
+    std::cout << withdrawn << " of 40 withdrawn\n";
+    EXPECT_GE(withdrawn, 34);
+}
+
+class CanaryAudiences : public CanaryDraws, public testing::WithParamInterface<size_t> {};
+
+INSTANTIATE_TEST_SUITE_P(Of, CanaryAudiences, testing::Values(1, 3, 12, 50),
+                         testing::PrintToStringParamName());
+
+TEST_P(CanaryAudiences, LoseAtMostOneOfAHundredEqualReleases) {
+    constexpr int kRuns = 50;
+    for (const int64_t seconds : {30, 300, 1800}) {
+        int runs = 0;
+        int withdrawn = 0;
+        for (const int64_t percent : {10, 25}) {
+            app_.web.canary = api::Canary{.percent = percent, .seconds = seconds};
+            for (const unsigned meanSeconds : {20U, 120U, 600U}) {
+                withdrawn += equalWithdrawn(kRuns, GetParam(), meanSeconds, {.failed = 1});
+                withdrawn += equalWithdrawn(kRuns, GetParam(), meanSeconds, {.rejected = 1});
+                runs += 2 * kRuns;
+            }
+        }
+        std::cout << seconds << " s: " << withdrawn << " of " << runs << " withdrawn\n";
+        EXPECT_LE(100 * withdrawn, runs);
+    }
+}
+
+TEST_P(CanaryAudiences, NeverPassAReleaseThatFailedThemAll) {
+    for (int run = 0; run < 500; ++run) {
+        EXPECT_TRUE(withdraws(GetParam(), lots_,
+                              [&](size_t client, int) -> bool { return isNew_[client]; }) ||
+                    record_.ofNew.visitors == 0);
     }
 }
 

@@ -123,8 +123,7 @@ TEST_F(CanaryWithdrawal, AnyChangeToTheReleaseTestsItAgain) {
     cluster_.app.web.health.path = "/up";
     steps();
     EXPECT_EQ(recordedStep() + " " + image(), "Testing shop:1");
-    request("abort");
-    EXPECT_EQ(recordedStep(), "Withdrawn");
+    withdraw();
     cluster_.app.web.resources.limits["memory"] = "1Gi";
     steps();
     EXPECT_EQ(recordedStep() + " " + image(), "Testing shop:1");
