@@ -152,6 +152,7 @@ class Planner {
                 stay(tier.lingering(app_, observed_));
             }
         }
+        stay(releases_.droppedWorkers());
         findRemovals();
         const auto readiness = readinessPatches(app_, observed_);
         plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
@@ -171,6 +172,10 @@ class Planner {
         }
         plan_.events = std::move(verdict.events);
         plan_.requeueAfter = verdict.requeueAfter;
+        // No event tells that the grace period of a web pod on a lost node is over.
+        if (releases_.keepsDroppedParts()) {
+            sooner(plan_.requeueAfter, std::chrono::seconds(30));
+        }
         return std::move(plan_);
     }
 

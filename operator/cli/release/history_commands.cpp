@@ -27,12 +27,10 @@ std::string changesOfRelease(const Json& release) {
     return out.empty() ? "-" : out;
 }
 
-kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& app) {
-    if (const auto found = readReleaseStore(app.client, app.key)) {
-        const auto store = (*found)->json();
-        if (auto releases = plan::recordedReleases({&store}); !releases.empty()) {
-            return releases;
-        }
+kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& app,
+                                                               const Json& store) {
+    if (auto releases = plan::recordedReleases({&store}); !releases.empty()) {
+        return releases;
     }
     // Operator 0.3 has no store, and the user's role may not include it.
     kube::ListOptions options;
@@ -93,11 +91,13 @@ int releaseListCommand(const Globals& globals, const HistoryFlags& flags) {
 
 int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        const auto record = readRecord(app);
+        const auto found = readReleaseStore(app.client, app.key);
+        const auto store = found ? (*found)->json() : Json::object();
+        const auto record = readRecord(app, store);
         if (!record) {
             return complain(record.error().str(), kFailed);
         }
-        const auto rollback = planRollback(app.json, *record, flags.to);
+        const auto rollback = planRollback(app.json, *record, flags.to, &store);
         if (!rollback) {
             return complain(rollback.error().message, kFailed);
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/scalable_app.h"
+#include "plan/release/stored.h"
 
 namespace cli {
 namespace {
@@ -103,6 +104,46 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
     return spec;
 }
 
+// What was added since then stays, because removing it could delete data.
+void restorePartsOfTier(const Json& running, Json& tier) {
+    for (const std::string list : {"databases", "roles", "queues"}) {
+        for (const auto& item : base::arrayAt(running, "/" + list)) {
+            if (std::ranges::none_of(base::arrayAt(tier, "/" + list), [&](const Json& one) {
+                    return textAt(one, "/name") == textAt(item, "/name");
+                })) {
+                tier[list].push_back(item);
+            }
+        }
+    }
+    if (textAt(running, "/purpose", "Cache") != textAt(tier, "/purpose", "Cache")) {
+        tier["purpose"] = "CacheAndSession";
+    }
+}
+
+// Those of the release `then` that run on, because the release that drops them is held or not
+// rolled out yet.
+void restoreRunningTiers(const Json* store, const Json& then, Json& spec) {
+    for (const auto& release : {plan::servingReleaseIn(store), plan::outgoingReleaseIn(store)}) {
+        if (!release || !release->rawSpec) {
+            continue;
+        }
+        for (const auto& item :
+             base::arrayAt(then, std::string("/") + plan::release_fact::kTiers)) {
+            const auto name = textAt(item, "");
+            const auto* running = base::at(*release->rawSpec, "/" + name);
+            if (running == nullptr) {
+                continue;
+            }
+            if (!spec.contains(name) ||
+                (spec[name].contains("external") && !running->contains("external"))) {
+                spec[name] = *running;
+            } else {
+                restorePartsOfTier(*running, spec[name]);
+            }
+        }
+    }
+}
+
 Json patchToSpec(const Json& app, const Json& spec) {
     auto out = Json::array();
     out.push_back({{"op", "test"},
@@ -161,10 +202,11 @@ void noteWhatIsNotRestored(const Json& after, const Json& then, SettingsRollback
 }
 
 base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
-                                          const plan::RecordedRelease& release) {
+                                          const plan::RecordedRelease& release, const Json* store) {
     const auto& then = release.settings;
     auto restored = app;
     restored["spec"] = restoredSpec(app.at("spec"), now, then);
+    restoreRunningTiers(store, then, restored["spec"]);
     const auto parsed = api::parseScalableApp(restored, api::UnknownFields::Ignore);
     if (!parsed) {
         return base::fail("release " + std::to_string(release.number) +
@@ -185,6 +227,13 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
         } else {
             out.changes.push_back(
                 name == "migration.command" && !after.contains(name) ? "migration: removed" : name);
+        }
+    }
+    for (const std::string tier : {"database", "cache", "queue", "bucket"}) {
+        // A data tier alone makes no other release.
+        if (!out.changes.empty() && !base::sameJson(app.at("spec").value(tier, Json()),
+                                                    restored.at("spec").value(tier, Json()))) {
+            out.changes.push_back(tier + ": restored");
         }
     }
     noteWhatIsNotRestored(after, then, out);
@@ -209,7 +258,7 @@ void addMigrationsSince(const Json& app, SettingsRollback& out) {
 
 base::Result<SettingsRollback> planRollback(const Json& app,
                                             const std::vector<plan::RecordedRelease>& releases,
-                                            int64_t number) {
+                                            int64_t number, const Json* store) {
     const auto parsed = api::parseScalableApp(app, api::UnknownFields::Ignore);
     if (!parsed) {
         return base::fail(parsed.error().message);
@@ -223,7 +272,7 @@ base::Result<SettingsRollback> planRollback(const Json& app,
         if (number == 0 ? !outcome.empty() && outcome != "Released" : release->number != number) {
             continue;
         }
-        auto out = rollbackTo(app, now, *release);
+        auto out = rollbackTo(app, now, *release, store);
         if (!out) {
             return out;
         }

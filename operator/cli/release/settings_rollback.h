@@ -29,9 +29,10 @@ struct SettingsRollback {
 };
 
 // `number` 0: the newest release that was rolled out, not rolled back, and differs from the spec.
+// `store` (plan/release/stored.h) has the settings of dropped data tiers while these still run.
 // Error: there is no such release, it would change nothing, or the spec would be invalid.
 base::Result<SettingsRollback> planRollback(const base::Json& app,
                                             const std::vector<plan::RecordedRelease>& releases,
-                                            int64_t number);
+                                            int64_t number, const base::Json* store = nullptr);
 
 }  // namespace cli

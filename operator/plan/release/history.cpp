@@ -11,6 +11,7 @@
 #include "plan/common/rollout.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
+#include "plan/release/outgoing.h"
 #include "plan/release/release_record.h"
 #include "plan/release/stored.h"
 
@@ -105,7 +106,9 @@ std::string releaseOutcome(const ScalableApp& app, const Observed& observed, boo
                    ? "Withdrawn"
                    : "RollingOut";
     }
-    return rolledOut && workersAreRolledOut(observed) ? "Released" : "RollingOut";
+    return rolledOut && allWorkersExist(app, observed) && workersAreRolledOut(observed)
+               ? "Released"
+               : "RollingOut";
 }
 
 // The entry of the spec's release, without what becomes of it.

@@ -1,8 +1,10 @@
 #include "plan/release/releases.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
+#include "plan/common/annotations.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/names.h"
 #include "plan/common/region.h"
@@ -10,6 +12,7 @@
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
+#include "plan/release/outgoing.h"
 #include "plan/release/serving.h"
 #include "plan/release/stored.h"
 #include "plan/release/unrecorded.h"
@@ -76,6 +79,62 @@ Releases::Releases(const ScalableApp& spec, const Observed& observed)
     if (heldBy_ != HeldBy::Nothing) {
         findServingRelease(spec);
     }
+    servingText_ = servingReleaseText(recorded_ ? *recorded_ : candidate_);
+    findOutgoingRelease(spec);
+}
+
+const ScalableApp& Releases::plannedBy(const Tier& tier) const {
+    if (tier.plansCandidate) {
+        return candidate();
+    }
+    return tier.name == std::string_view("workers") ? candidate_.serving() : serving();
+}
+
+std::vector<const Json*> Releases::droppedWorkers() const {
+    return withDropped_ ? objectsOfDroppedWorkers(candidate_.serving(), *withDropped_, observed_)
+                        : std::vector<const Json*>();
+}
+
+void Releases::findOutgoingRelease(const ScalableApp& spec) {
+    const auto* stored = releaseStoreOf(observed_);
+    if (stored == nullptr || observed_.assumeServing || gateOf(spec, observed_) != CopyGate::Open) {
+        return;
+    }
+    // If one stalled release follows another, the pods that serve are those of the oldest.
+    if (!keepPartsOf(outgoingReleaseIn(stored), spec) && heldBy_ == HeldBy::Nothing &&
+        annotationOf(*stored, kServingAnnotation) != servingText_) {
+        keepPartsOf(servingReleaseIn(stored), spec);
+    }
+    if (withDropped_ && isRolledOut()) {
+        withDropped_.reset();
+        outgoingText_.clear();
+    }
+}
+
+// False: it has nothing that the serving release lacks.
+bool Releases::keepPartsOf(const std::optional<ScalableApp>& stored, const ScalableApp& spec) {
+    if (!stored) {
+        return false;
+    }
+    const auto outgoing = withPresentDatabase(*stored, spec);
+    auto app = withDroppedParts(candidate_.serving(), outgoing, observed_);
+    if (!app) {
+        return false;
+    }
+    app->hold.candidate = &candidate_;
+    app->hold.bound = &candidate_.serving().bound();
+    withDropped_ = asPlanned(*app, spec, observed_);
+    outgoingText_ = servingReleaseText(outgoing);
+    return true;
+}
+
+bool Releases::isRolledOut() const {
+    return allWorkersExist(serving(), observed_) && !webPodsAreDraining(observed_) &&
+           std::ranges::all_of(tiers(), [&](const Tier& tier) {
+               const std::string_view name = tier.name;
+               return (name != "web" && name != "workers") ||
+                      tierHasRolledOut(tier, plannedBy(tier), observed_);
+           });
 }
 
 void Releases::findServingRelease(const ScalableApp& spec) {
@@ -134,8 +193,12 @@ std::optional<Json> Releases::store() const {
     out["data"] = {{"format", 1}};
     auto& notes = out["metadata"]["annotations"];
     notes[kReleasesAnnotation] = releasesText(releasesUpTo(candidate_, observed_));
-    if (auto text = servingReleaseText(recorded_ ? *recorded_ : candidate_); !text.empty()) {
-        notes[kServingAnnotation] = std::move(text);
+    if (!servingText_.empty()) {
+        notes[kServingAnnotation] = servingText_;
+    }
+    if (!outgoingText_.empty() &&
+        servingText_.size() + outgoingText_.size() <= kLongestServingRelease) {
+        notes[kOutgoingAnnotation] = outgoingText_;
     }
     if (heldBy() != HeldBy::Nothing) {
         notes[kHeldByAnnotation] = heldBy() == HeldBy::Migration ? "Migration" : "Canary";

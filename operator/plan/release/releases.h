@@ -8,6 +8,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "api/scalable_app.h"
 #include "base/json.h"
@@ -24,13 +26,19 @@ class Releases {
     Releases(const Releases&) = delete;
     Releases& operator=(const Releases&) = delete;
 
-    const api::ScalableApp& serving() const { return candidate_.serving(); }
+    // Until it is rolled out, this includes the data tiers and workers that it drops (outgoing.h).
+    const api::ScalableApp& serving() const {
+        return withDropped_ ? *withDropped_ : candidate_.serving();
+    }
     const api::ScalableApp& candidate() const { return candidate_; }
     HeldBy heldBy() const { return heldBy_; }
 
-    const api::ScalableApp& plannedBy(const Tier& tier) const {
-        return tier.plansCandidate ? candidate() : serving();
-    }
+    const api::ScalableApp& plannedBy(const Tier& tier) const;
+
+    bool keepsDroppedParts() const { return withDropped_.has_value(); }
+
+    // Their objects stay unchanged, with the image and the environment of their own release.
+    std::vector<const base::Json*> droppedWorkers() const;
 
     // The candidate is held, and no other release can be planned in its place (unrecorded.h).
     bool lacksServingRelease() const { return heldBy_ != HeldBy::Nothing && !recorded_; }
@@ -42,10 +50,16 @@ class Releases {
     void findServingRelease(const api::ScalableApp& spec);
     void serve(const api::ScalableApp& spec, api::ScalableApp app);
     void serveRecorded(const api::ScalableApp& spec, const api::ScalableApp& recorded);
+    void findOutgoingRelease(const api::ScalableApp& spec);
+    bool keepPartsOf(const std::optional<api::ScalableApp>& stored, const api::ScalableApp& spec);
+    bool isRolledOut() const;
 
     const Observed& observed_;
     api::ScalableApp candidate_;
     HeldBy heldBy_;
+    std::string servingText_;  // as in the store
+    std::string outgoingText_;
+    std::optional<api::ScalableApp> withDropped_;
     // The rest is used only during a hold.
     api::ScalableApp serving_;
     api::ScalableApp bound_;

@@ -76,6 +76,10 @@ void keepServingQueues(const ScalableApp& recorded, ScalableApp& out) {
 
 ScalableApp withServingRelease(ScalableApp spec, const ScalableApp& recorded) {
     useServingPrograms(recorded, spec);
+    return withDataTiersOf(std::move(spec), recorded);
+}
+
+ScalableApp withDataTiersOf(ScalableApp spec, const ScalableApp& recorded) {
     keepServingDatabase(recorded, spec);
     keepServingCache(recorded, spec);
     keepServingQueues(recorded, spec);

@@ -13,6 +13,9 @@ namespace plan {
 // The spec with the recorded programs, and with the data tiers that either release needs.
 api::ScalableApp withServingRelease(api::ScalableApp spec, const api::ScalableApp& recorded);
 
+// The spec with only those data tiers added.
+api::ScalableApp withDataTiersOf(api::ScalableApp spec, const api::ScalableApp& recorded);
+
 // Without what the candidate adds, because a new binding would restart the serving pods.
 api::ScalableApp withBoundTiersOnly(api::ScalableApp planned, const api::ScalableApp& recorded);
 

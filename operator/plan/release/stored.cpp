@@ -12,9 +12,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// With the history's 96 kB, this stays below the 256 kB that Kubernetes allows for annotations.
-constexpr size_t kLongestServingRelease = 150 << 10;
-
 // The spec lacks the operator's default images, and a dropped server must keep the one that it has.
 template <class App, class Visit>
 void visitServerImages(App& app, const Visit& visit) {
@@ -48,6 +45,15 @@ std::optional<ScalableApp> parseStoredForm(const Json& stored) {
     return std::move(*out);
 }
 
+std::optional<ScalableApp> releaseInAnnotation(const Json* store, const char* annotation) {
+    const auto text = store == nullptr ? "" : annotationOf(*store, annotation);
+    if (text.empty()) {
+        return std::nullopt;
+    }
+    const auto stored = base::parseJson(text);
+    return stored ? parseStoredForm(*stored) : std::nullopt;
+}
+
 }  // namespace
 
 std::string releaseStoreName(const std::string& app) {
@@ -78,11 +84,11 @@ std::string servingReleaseText(const ScalableApp& serving) {
 }
 
 std::optional<ScalableApp> servingReleaseIn(const Json* store) {
-    if (store == nullptr) {
-        return std::nullopt;
-    }
-    const auto stored = base::parseJson(annotationOf(*store, kServingAnnotation));
-    return stored ? parseStoredForm(*stored) : std::nullopt;
+    return releaseInAnnotation(store, kServingAnnotation);
+}
+
+std::optional<ScalableApp> outgoingReleaseIn(const Json* store) {
+    return releaseInAnnotation(store, kOutgoingAnnotation);
 }
 
 std::optional<ScalableApp> withOtherSpec(const ScalableApp& like, const Json& spec) {

@@ -19,6 +19,11 @@
 namespace plan {
 
 inline constexpr const char* kServingAnnotation = "scalableapp.dev/serving";
+// In the same form, the release before it, while tiers or workers of that one still run (outgoing.h).
+inline constexpr const char* kOutgoingAnnotation = "scalableapp.dev/outgoing";
+// Of both together. With the history's 96 kB, this stays below the 256 kB that Kubernetes allows
+// for annotations.
+inline constexpr size_t kLongestServingRelease = 150 << 10;
 // "Migration" or "Canary" while the spec's release is held.
 inline constexpr const char* kHeldByAnnotation = "scalableapp.dev/held-by";
 
@@ -32,6 +37,7 @@ std::string servingReleaseText(const api::ScalableApp& serving);
 
 // Only the fields of the spec are valid. Empty: `store` is null or has no readable release.
 std::optional<api::ScalableApp> servingReleaseIn(const base::Json* store);
+std::optional<api::ScalableApp> outgoingReleaseIn(const base::Json* store);
 
 // `like` with another spec. It keeps the default images that were resolved for its servers.
 std::optional<api::ScalableApp> withOtherSpec(const api::ScalableApp& like, const base::Json& spec);

@@ -6,6 +6,7 @@
 #include "api/labels.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/common/requests.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
@@ -122,11 +123,12 @@ bool isUnproven(const Workload& workload, int64_t wanted, int64_t least) {
 }
 
 // What the scheduler says of a singleton's replacement would send people to add nodes.
-void tellOfOldPod(const api::Worker& worker, const Observed& observed, WorkerPart& out) {
+void tellOfOldPod(const std::vector<const Json*>& children, const Observed& observed,
+                  WorkerPart& out) {
     constexpr auto kUsualDelay = 30s;
-    for (const auto* pod : childrenOf(observed, kWorkersTier)) {
+    for (const auto* pod : children) {
         base::WallTime due;
-        if (!isOf(worker, *pod, "Pod") ||
+        if (textAt(*pod, "/kind") != "Pod" ||
             !base::parseTime(textAt(*pod, "/metadata/deletionTimestamp"), due)) {
             continue;
         }
@@ -158,8 +160,12 @@ WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Obser
     out.wanted = countAt(workload.deployment, "/spec/replicas");
     out.replicas = countAt(workload.deployment, "/status/replicas");
     out.cause = rootCause(workload);
-    if (worker.singleton && out.wanted > 0 && out.ready == 0) {
-        tellOfOldPod(worker, observed, out);
+    if (workload.deployment == nullptr) {
+        tellOfOldPod(droppedSingletons(app, observed), observed, out);
+    } else if (worker.singleton && out.wanted > 0 && out.ready == 0) {
+        auto pods = childrenOf(observed, kWorkersTier);
+        std::erase_if(pods, [&](const Json* child) { return !isOf(worker, *child, "Pod"); });
+        tellOfOldPod(pods, observed, out);
     }
     if (out.cause) {
         out.cause->part = worker.name;
@@ -205,7 +211,28 @@ bool isWorse(const std::optional<Cause>& a, const std::optional<Cause>& b) {
     return weight(a) > weight(b);
 }
 
+bool runsSingleton(const Json& child) {
+    if (textAt(child, "/kind") != "Pod") {
+        return textAt(child, "/spec/strategy/type") == "Recreate";
+    }
+    const auto& terms = base::arrayAt(
+        child, "/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution");
+    return isActivePod(child) && std::ranges::any_of(terms, [](const Json& term) {
+               return textAt(term, "/topologyKey") == kSingletonDomain;
+           });
+}
+
 }  // namespace
+
+std::vector<const Json*> droppedSingletons(const ScalableApp& app, const Observed& observed) {
+    auto out = childrenOf(observed, kWorkersTier);
+    std::erase_if(out, [&](const Json* child) {
+        const std::string name = child->at("metadata").at("labels").value(api::kRoleLabel, "");
+        return !runsSingleton(*child) ||
+               std::ranges::count(app.workers, name, &api::Worker::name) > 0;
+    });
+    return out;
+}
 
 TierState workersState(const ScalableApp& app, const Observed& observed) {
     WorkerPart all;

@@ -99,10 +99,9 @@ Json containerOf(const ScalableApp& app, const api::Worker& worker) {
 }
 
 // The strategy Recreate orders only rollouts: a deleted or evicted pod is replaced while it still
-// terminates. All nodes that can run the image are one domain of this key, so the scheduler holds
-// the replacement back until the old pod is gone.
+// terminates. With this, the scheduler holds the replacement back until the old pod is gone.
 Json onlyPodOf(const Json& selector) {
-    Json term{{"topologyKey", "kubernetes.io/os"}, {"labelSelector", {{"matchLabels", selector}}}};
+    Json term{{"topologyKey", kSingletonDomain}, {"labelSelector", {{"matchLabels", selector}}}};
     return {{"podAntiAffinity",
              {{"requiredDuringSchedulingIgnoredDuringExecution", Json::array({std::move(term)})}}}};
 }
@@ -234,6 +233,10 @@ TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
         auto pod = podOf(app, worker);
         if (!pod) {
             refusePart(invalidPatch(pod.error().message, worker.name), out);
+            continue;
+        }
+        if (present == nullptr && !observed.assumeServing &&
+            !droppedSingletons(app, observed).empty()) {
             continue;
         }
         out.objects.push_back(deploymentOf(app, worker, std::move(*pod)));

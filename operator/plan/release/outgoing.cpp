@@ -1,0 +1,143 @@
+#include "plan/release/outgoing.h"
+
+#include <algorithm>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "api/labels.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/rollout.h"
+#include "plan/common/worker_routes.h"
+#include "plan/diff.h"
+#include "plan/pod_cause.h"
+#include "plan/release/serving.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+bool hasWorkerNamed(const ScalableApp& app, const std::string& name) {
+    return std::ranges::count(app.workers, name, &api::Worker::name) > 0;
+}
+
+// An outdated store must not bring back a tier that has been removed.
+void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
+    const auto forget = [&](const char* tier, auto& settings) {
+        if (std::ranges::none_of(childrenOf(observed, tier), [](const Json* child) {
+                return base::viewAt(*child, "/kind") == "Service";
+            })) {
+            settings.reset();
+        }
+    };
+    forget("database", outgoing.database);
+    forget("cache", outgoing.cache);
+    forget("queue", outgoing.queue);
+    forget("bucket", outgoing.bucket);
+}
+
+// It differs whenever something was added to `app`.
+auto extentOfParts(const ScalableApp& app) {
+    const auto& database = app.database;
+    return std::tuple(
+        database ? 1 + database->objects.databases.size() + database->objects.roles.size() : 0,
+        app.cache ? std::optional(app.cache->purpose) : std::nullopt,
+        app.queue ? 1 + app.queue->queues.size() : 0, app.bucket && app.bucket->isOwn(),
+        app.workers.size());
+}
+
+bool droppedWorkerStays(const api::Worker& dropped, const ScalableApp& serving,
+                        const Observed& observed) {
+    // A worker that is yet to be created may be the same singleton under another name.
+    return findChild(observed, "Deployment", workerName(serving, dropped.name)) != nullptr &&
+           (dropped.http || !serving.maintenance.enabled) &&
+           (!dropped.singleton || allWorkersExist(serving, observed));
+}
+
+bool hasSameRoute(const api::Worker& one, const api::Worker& other) {
+    return one.http && other.http && one.http->host == other.http->host &&
+           one.http->path == other.http->path;
+}
+
+// Pods that fail after their rollout has ended hold nothing back.
+bool hasEndedRollout(const Json& deployment) {
+    const auto* progressing = conditionOf(deployment, "Progressing");
+    const bool hasCompleted =
+        progressing != nullptr && base::viewAt(*progressing, "/reason") == "NewReplicaSetAvailable";
+    return hasRolledOutTo(
+        deployment,
+        hasCompleted ? 0 : std::min<int64_t>(countAt(&deployment, "/spec/replicas"), 1));
+}
+
+}  // namespace
+
+std::optional<ScalableApp> withDroppedParts(const ScalableApp& serving, ScalableApp outgoing,
+                                            const Observed& observed) {
+    forgetRemovedTiers(observed, outgoing);
+    auto out = withDataTiersOf(serving, outgoing);
+    for (auto& worker : outgoing.workers) {
+        if (hasWorkerNamed(serving, worker.name) ||
+            !droppedWorkerStays(worker, serving, observed)) {
+            continue;
+        }
+        // The balancers hand a route over as soon as its new worker serves (worker_routes.h).
+        const bool isReplaced = std::ranges::any_of(
+            serving.workers, [&](const api::Worker& one) { return hasSameRoute(one, worker); });
+        if (auto& http = worker.http; http && isReplaced) {
+            http->host.clear();
+            http->path.clear();
+        }
+        out.workers.push_back(std::move(worker));
+    }
+    if (extentOfParts(out) == extentOfParts(serving)) {
+        return std::nullopt;
+    }
+    return out;
+}
+
+std::vector<const Json*> objectsOfDroppedWorkers(const ScalableApp& serving,
+                                                 const ScalableApp& wider,
+                                                 const Observed& observed) {
+    auto out = childrenOf(observed, "workers");
+    std::erase_if(out, [&](const Json* child) {
+        // The NetworkPolicy of all HTTP workers names none of them.
+        const std::string name = child->at("metadata").at("labels").value(api::kRoleLabel, "");
+        return !name.empty() && (hasWorkerNamed(serving, name) || !hasWorkerNamed(wider, name));
+    });
+    return out;
+}
+
+bool allWorkersExist(const ScalableApp& app, const Observed& observed) {
+    return std::ranges::all_of(app.workers, [&](const api::Worker& worker) {
+        return findChild(observed, "Deployment", workerName(app, worker.name)) != nullptr;
+    });
+}
+
+bool tierHasRolledOut(const Tier& tier, const ScalableApp& app, const Observed& observed) {
+    const auto wanted = tier.intents(app, observed);
+    return !wanted.problem && !wanted.problemOfPart &&
+           std::ranges::all_of(wanted.objects, [&](const Json& object) {
+               if (base::viewAt(object, "/kind") != "Deployment") {
+                   return true;
+               }
+               const auto* present =
+                   findChild(observed, "Deployment", base::textAt(object, "/metadata/name"));
+               return present != nullptr && hasEndedRollout(*present) &&
+                      annotationOf(*present, kHashAnnotation) == intentHash(object);
+           });
+}
+
+bool webPodsAreDraining(const Observed& observed) {
+    return std::ranges::any_of(childrenOf(observed, "web"), [&](const Json* child) {
+        base::WallTime due;
+        return base::viewAt(*child, "/kind") == "Pod" && isActivePod(*child) &&
+               base::parseTime(base::viewAt(*child, "/metadata/deletionTimestamp"), due) &&
+               observed.now < due;
+    });
+}
+
+}  // namespace plan
