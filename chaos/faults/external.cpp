@@ -1,5 +1,6 @@
 // External: the run injects nothing, and measures while the user causes a fault by other means.
 #include <algorithm>
+#include <cmath>
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
@@ -7,19 +8,34 @@
 namespace chaos::faults {
 namespace {
 
+// Whether an unchanged rate would put so many of the events into the later period in less than one
+// of 100 runs, by the Chernoff bound. `share` is that period's part of all requests.
+bool exceedsChance(int64_t earlier, int64_t later, double share) {
+    constexpr double kOdds = 100;
+    const auto surprise = [all = static_cast<double>(earlier + later)](int64_t count, double part) {
+        const auto seen = static_cast<double>(count);
+        return count == 0 ? 0 : seen * std::log(seen / (all * part));
+    };
+    return surprise(earlier, 1 - share) + surprise(later, share) > std::log(kOdds);
+}
+
 // Only what stands out from the steady state counts, which may have had errors of its own.
 bool clientsNoticed(const run::Measurements& all) {
     constexpr int64_t kNoiseMicroseconds = 50'000;
     const auto& before = all.before;
     const auto& during = all.during;
-    const auto doubled = [&](int64_t earlier, int64_t later) {
-        return later * before.requests > 2 * earlier * during.requests;
+    const auto standsOut = [&](int64_t earlier, int64_t later) {
+        return later * before.requests > 2 * earlier * during.requests &&
+               exceedsChance(earlier, later,
+                             static_cast<double>(during.requests) /
+                                 static_cast<double>(before.requests + during.requests));
     };
-    return doubled(before.failed, during.failed) || doubled(before.slow, during.slow) ||
+    return standsOut(before.failed, during.failed) || standsOut(before.slow, during.slow) ||
            during.p50Microseconds > 2 * before.p50Microseconds + kNoiseMicroseconds ||
-           (all.writes && all.writes->failed > 0) || (all.messages && all.messages->failed > 0) ||
+           (all.writes && standsOut(0, all.writes->failed)) ||
+           (all.messages && standsOut(0, all.messages->failed)) ||
            std::ranges::any_of(all.views, [&](const run::ViewMeasure& view) {
-               return doubled(view.failedBefore, view.failed);
+               return standsOut(view.failedBefore, view.failed);
            });
 }
 
@@ -82,6 +98,11 @@ class External final : public Fault {
 
     std::string unproved(const run::Run& run, const probe::Series&) const override {
         const auto& status = run.status;
+        if (const auto& zone = run.spec.target.zone; !zone.empty() && !status.detectedAt) {
+            return "pods in zone " + faults::quoted(zone) +
+                   " stayed ready: cause the fault while the run is in the phase Observing, and "
+                   "keep it until Kubernetes has noticed, which can take a minute";
+        }
         // Pods that an autoscaler removed do not come back, and the tier counts as recovered.
         const auto full =
             status.wholeAt ? std::min(status.readyBefore, status.readyAtEnd) : status.readyBefore;

@@ -1,6 +1,8 @@
 // Freeze: a pod stays alive while its server, or one part of a database, hangs or is slow.
 #include "chaos/effects/freeze.h"
 
+#include <algorithm>
+
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 
@@ -20,6 +22,19 @@ std::string whyNotFreezable(const topology::Pod& pod, base::WallTime now) {
                " ephemeral containers already: delete the pod to get a new one";
     }
     return effects::nextThawStep(pod, now, true) ? "is still frozen by an earlier run" : "";
+}
+
+// A primary that hangs is replaced at most once in ten minutes. Until then, a second hang would
+// stop all writes for as long as it lasts.
+bool primaryCannotStepDown(const Scene& scene, const run::Target& target) {
+    const auto& app = scene.seen.app;
+    const auto set = target.name.substr(0, target.name.rfind('-'));
+    return app && target.role == topology::kPrimary &&
+           std::ranges::any_of(app->reports, [&](const api::Condition& report) {
+               const auto member = report.message.substr(0, report.message.find(" stepped down"));
+               return report.reason == "PrimarySteppedDown" &&
+                      member.substr(0, member.rfind('-')) == set;
+           });
 }
 
 class ProcessFreeze final : public Fault {
@@ -82,6 +97,13 @@ class ProcessFreeze final : public Fault {
         }
         for (const auto& one : out.targets) {
             out.effects.push_back({effects::kFreeze, one.name, one.uid, {}, {}, {}});
+            if (primaryCannotStepDown(scene, one)) {
+                refuse(out, "NoTarget",
+                       one.name +
+                           " has just taken over from a primary that hung, and would not "
+                           "step down: wait up to ten minutes, until the warning "
+                           "PrimarySteppedDown ends");
+            }
         }
         checkCaps(out, scene, std::ssize(candidates(pods, "", "")));
         checkCapacity(out, scene);

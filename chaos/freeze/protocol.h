@@ -14,4 +14,7 @@ inline constexpr const char* kFrozen = "frozen: ";
 inline constexpr const char* kMissed = "missed: ";
 inline constexpr const char* kOtherUser = "the target's user and group are ";
 
+// Part of a line with kMissed: the node cannot have this fault, whatever the application does.
+inline constexpr const char* kNoPtrace = "this node does not allow ptrace";
+
 }  // namespace chaos::freeze

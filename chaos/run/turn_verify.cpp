@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "chaos/faults/plan.h"
+#include "chaos/freeze/protocol.h"
 #include "chaos/run/compare.h"
 #include "chaos/run/measure.h"
 #include "chaos/run/reported.h"
@@ -326,9 +327,11 @@ void Turn::measureAndJudge() {
             run_.abort.empty() && std::ranges::any_of(status().effects, [](const Effect& e) {
                 return e.kind == effects::kFreeze && !e.appliedAt;
             });
+        bool refused = missed && status().aborted.find(freeze::kNoPtrace) != std::string::npos;
         return finish(suffered ? Verdict::Failed : Verdict::Inconclusive,
                       suffered  ? "TooManyErrors"
                       : changed ? kAppChanged
+                      : refused ? "FaultNotSupported"
                       : missed  ? "TargetMissed"
                                 : kAborted,
                       {"the run was ended early: " + status().aborted});

@@ -2,6 +2,8 @@
 // memory. programs_test.py has the real injector.
 #include <gtest/gtest.h>
 
+#include "chaos/faults/fault.h"
+#include "chaos/freeze/protocol.h"
 #include "chaos/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
@@ -78,6 +80,35 @@ TEST(FreezeRun, ATargetThatDidNotStopProvesNothing) {
     test.cluster.injectorFails = "set shareProcessNamespace";
     EXPECT_EQ(test.outcome(), "Inconclusive TargetMissed");
     EXPECT_TRUE(test.says("set shareProcessNamespace"));
+}
+
+TEST(FreezeRun, ANodeWithoutPtraceDoesNotSupportIt) {
+    GrayRun test;
+    test.cluster.injectorFails = freeze::kNoPtrace;
+    EXPECT_EQ(test.outcome(), "Inconclusive FaultNotSupported");
+}
+
+TEST(FreezeRun, SparesAPrimaryThatMayNotStepDownAgain) {
+    const auto isSpared = [](const std::string& former) {
+        run::Run run;
+        run.spec.target.tier = "Database";
+        run.spec.target.role = topology::kPrimary;
+        run::Seen seen;
+        const base::Json warning{{"tier", "database"},
+                                 {"reason", "PrimarySteppedDown"},
+                                 {"message", former + " stepped down as primary (CommitsStalled)"}};
+        seen.app = topology::parseApp({{"status", {{"warnings", base::Json::array({warning})}}}});
+        auto& pod = seen.pods.emplace_back();
+        pod.name = pod.uid = "shop-pg-1";
+        pod.tier = "database";
+        pod.role = topology::kPrimary;
+        pod.ready = true;
+        const auto refusal = faults::named("Freeze")->plan({run, seen}, 1).refusal;
+        return refusal && refusal->reason == "NoTarget" &&
+               refusal->message.find("PrimarySteppedDown") != std::string::npos;
+    };
+    EXPECT_TRUE(isSpared("shop-pg-0"));
+    EXPECT_FALSE(isSpared("shop-pg-s1-0"));
 }
 
 TEST(FreezeRun, AKilledInjectorIsFollowedByAThawAndThenByADelete) {
@@ -169,10 +200,21 @@ TEST(Latency, SlowResponsesAndTimeoutsBreakTheLimit) {
               "Failed TooSlow");
 }
 
-TEST(ExternalRun, IsJudgedOnlyIfAnEffectWasObserved) {
+TEST(ExternalRun, NeedsMoreErrorsThanChanceExplains) {
     for (const auto& [failed, expected] :
-         {std::pair(0, "Inconclusive TargetMissed"), std::pair(1, "Resilient AllHold"),
-          std::pair(40, "Failed WebErrors")}) {
+         {std::pair(2, "Inconclusive TargetMissed"), std::pair(45, "Failed WebErrors")}) {
+        GrayRun test(R"({"fault": {"type": "External"}})");
+        test.duringTheFault([count = failed](probe::Second& second) {
+            fail(second, count, probe::Outcome::Connect);
+        });
+        EXPECT_EQ(test.outcome(), expected);
+    }
+}
+
+TEST(ExternalRun, OfAZoneIsJudgedOnlyIfItsPodsBecameUnready) {
+    for (const auto& [lost, failed, expected] :
+         {std::tuple(false, 45, "Inconclusive TargetMissed"),
+          std::tuple(true, 0, "Resilient AllHold"), std::tuple(true, 45, "Failed WebErrors")}) {
         GrayRun test(R"({"fault": {"type": "External"}, "target": {"zone": "z2"}})");
         test.duringTheFault([count = failed](probe::Second& second) {
             fail(second, count, probe::Outcome::Connect);
@@ -183,6 +225,12 @@ TEST(ExternalRun, IsJudgedOnlyIfAnEffectWasObserved) {
                       "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/"
                       "nodeSelectorTerms/0/matchExpressions/0/values/0"),
                   "z2");
+        if (lost) {
+            const auto node = test.at("targets/0/node");
+            ASSERT_TRUE(test.cluster.power.set(node, false, {}).ok());
+            test.cluster.driveUntil([&] { return !test.at("detectedAt").empty(); });
+            ASSERT_TRUE(test.cluster.power.set(node, true, {}).ok());
+        }
         EXPECT_EQ(test.outcome(), expected);
         EXPECT_EQ(test.cluster.podDeletes(), 0U);
     }
