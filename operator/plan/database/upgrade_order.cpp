@@ -7,6 +7,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
+#include "plan/database/observed.h"
 #include "plan/database/upgrade.h"
 #include "plan/database/upgrade_job.h"
 
@@ -29,6 +30,11 @@ bool waitsAfterItsCheck(const Cluster& db, const Observed& observed) {
     const auto* job =
         findChild(observed, "Job", upgradeJobName(db.app, *operation, UpgradeJob::Check));
     return job != nullptr && endedAs(*job, "Complete") != nullptr;
+}
+
+bool awaitsFirstStandby(const Cluster& db, const Observed& observed) {
+    return db.spec.replicas > 0 &&
+           std::ranges::none_of(databaseCluster(db, observed).members, &DatabaseMember::streams);
 }
 
 }  // namespace
@@ -81,6 +87,10 @@ std::string awaitedOfOtherClusters(const Cluster& db, int64_t to, bool back,
         // to work when nothing runs.
         const bool isDone =
             other.remembered.database.majorVersion == to && (back || primaryTags(other, observed));
+        // An upgrade drops the standbys, and only one cluster at a time may be without them.
+        if (other.number != db.number && isDone && !back && awaitsFirstStandby(other, observed)) {
+            return "a streaming standby of cluster " + std::to_string(other.number);
+        }
         if (other.number == db.number || isDone) {
             continue;
         }

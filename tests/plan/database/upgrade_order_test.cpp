@@ -1,4 +1,6 @@
 // A major upgrade of several clusters, and with a second region.
+#include "plan/database/upgrade_order.h"
+
 #include "plan/database/two_clusters.h"
 
 namespace database_test {
@@ -75,6 +77,23 @@ TEST_F(UpgradeOrder, OneAtATimeAlsoIfTheStatusIsLostAtEachStep) {
     EXPECT_TRUE(mover().paused && mover().hold.empty()) << "until it is confirmed";
     change(R"({"database": {"upgradeTo": null}})");
     EXPECT_EQ(dutiesOf(1)["confirmedMajor"], 17);
+}
+
+TEST_F(UpgradeOrder, TheNextClusterKeepsItsStandbysUntilThePreviousOneHasOne) {
+    upgradeFirst();
+    app_.database->replicas = 2;
+    const auto awaited = [&](const char* state, bool back = false) {
+        auto seen = observe();
+        auto& body = seen.answers.at("database/shop-pg-0/cluster").body;
+        auto cluster = *base::parseJson(body);
+        cluster["members"].push_back(
+            {{"name", "shop-pg-1"}, {"role", "replica"}, {"state", state}});
+        body = base::dumpJson(cluster);
+        return plan::awaitedOfOtherClusters(plan::clusterOf(app_, 1), 17, back, seen);
+    };
+    EXPECT_EQ(awaited("creating replica"), "a streaming standby of cluster 0");
+    EXPECT_EQ(awaited("streaming"), "");
+    EXPECT_EQ(awaited("stopped", true), "");
 }
 
 TEST_F(UpgradeOrder, AFailedCheckStopsNoCluster) {
