@@ -146,10 +146,27 @@ class WiringCheck {
         return out;
     }
 
-    void warnOfMissing(const std::string& field, const std::string& name) {
-        warn(field,
-             "refers to $(" + name +
-                 "), which is not defined before it and stays as text: " + remedyForMissing(name));
+    // People expect these of a tier that the operator runs, so their own Secrets hardly have them.
+    bool isExpectedOfOperator(const std::string& name) const {
+        static const VariableNames kPartsOfLogin{"DATABASE_HOST",     "DATABASE_PORT",
+                                                 "DATABASE_NAME",     "DATABASE_USER",
+                                                 "DATABASE_USERNAME", "DATABASE_PASSWORD"};
+        return (app_.cache && (name == "SESSION_URL" || name == "CACHE_URL")) ||
+               (app_.database && kPartsOfLogin.contains(name));
+    }
+
+    bool isMissing(const std::string& name, VariableScope scope) const {
+        if (scope.names.contains("SERVICE_BINDING_ROOT") && isExpectedOfOperator(name)) {
+            std::erase(scope.prefixes, "");
+        }
+        return scope.lacks(name);
+    }
+
+    void warnOfMissing(const std::string& field, const std::string& name,
+                       const VariableScope& scope) {
+        warn(field, "refers to $(" + name + "), which is not defined before it and stays as text" +
+                        (scope.maySupply(name) ? " unless `envFrom` has it: " : ": ") +
+                        remedyForMissing(name));
     }
 
     void warnOfShellSyntax(const std::string& field, const VariableUse& use,
@@ -160,6 +177,14 @@ class WiringCheck {
     }
 
     void checkKey(const std::string& field, const api::KeyReference& reference) {
+        // A copy is planned without its pooler until it has its data.
+        if (reference.name == app_.name + "-pooler" && app_.database && !app_.database->pooler &&
+            !app_.copy) {
+            warn(field, "needs the Secret " + reference.name +
+                            ", but there is no pooler: set `database.pooler`, or use the Secret " +
+                            app_.name + "-database");
+            return;
+        }
         const auto owner = tierOfSecret_.find(reference.name);
         if (owner == tierOfSecret_.end()) {
             return;
@@ -193,8 +218,8 @@ class WiringCheck {
         const bool isTemplate = variable.name.starts_with("SPRING_") ||
                                 variable.name.starts_with("QUARKUS_") || hasSeveralWords(value);
         for (const auto& use : variableUsesIn(value)) {
-            if (use.bracket == '(' && scope.lacks(use.name)) {
-                warnOfMissing(field, use.name);
+            if (use.bracket == '(' && isMissing(use.name, scope)) {
+                warnOfMissing(field, use.name, scope);
             } else if (use.bracket != '(' && !isTemplate &&
                        (scope.names.contains(use.name) ||
                         (use.bracket == '{' && scope.lacks(use.name)))) {
@@ -240,9 +265,9 @@ class WiringCheck {
             const bool isPort = use.name == "PORT";
             if (use.bracket == '(') {
                 // In a script, $(NF) may belong to awk.
-                if (scope.lacks(use.name) &&
+                if (isMissing(use.name, scope) &&
                     (!isScript || isPort || use.name.find('_') != std::string::npos)) {
-                    warnOfMissing(field, use.name);
+                    warnOfMissing(field, use.name, scope);
                 }
             } else if (!isScript) {
                 warnOfShellSyntax(field, use, scope);

@@ -92,6 +92,28 @@ TEST(ProductionChecks, AreAllGoodForAnApplicationThatFollowsTheChecklist) {
     EXPECT_THAT(done.out, AllOf(HasSubstr("backups are outside"), Not(HasSubstr("\n    "))));
 }
 
+TEST(ProductionChecks, WarnOfAClaimThatWebPodsWriteTo) {
+    const auto done = checked(R"({"web": {"image": "shop:1", "volumes": [
+        {"name": "a", "mountPath": "/a", "persistentVolumeClaim": {"claimName": "uploads"}}]}})",
+                              {"Ready"});
+    EXPECT_THAT(done.out, AllOf(HasSubstr("PersistentVolumeClaim uploads"), HasSubstr("fsGroup")));
+}
+
+TEST(PlanWarnings, APublicEndpointNeedsALoadBalancerWithAName) {
+    const auto warnings = [](const std::string& balancer) {
+        return StubCluster()
+            .run({"plan", "-f", "-"},
+                 "apiVersion: scalableapp.dev/v1alpha1\nkind: ScalableApp\nmetadata: {name: shop}\n"
+                 "spec: {web: {image: a}, bucket: {publicEndpoint: true}" +
+                     balancer + "}")
+            .err;
+    };
+    EXPECT_THAT(warnings(""), HasSubstr("warning: shop: `bucket.publicEndpoint` needs"));
+    EXPECT_EQ(
+        warnings(", loadBalancer: {algorithm: RoundRobin, exposure: Ingress, host: a.example}"),
+        "");
+}
+
 TEST(ProductionChecks, NameEachOpenItemAndFailWithoutACurrentBackup) {
     const auto done = checked(R"({"web": {"image": "registry.example:5000/shop"},
         "deletionPolicy": "Delete", "loadBalancer": {"exposure": "LoadBalancer"},

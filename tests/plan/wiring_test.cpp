@@ -53,6 +53,13 @@ TEST(Wiring, EachMistakeIsNamedOnceWithItsRemedy) {
          "`workers[w].args`"},
         {"cache: {}, web: {image: a, sidecars: [{name: s, image: b, args: [$(CACHE_URL)]}]}",
          "`web.sidecars[s].args`"},
+        {"cache: {}, envFrom: [{secretRef: {name: s}}], env: [{name: A, value: $(SESSION_URL)}]",
+         "unless `envFrom` has it: set `cache.purpose`"},
+        {"database: {}, envFrom: [{secretRef: {name: s}}], web: {image: a, args: "
+         "[$(DATABASE_HOST)]}",
+         "the operator sets DATABASE_RO_URL"},
+        {"database: {}, env: [{name: A, valueFrom: {secretKeyRef: {name: shop-pooler, key: uri}}}]",
+         "set `database.pooler`"},
         {"cache: {}, workers: [{name: w, redis: {lists: [jobs]}}]", "evicts jobs"},
         {keyReference("shop-database", "user"), "username"},
         {keyReference("shop-pooler", "url"), "uri"},
@@ -77,6 +84,8 @@ TEST(Wiring, WhatCanWorkCausesNoWarning) {
         "web: {image: a, envFrom: [{secretRef: {name: s}}]}, migration: {command: [m, $(B)]}",
         "env: [{name: A, value: '$$(B)$2a$10$XYZ.$(date)$(KUBERNETES_SERVICE_HOST)$($'}]",
         "cache: {}, env: [{name: SPRING_DATA_REDIS_URL, value: '${CACHE_URL}'}]",
+        "envFrom: [{secretRef: {name: s}}], web: {image: a, args: [$(DATABASE_HOST), "
+        "$(CACHE_URL)]}",
         "web: {image: a, command: [/bin/sh, -c], args: [$START]}",
         "web: {image: a, command: [sh, -c, 'awk $(NF) $HOME; puma -p ${PORT:-8080}']}",
         "web: {image: a, args: [$(B)], overrides: {podTemplatePatch: {spec: {containers: [{name: "

@@ -69,6 +69,15 @@ class Checklist {
              "by it");
         item(app_.web.resources.limits.contains("memory"), "web pods have a memory limit",
              "web pods have no memory limit", "set `web.resources.limits.memory`");
+        for (const auto& volume : app_.web.parts.volumes) {
+            if (!volume.claim.empty() && !volume.mount.readOnly) {
+                checks_.push_back(
+                    {Verdict::Warning,
+                     "web pods write to the PersistentVolumeClaim " + volume.claim,
+                     "pods on several nodes need ReadWriteMany, and the operator neither sets "
+                     "`fsGroup` nor backs it up: prefer `bucket` for uploads"});
+            }
+        }
         const auto exposure = app_.loadBalancer.exposure;
         if (exposure != api::Exposure::ClusterIP) {
             item(app_.loadBalancer.servesHttps(), "visitors get HTTPS", "no certificate is set",

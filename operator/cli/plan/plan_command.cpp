@@ -344,6 +344,14 @@ void warnOfWiring(const std::vector<Manifest>& apps) {
             std::cerr << "warning: " << manifest.app.name << ": " << mistake.warning.message
                       << "\n";
         }
+        // The status has this as the warning BucketNotServed.
+        const auto& app = manifest.app;
+        if (app.bucket && app.bucket->isOwn() && app.bucket->publicEndpoint &&
+            (app.loadBalancer.host.empty() || !app.hasLoadBalancerTier())) {
+            std::cerr << "warning: " << app.name
+                      << ": `bucket.publicEndpoint` needs a load balancer with a public name: set "
+                         "`loadBalancer.algorithm` and `loadBalancer.host`\n";
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 #include "plan/migration/guard.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/text.h"
 #include "plan/common/annotations.h"
@@ -11,6 +12,7 @@
 #include "plan/migration/guard_login.h"
 #include "plan/migration/retry.h"
 #include "plan/migration/shards.h"
+#include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
 
 namespace plan {
@@ -78,18 +80,34 @@ void enterStep(GuardRecord& record, GuardStep step, base::WallTime now) {
     }
 }
 
-// A primary repeats its earlier causes when it adds one, and primaries may share some.
-void addUnenforced(GuardRecord& record, const std::string& causes) {
-    const auto line = base::oneLine(causes);
+std::vector<std::string> causesInLine(const std::string& line) {
+    std::vector<std::string> out;
     for (size_t begin = 0; begin < line.size();) {
         const auto end = std::min(line.find("; ", begin), line.size());
-        const auto cause = line.substr(begin, end - begin);
+        out.push_back(line.substr(begin, end - begin));
+        begin = end + 2;
+    }
+    return out;
+}
+
+// A primary repeats its earlier causes when it adds one, and primaries may share some.
+void addUnenforced(GuardRecord& record, const std::string& causes) {
+    for (const auto& cause : causesInLine(base::oneLine(causes))) {
         if (record.unenforced.find(cause) == std::string::npos) {
             record.unenforced.append(record.unenforced.empty() ? "" : "; ").append(cause);
         }
-        begin = end + 2;
     }
     record.unenforced = lineWithin(record.unenforced, kLongestUnenforced);
+}
+
+// Before the first release, there is no code whose statements could go unchecked. A login that
+// bypasses the guard is still reported, because the next migration would use it too.
+void forgetUncheckedStatements(GuardRecord& record) {
+    for (const auto& cause : causesInLine(std::exchange(record.unenforced, ""))) {
+        if (cause.find("statements") == std::string::npos) {
+            addUnenforced(record, cause);
+        }
+    }
 }
 
 void collectFindings(const Primaries& primaries, GuardRecord& record) {
@@ -282,6 +300,9 @@ GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
         followArmed(app, observed, primaries, out);
     } else {
         followDisarming(app, observed, primaries, out);
+    }
+    if (!previousReleaseServes(app) && liveWebDeployments(observed).empty()) {
+        forgetUncheckedStatements(out);
     }
     return out;
 }

@@ -244,7 +244,19 @@ TEST_F(Guard, AnOlderBundleMigratesWithoutItAndSaysSo) {
     EXPECT_THAT(warnings(), AllOf(HasSubstr("PartiallyEnforced"), HasSubstr("restart shop")));
 }
 
+TEST_F(Guard, AFirstInstallationHasNoStatementsThatCouldGoUnchecked) {
+    const Json gap{{"unenforced", "the statements that were sent to a standby are not checked"}};
+    run(kAlone, guarded());
+    answer("Ready", gap);
+    EXPECT_THAT(warnings(), Not(HasSubstr("PartiallyEnforced")));
+    endJob(job(), "Complete");
+    answer("Disarmed", gap);
+    EXPECT_EQ(migrated("status"), "True");
+    EXPECT_THAT(warnings(), Not(HasSubstr("PartiallyEnforced")));
+}
+
 TEST_F(Guard, WhatIsNotGuardedIsReported) {
+    run(kAlone);
     run(kAlone,
         R"({"migration": {"command": ["migrate"], "guard": {}, "env": [{"name": "DATABASE_URL", "value": "postgresql://db"}]}})");
     answer("Ready", {{"unenforced", "statements are not checked"}});
