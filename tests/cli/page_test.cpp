@@ -75,6 +75,12 @@ TEST_F(PageState, SaysWhenNoOperatorIsRunning) {
     EXPECT_EQ(shown["remedy"], "kubectl scalableapp check");
 }
 
+TEST_F(PageState, SaysWhenTheStatusIsOutOfDate) {
+    auto view = cli::viewOf(app_, {});
+    view.outOfDate = "ready pods: database has 1, not 3";
+    EXPECT_EQ(cli::page::stateOf({app_, pods_, view}, {}, {}, {})["verdict"], "Status out of date");
+}
+
 TEST_F(PageState, BlamesOnlyTheSetThatFails) {
     addPod("web-a", "web", "", "z1");
     addPod("redis-0", "cache", "cache", "z1");

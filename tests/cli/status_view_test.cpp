@@ -247,6 +247,19 @@ TEST(StatusView, ShowsTheBalancerAndTheZonesOfTheWebTier) {
                                           "breaker not known\n"));
 }
 
+TEST(StatusView, ABalancerIsNotBlamedForMissingWebPods) {
+    const auto shown = [](const std::string& tier, const char* reason) {
+        auto object = app({condition("Ready", "False", reason, tier + ": " + reason),
+                           condition("Reconciling", "True", reason, "")});
+        object["status"]["rootCause"] = {{"tier", tier}, {"reason", reason}, {"message", reason}};
+        object["status"]["loadBalancer"] = {{"ready", 0}, {"summary", "0/2"}};
+        return cli::text(cli::viewOf(object, {.services = {service()}}), now(), false);
+    };
+    EXPECT_THAT(shown("web", "CrashLoopBackOff"), HasSubstr("3 to 9  <- broken"));
+    EXPECT_THAT(shown("migration", "Migrating"), HasSubstr("3 to 9  <- not serving yet"));
+    EXPECT_THAT(shown("loadBalancer", "CrashLoopBackOff"), HasSubstr("bypass it  <- broken"));
+}
+
 TEST(StatusView, BeginsOutsideWhereThereIsAWayIn) {
     auto object = app(Json::array({condition("Exposed", "False", "WaitingForAddress", "")}));
     object["status"]["exposure"] = {{"type", "Ingress"}};

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "api/labels.h"
 #include "base/json.h"
 #include "chaos/kinds.h"
 #include "cli/check/checks.h"
@@ -12,6 +13,7 @@
 #include "cli/check/pooler_checks.h"
 #include "cli/check/production_checks.h"
 #include "cli/common/lookup.h"
+#include "cli/status/out_of_date.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -179,6 +181,18 @@ std::vector<base::Json> appsSeen(Questions& ask, const std::string& namespace_) 
     return apps;
 }
 
+void askWhetherCurrent(Questions& ask, const base::Json& app, Verdict otherwise) {
+    const auto name = base::textAt(app, "/metadata/name");
+    const auto namespace_ = base::textAt(app, "/metadata/namespace");
+    const auto pods = ask.list(chaos::kPods, std::string(api::kAppLabel) + "=" + name, namespace_);
+    const auto why = whyOutOfDate(app, pods, base::systemClock().wall());
+    if (!why.empty() || ask.hides()) {
+        ask.add({otherwise,
+                 "the status of " + namespace_ + "/" + name + " is out of date (" + why + ")",
+                 kOutOfDateRemedy});
+    }
+}
+
 void askForInstalled(Questions& ask, const std::string& namespace_) {
     for (const char* plural : {"scalableapps", "chaosexperiments", "chaosruns", "chaosschedules"}) {
         std::string name = std::string(plural) + "." + kGroup;
@@ -193,6 +207,9 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
     if (allWell(ask.checks)) {
         const auto apps = appsSeen(ask, namespace_);
         ask.add(appsCheck(apps));
+        for (const auto& app : apps) {
+            askWhetherCurrent(ask, app, Verdict::Warning);
+        }
         for (auto& warning : warningChecks(apps)) {
             ask.add(std::move(warning));
         }
@@ -209,6 +226,9 @@ int checkApplication(const Globals& globals, const NamedApp& named) {
         return complain(app.error().message, kFailed);
     }
     auto checks = productionChecks(*app);
+    Questions ask(named.client);
+    askWhetherCurrent(ask, named.json, Verdict::Bad);
+    checks.insert(checks.begin(), ask.checks.begin(), ask.checks.end());
     for (auto& check : poolerChecks(globals, named, *app)) {
         checks.push_back(std::move(check));
     }

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "cli/page/rows.h"
+#include "cli/status/out_of_date.h"
 
 namespace cli::page {
 namespace {
@@ -134,6 +135,10 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
         verdict = "No operator";
         cause = "No operator is running, so the application's status may be out of date.";
         remedy = view.operator_.remedy;
+    } else if (!view.outOfDate.empty()) {
+        verdict = "Status out of date";
+        cause = "The pods contradict the operator's last status (" + view.outOfDate + ").";
+        remedy = kOutOfDateRemedy;
     } else if (view.conditions.empty()) {
         cause = "No status yet: is the operator running?";
     } else if (!view.errors.empty()) {

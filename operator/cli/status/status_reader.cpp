@@ -10,6 +10,7 @@
 #include "api/labels.h"
 #include "chaos/kinds.h"
 #include "cli/status/operator_presence.h"
+#include "cli/status/out_of_date.h"
 #include "cli/status/stale_secrets.h"
 #include "kube/resolver.h"
 #include "reconcile/resources.h"
@@ -149,6 +150,7 @@ kube::ApiResult<AppStatus> StatusReader::read() {
         operator_ = findOperator(client_, base::systemClock().wall());
     }
     view.operator_ = operator_;
+    view.outOfDate = whyOutOfDate(object, evidence.pods, base::systemClock().wall());
     return AppStatus{
         .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};
 }

@@ -10,6 +10,7 @@
 #include "cli/common/pod_state.h"
 #include "cli/common/table.h"
 #include "cli/status/causes.h"
+#include "cli/status/out_of_date.h"
 #include "cli/status/remedies.h"
 #include "plan/root_cause.h"
 
@@ -262,6 +263,14 @@ void followPath(const base::Json& app, const Evidence& evidence,
     view.path.insert(view.path.end(), inside.rbegin(), inside.rend());
     auto broken =
         std::find_if(view.path.begin(), view.path.end(), [](const Hop& hop) { return !hop.works; });
+    // A proxy takes no requests while no web pod is ready, through no fault of its own.
+    const auto web = std::ranges::find(view.path, "web", &Hop::name);
+    const auto cause = rootCauseOf(app).tier;
+    if (web != view.path.end() && !web->works && !cause.empty() &&
+        broken >= view.path.end() - std::ssize(inside)) {
+        broken = std::find_if(broken, web,
+                              [&](const Hop& hop) { return !hop.works && hop.tier == cause; });
+    }
     view.firstBroken = broken == view.path.end() ? "" : broken->name;
 }
 
@@ -424,6 +433,8 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
         state = paint.bad("being deleted");
     } else if (view.conditions.empty()) {
         state = paint.bad("no status yet: is the operator running?");
+    } else if (!view.outOfDate.empty()) {
+        state = paint.bad("status out of date");
     }
     std::string out =
         paint.title(view.name) + " in " + view.namespace_ + ": " + state +
@@ -431,6 +442,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     if (view.operator_.missing) {
         out += paint.bad("✖ no operator is running, so this status may be out of date") +
                "\n  see why: " + view.operator_.remedy + "\n";
+    } else if (!view.outOfDate.empty()) {
+        out += paint.bad("✖ the pods contradict the status (" + view.outOfDate + ")") + "\n  " +
+               kOutOfDateRemedy + "\n";
     }
     if (!view.errors.empty()) {
         out += paint.bad("✖ requests fail: " + view.errors) +
@@ -461,9 +475,12 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
         out += "restart pending: " + pending->message + "\n";
     }
     out += "\n" + paint.title("Traffic") + "\n";
+    const auto marker = view.firstBroken == "web" && !view.progress.empty()
+                            ? "  <- not serving yet"
+                            : paint.bad("  <- broken from here on");
     for (const auto& hop : view.path) {
         out += "  " + paint.mark(hop.works) + " " + hop.name + "  " + hop.detail +
-               (hop.name == view.firstBroken ? paint.bad("  <- broken from here on") : "") + "\n";
+               (hop.name == view.firstBroken ? marker : "") + "\n";
     }
     out += "\n" + podsTable(view, now) + "\n" + conditionsTable(view, now);
     if (auto lines = operationLines(view, now); !lines.empty()) {
@@ -505,6 +522,9 @@ base::Json json(const AppView& view) {
         out["operator"] = {{"running", false}, {"whatToDo", view.operator_.remedy}};
     } else if (!view.operator_.notChecked.empty()) {
         out["operator"]["notChecked"] = view.operator_.notChecked;
+    }
+    if (!view.outOfDate.empty()) {
+        out["outOfDate"] = {{"message", view.outOfDate}, {"whatToDo", kOutOfDateRemedy}};
     }
     if (!view.operations.empty()) {
         out["operations"] = view.operations;

@@ -62,6 +62,7 @@ struct AppView {
     std::vector<std::string> warnings;               // "web: pods request no CPU ..."
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
     OperatorPresence operator_ = {};
+    std::string outOfDate = {};  // how the pods contradict the status (out_of_date.h)
 };
 
 // What the name that visitors ask for leads to, seen from here.

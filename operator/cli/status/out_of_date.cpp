@@ -1,0 +1,56 @@
+#include "cli/status/out_of_date.h"
+
+#include <chrono>
+#include <map>
+
+#include "api/labels.h"
+#include "cli/common/pod_state.h"
+#include "plan/pod_cause.h"
+
+namespace cli {
+namespace {
+
+// Long enough for a reconcile, and for another replica of the operator to take over.
+constexpr std::chrono::seconds kLongestStatusLag{30};
+
+// Terminating is not enough: a StatefulSet counts such a pod for as long as it is ready.
+bool wasUnreadyBefore(const base::Json& pod, base::WallTime limit) {
+    const auto* ready = plan::conditionOf(pod, "Ready");
+    base::WallTime since;
+    return (ready == nullptr || base::viewAt(*ready, "/status") != "True") &&
+           base::parseTime(ready == nullptr ? base::viewAt(pod, "/metadata/creationTimestamp")
+                                            : base::viewAt(*ready, "/lastTransitionTime"),
+                           since) &&
+           since < limit;
+}
+
+}  // namespace
+
+std::string whyOutOfDate(const base::Json& app, const std::vector<base::Json>& pods,
+                         base::WallTime now) {
+    struct PodCounts {
+        int64_t all = 0;
+        int64_t ready = 0;
+        int64_t longUnready = 0;
+    };
+    std::map<std::string, PodCounts> tiers;
+    for (const auto& pod : pods) {
+        auto& counts = tiers[labelOf(pod, api::kTierLabel)];
+        ++counts.all;
+        counts.ready += isServing(pod) ? 1 : 0;
+        counts.longUnready += wasUnreadyBefore(pod, now - kLongestStatusLag) ? 1 : 0;
+    }
+    std::string out;
+    for (const auto& [tier, counts] : tiers) {
+        const auto stored = base::intAt(app, "/status/" + tier + "/ready").value_or(0);
+        // A missing pod alone proves nothing, because it may have gone this second.
+        if (counts.longUnready > 0 && stored > counts.all - counts.longUnready) {
+            out.append(out.empty() ? "ready pods: " : "; ")
+                .append(tier + " has " + std::to_string(counts.ready))
+                .append(", not " + std::to_string(stored));
+        }
+    }
+    return out;
+}
+
+}  // namespace cli
