@@ -112,6 +112,17 @@ connecting.join(2)
 moving.resume({"name": "shard_0"})
 result = [outcome(client, "SELECT current_database()"), errors]"""), ["moved", []])
 
+    def test_a_refused_reload_is_reported_and_clients_resume(self) -> None:
+        self.assertEqual(self.scene("""
+errors = []
+holds.logger.error = lambda text, *_: errors.append(text.split(":")[0])
+result = [holds.pool_commands.reload_and_resume(set())]
+held.hold("move", ["app"], 30)
+with open(pgbouncer.CONFIGURATION, "a") as file:
+    print("[pgbouncer]", "pool_mode = unknown", sep=os.linesep, file=file)
+held.release("move", with_reload=True)
+result += [errors, outcome(client)]"""), [[True, True], ["PgBouncer did not confirm RELOAD"], "served"])
+
     def test_a_pause_that_is_shorter_than_a_check_is_no_lost_primary(self) -> None:
         self.assertEqual(self.scene("""
 primary, first_row = failover.Primary(held), pgbouncer.first_row

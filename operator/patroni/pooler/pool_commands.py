@@ -14,7 +14,7 @@ from . import pgbouncer
 
 CONSOLE_SECONDS = 2
 POLL_SECONDS = 0.005
-READY_FOR_QUERY, RESUMED = b"Z\0\0\0\5I", b"C\0\0\0\x0bRESUME\0"  # messages of PostgreSQL's protocol
+READY_FOR_QUERY, RELOADED, RESUMED = b"Z\0\0\0\5I", b"C\0\0\0\x0bRELOAD\0", b"C\0\0\0\x0bRESUME\0"  # messages of PostgreSQL's protocol
 
 
 def run(cursor: Any, query: str, seconds: float) -> None:
@@ -70,8 +70,10 @@ def query_message(query: str) -> bytes:
     return b"Q" + (len(body) + 4).to_bytes(4, "big") + body
 
 
-def reload_and_resume(databases: set[str]) -> bool:
-    """True if all have resumed. Once a database has a new route, a connecting client starts a server login even during a pause, which
+def reload_and_resume(databases: set[str]) -> tuple[bool, bool]:
+    """Whether PgBouncer has reloaded, and whether all have resumed.
+
+    Once a database has a new route, a connecting client starts a server login even during a pause, which
     aborts it. PgBouncer serves no client between commands that arrive in one write, but libpq sends only one at a time."""
     commands = ["RELOAD", *("RESUME " + pgbouncer.quoted(name, '"') for name in databases)]
     answers = b""
@@ -81,4 +83,4 @@ def reload_and_resume(databases: set[str]) -> bool:
         console.sendall(b"".join(map(query_message, commands)))
         while answers.count(READY_FOR_QUERY) < len(commands) and (received := console.recv(4096)):
             answers += received
-    return answers.count(RESUMED) == len(databases)
+    return RELOADED in answers, answers.count(RESUMED) == len(databases)
