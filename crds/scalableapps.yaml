@@ -2613,6 +2613,12 @@ spec:
                         minimum: 1
                         maximum: 10000
                         default: 20
+                      statementProtection:
+                        description: Whether a driver that prepares and executes an unnamed statement in two transactions gets an error.
+                        type: string
+                        enum:
+                        - Enabled
+                        - Disabled
                       resources:
                         description: "Resource requests and limits of each pod. Same fields as `spec.web.initContainers.resources`."
                         type: object
@@ -6338,6 +6344,12 @@ spec:
                     maxLength: 32
                   bound:
                     type: boolean
+                  statementProtection:
+                    type: string
+                    enum:
+                    - Enabled
+                    - Disabled
+                    - Unconfirmed
               backup:
                 type: object
                 properties:

@@ -19,6 +19,13 @@ void readPooler(Fields& database, std::optional<Pooler>& out) {
             from.integer("poolSize", pooler.poolSize, 1, 10000,
                          "Maximum number of connections from each pod to the primary, and the same "
                          "number to the standbys.");
+            from.oneOf("statementProtection", pooler.statementProtection,
+                       {{"Enabled", true}, {"Disabled", false}},
+                       "Whether a driver that prepares and executes an unnamed statement in two "
+                       "transactions gets an error. Otherwise it can run another client's "
+                       "statement. It costs a round trip to the database after each transaction, "
+                       "and applies only to `Transaction` mode. If omitted, it is enabled, unless "
+                       "the pooler already runs in that mode without it.");
             readResources(from, pooler.resources, "Resource requests and limits of each pod.");
             readOverrides(from, pooler.overrides, kOverridesBesideDatabase);
         });

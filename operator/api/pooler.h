@@ -20,8 +20,9 @@ inline constexpr const char* kTransactionMode = "Transaction";
 struct Pooler {
     std::string mode = kTransactionMode;  // or "Session"
     int64_t replicas = 2;
-    int64_t maxClientConnections = 1000;  // of each pod
-    int64_t poolSize = 20;                // likewise
+    int64_t maxClientConnections = 1000;      // of each pod
+    int64_t poolSize = 20;                    // likewise
+    std::optional<bool> statementProtection;  // empty: on, unless it already runs without
     Resources resources;
     Overrides overrides;
     bool operator==(const Pooler&) const = default;

@@ -336,6 +336,7 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     bound: {description: "Whether new pods of the application connect through the pooler.", type: boolean}
+                    statementProtection: {description: "Whether the pods keep clients from running each other's unnamed statements. Absent in `Session` mode.", type: string, enum: [Enabled, Disabled, Unconfirmed]}
                 backup: &backup
                   description: "The backups of the database."
                   type: object

@@ -220,6 +220,7 @@ class PoolerSettings(Settings):
     second_host: str | None = None  # of cluster 1
     peers_host: str | None = None
     has_signer: bool = False
+    protects_statements: bool = False
     longest_pause_seconds: float | None = field(default=None, metadata={"only_in_tests": True})
 
 
@@ -445,6 +446,7 @@ class Tags:
     fault: FaultTag | None = None
     stepped_down: SteppedDownTag | None = None
     slow_standby: str | None = None
+    lost_statements: bool | None = None  # a client missed its unnamed statement in the last hour
     tls: str | None = None
     archive: ArchiveTag | None = None
     backup_server: bool | None = None

@@ -1,13 +1,17 @@
 """python3 -m scalableapp.server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL
-only counts those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs."""
+only counts those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs.
+
+It also notes that a client has lost its unnamed statement in the pooler, whose own log does not have the errors of queries."""
 import collections
 import contextlib
 import json
 import os
+import pathlib
 import re
 import signal
 import subprocess
 import sys
+import time
 
 from . import paths
 
@@ -19,6 +23,10 @@ NOUNS = ("relation", "table", "column", "constraint", "index", "type", "domain",
 MOST_PROCESSES = 64
 LONGEST_TEXT = 2000
 LONGEST_MESSAGE = 200
+LOST_STATEMENT_FILE = pathlib.Path(paths.SOCKETS, "scalableapp-lost-statement")
+# The statement is gone, or is another client's. A wrong number of parameters is left out: applications make that mistake themselves.
+LOST_STATEMENT = re.compile(r"unnamed prepared statement does not exist|bind message has \d+ result formats but query has")
+REPORT_SECONDS = 3600
 
 
 def without_values(message: str, context: str) -> str:
@@ -40,6 +48,13 @@ def note(message: str, context: str) -> None:
         os.replace(path + ".new", path)
 
 
+def lost_statements_lately() -> bool:
+    try:
+        return time.time() - LOST_STATEMENT_FILE.stat().st_mtime < REPORT_SECONDS
+    except OSError:
+        return False
+
+
 class Errors:
     def __init__(self) -> None:
         self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # its message and its context
@@ -55,6 +70,9 @@ class Errors:
             return
         process, level, text = found.groups()
         if level == "ERROR":
+            if LOST_STATEMENT.match(text):
+                with contextlib.suppress(OSError):
+                    LOST_STATEMENT_FILE.touch()
             self._of_process[process] = [text, ""]
             if len(self._of_process) > MOST_PROCESSES:
                 self._of_process.popitem(last=False)

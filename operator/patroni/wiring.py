@@ -18,7 +18,7 @@ from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               logins, missed_reload, paths, primary_watch, quiet_lock, release, short_waits, time_zone)
+               logins, missed_reload, paths, primary_watch, quiet_lock, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -39,7 +39,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
         tags = dict(configured(ha))
         own = contract.Tags(protocol=contract.PROTOCOL, bundle=release.VERSION, unknown_time_zone=unknown_time_zone(),
                             region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
-                            disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None)
+                            disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None,
+                            lost_statements=server_log.lost_statements_lately() or None)
         for part in (own, checks.tags(), watch.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
         if checks.replay.stalled:  # its promotion would hang, so Patroni should make another standby synchronous

@@ -42,6 +42,7 @@ foreach(class Hung SessionState Peers FalseAlarms Resuming WithoutDns)
   bundle_test(Pooler.${class} pooler_health CLASSES ${class})
 endforeach()
 bundle_test(Pooler.AbortedLogins pooler_logins CLASSES AbortedLogins)
+bundle_test(Pooler.Statements pooler_statements CLASSES Statements)
 bundle_test(Patches patches)
 bundle_test(Shards.Keys shard_keys CLASSES AfterARestore)
 bundle_test(Shards.Keys.Failover shard_keys CLASSES AfterAFailover

@@ -35,7 +35,7 @@ TAGS = {
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(
-        MEMBER, replay_stalled=True, replay_lag_seconds=60, unreachable=("shop-pg-0",), slow_standby="shop-pg-2",
+        MEMBER, replay_stalled=True, replay_lag_seconds=60, unreachable=("shop-pg-0",), slow_standby="shop-pg-2", lost_statements=True,
         fault=contract.FaultTag("CommitsStalled", "RateLimit"),
         stepped_down=contract.SteppedDownTag("shop-pg-1", "PrimaryIsolated", 1801387000)),
     "import": dataclasses.replace(MEMBER, import_=contract.ImportTag(

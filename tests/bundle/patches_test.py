@@ -81,6 +81,12 @@ class Patches(Lab):
             self.pod.write(path, json.dumps(content))
         self.assertEqual(self.install()["tags"], {**at_first, **stored, "major": 17, "keptMajor": 15})
 
+    def test_a_lost_statement_is_published_for_an_hour(self) -> None:
+        noted = self.pod.write("scalableapp-lost-statement", "")
+        self.assertTrue(self.install()["tags"]["lostStatements"])
+        os.utime(noted, (0, os.path.getmtime(noted) - 3601))
+        self.assertNotIn("lostStatements", self.install()["tags"])
+
     def test_without_their_selector_no_pod_is_taken_for_a_pooler(self) -> None:
         with self.assertRaisesRegex(AssertionError, "`poolers` is missing"):
             self.pod.evaluate("from types import SimpleNamespace as Values\nfrom scalableapp import duties\n"

@@ -31,7 +31,7 @@ class TwoPoolers(Lab):
         logged = ("bash", "-c", 'exec "$@" 2> >(tee log >&2)', "-")
         self.processes = [pod.start(*logged, *pod.module("pooler.main", {
             "mode": "Transaction", "maxClientConnections": 100, "poolSize": 5, "tlsRequired": False, "writeHost": "pg", "readHost": "pg",
-            "tlsNames": ["pooler"], "peersHost": "poolers"})) for pod in self.poolers]
+            "tlsNames": ["pooler"], "peersHost": "poolers", "protectsStatements": True})) for pod in self.poolers]
         eventually("the poolers are ready", lambda: all(get(pod.address, "/ready") == {} for pod in self.poolers))
 
     def follow_logins(self) -> None:
@@ -183,7 +183,7 @@ class Pooler(Lab):
         self.pooler.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
         self.process = self.pooler.start("prlimit", "--nofile=256:", *self.pooler.module("pooler.main", {
             "mode": "Transaction", "maxClientConnections": 1000, "poolSize": 20, "tlsRequired": True, "writeHost": "pg", "readHost": "pg",
-            "tlsNames": ["pooler"], "longestPauseSeconds": 20}))
+            "tlsNames": ["pooler"], "longestPauseSeconds": 20, "protectsStatements": True}))
         eventually("the pooler is ready", lambda: get("pooler", "/ready") == {})
 
     def post(self, path: str) -> Any:

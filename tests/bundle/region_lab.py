@@ -77,7 +77,7 @@ class Region:
         self.pooler.mount("regions", {"replication": ""})
         self.pooler.start(*self.pooler.module("pooler.main", contract.PoolerSettings(
             mode="Transaction", max_client_connections=100, pool_size=5, tls_required=False, tls_names=("pooler",), write_host=hosts[0],
-            read_host=hosts[0], second_host=hosts[1])))
+            read_host=hosts[0], second_host=hosts[1], protects_statements=True)))
         self.wish = contract.Regions(name, "east", 1, self.peer, port=5432)
         self.sharding = contract.Sharding(
             id="", logical_shards=2, created_sharded=False, tables=tables({"customers": "id"}), extensions=(), target={}, ready=(0, 1),

@@ -60,7 +60,7 @@ class ShardLab(Lab):
         pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
         return pod.start(*pod.module("pooler.main", contract.PoolerSettings(
             mode="Transaction", max_client_connections=1000, pool_size=5, tls_required=False, tls_names=(name,), write_host="pg",
-            read_host="pg", second_host="pg-s1")))
+            read_host="pg", second_host="pg-s1", protects_statements=True)))
 
     def await_poolers(self) -> None:
         eventually("the poolers are ready", lambda: all(get(name, "/ready") == {} for name in self.poolers))

@@ -198,6 +198,7 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "PoolerHung",
                                 "PoolerCutOff",
                                 "PooledSessionState",
+                                "StatementsUnprotected",
                                 "UploadsNotSynced",
                                 "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";

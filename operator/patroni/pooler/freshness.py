@@ -53,7 +53,7 @@ class Freshness:
         return bool(self._schemas[database] != before)
 
     def poll(self, pool: concurrent.futures.Executor) -> None:
-        servers = [server for server in pgbouncer.show("SERVERS") if server["state"] in ("active", "idle", "used")]
+        servers = [server for server in pgbouncer.show("SERVERS") if server["state"] in ("active", "idle", "used", "tested")]
         by_address = collections.defaultdict(set)
         for server in servers:
             by_address[server["addr"]].add(server["database"])

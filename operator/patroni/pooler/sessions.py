@@ -7,6 +7,7 @@ import time
 from . import freshness, pgbouncer
 
 POLL_SECONDS = 2
+START_POLL_SECONDS = 0.1
 REPORT_SECONDS = 3600
 FINDINGS = ("advisoryLocks", "listen")
 # A lock belongs to the session if its holder is in no transaction (number 0), or in this query's. Subscriptions are visible only on
@@ -22,9 +23,17 @@ logger = logging.getLogger("pooler")
 class Sessions:
     def __init__(self) -> None:
         self._report_until = dict.fromkeys(FINDINGS, 0.0)
+        self._protects_statements: bool | None = None
 
-    def findings(self) -> dict[str, bool]:
-        return {name: time.monotonic() < until for name, until in self._report_until.items()}
+    def findings(self) -> dict[str, bool | None]:
+        return {**{name: time.monotonic() < until for name, until in self._report_until.items()},
+                "protectsStatements": self._protects_statements}
+
+    def _confirm_protection(self) -> None:
+        """Once, because the settings of a pod never change."""
+        while not (in_force := {row["key"]: row["value"] for row in pgbouncer.show("CONFIG")}):
+            time.sleep(START_POLL_SECONDS)
+        self._protects_statements = pgbouncer.STATEMENT_PROTECTION.items() <= in_force.items()
 
     def poll(self) -> None:
         """Uses an idle server connection, so that it opens none and does not queue with the clients."""
@@ -40,6 +49,7 @@ class Sessions:
                 self._report_until[name] = time.monotonic() + REPORT_SECONDS
 
     def follow(self) -> None:
+        self._confirm_protection()
         while True:
             time.sleep(POLL_SECONDS)
             try:

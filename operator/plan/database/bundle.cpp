@@ -123,6 +123,21 @@ bool bundleSignsApart(const Cluster& db, const Observed& observed) {
            !annotationOf(members->at("spec").at("template"), kBundleAnnotation).empty();
 }
 
+Json bundleSettingsOf(const Json& workload) {
+    const auto* pod = base::at(workload, "/spec/template");
+    const auto settings =
+        base::parseJson(pod == nullptr ? "" : annotationOf(*pod, kSettingsAnnotation));
+    return settings && settings->is_object() ? *settings : Json::object();
+}
+
+bool anyMemberLostStatements(const ScalableApp& app, const Observed& observed) {
+    return std::ranges::any_of(existingClusters(app, observed), [&](const Cluster& db) {
+        const auto cluster = databaseCluster(db, observed);
+        return std::ranges::any_of(cluster.members,
+                                   [](const auto& member) { return member.tags.lostStatements; });
+    });
+}
+
 std::string memberImage(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     return db.spec.upgradeTo && members != nullptr ? serverImage(members->at("spec").at("template"))

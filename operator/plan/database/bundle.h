@@ -54,6 +54,12 @@ std::string bundleImage(const Cluster& db, const Observed& observed);
 // Whether bundleImage() is of 0.3 or later, whose poolers and rehearsals need no CA key.
 bool bundleSignsApart(const Cluster& db, const Observed& observed);
 
+// The `settings` of the bundlePod() that is this workload's template; empty if it has none.
+base::Json bundleSettingsOf(const base::Json& workload);
+
+// Whether a member of any cluster has the tag `lostStatements`.
+bool anyMemberLostStatements(const api::ScalableApp& app, const Observed& observed);
+
 // The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
 std::string memberImage(const Cluster& db, const Observed& observed);
 

@@ -146,6 +146,7 @@ template Json toJson(const Rehearsal&);
 template Json toJson(const UpgradeJob&);
 template Json toJson(const Tags&);
 template Member fromJson(const Json&);
+template Pooler fromJson(const Json&);
 template UpgradeJob fromJson(const Json&);
 template Tags fromJson(const Json&);
 

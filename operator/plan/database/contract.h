@@ -354,6 +354,7 @@ struct Pooler {
     std::string peersHost = {};
     std::vector<std::string> tlsNames = {};
     std::optional<bool> hasSigner = {};
+    std::optional<bool> protectsStatements = {};
 
     static void keys(auto& self, auto& key) {
         key("mode", self.mode);
@@ -366,6 +367,7 @@ struct Pooler {
         key("peersHost", self.peersHost);
         key("tlsNames", self.tlsNames);
         key("hasSigner", self.hasSigner);
+        key("protectsStatements", self.protectsStatements);
     }
 };
 
@@ -751,6 +753,7 @@ struct Tags {
     std::optional<FaultTag> fault = {};
     std::optional<SteppedDownTag> steppedDown = {};
     std::string slowStandby = {};
+    bool lostStatements = false;  // a client missed its unnamed statement in the last hour
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -766,6 +769,7 @@ struct Tags {
         key("fault", self.fault);
         key("steppedDown", self.steppedDown);
         key("slowStandby", self.slowStandby);
+        key("lostStatements", self.lostStatements);
         key("noData", self.noData);
         key("waiting", self.waiting);
         key("tls", self.tls);

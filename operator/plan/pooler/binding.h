@@ -16,6 +16,11 @@ inline constexpr const char* kPoolerTier = "pooler";
 // For the superuser, the agents, migrations and DATABASE_DIRECT_URL.
 inline constexpr int64_t kReservedConnections = 10;
 
+// For the drivers that prepare and execute an unnamed statement in two transactions.
+inline constexpr const char* kDriverSettings =
+    "Go's lib/pq needs `binary_parameters=yes`, and pgx any `default_query_exec_mode` but "
+    "`describe_exec`";
+
 // The headless Service by which its pods find each other.
 inline std::string poolerPeersName(const api::ScalableApp& app) {
     return poolerName(app) + "-peers";

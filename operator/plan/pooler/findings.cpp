@@ -1,5 +1,6 @@
 #include "plan/pooler/findings.h"
 
+#include <algorithm>
 #include <string>
 
 #include "plan/common/children.h"
@@ -7,6 +8,7 @@
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
 #include "plan/pooler/binding.h"
+#include "plan/pooler/pods.h"
 #include "plan/silent_pods.h"
 
 namespace plan {
@@ -66,6 +68,57 @@ void addPooledSessionState(const api::ScalableApp& app, const Observed& observed
     }
 }
 
+// A bundle before 0.5 ignores the setting, and its answer lacks the key. Null: not known yet.
+bool anyPoolerIsUnprotected(const Observed& observed) {
+    return std::ranges::any_of(answersTo(observed, kPoolerFindingsPoll), [](const auto& entry) {
+        const auto& answer = *entry.second;
+        const auto body = base::parseJson(answer.body);
+        return answer.status == 404 || (answer.status == 200 && body &&
+                                        (!body->contains("protectsStatements") ||
+                                         base::boolAt(*body, "/protectsStatements") == false));
+    });
+}
+
+Warning lostStatementsWarning(bool isProtected) {
+    return {.reason = "PooledSessionState",
+            .message =
+                std::string("a driver prepared and executed statements in two transactions in the "
+                            "last hour, ") +
+                (isProtected ? "which fails through the pooler with \"unnamed prepared statement "
+                               "does not exist\": "
+                             : "so it can run other clients' statements through the pooler: ") +
+                kDriverSettings +
+                (isProtected ? "" : "; then set `database.pooler.statementProtection: Enabled`")};
+}
+
+void addStatementProtection(const api::ScalableApp& app, const Observed& observed,
+                            TierState& state) {
+    if (!app.database || !app.database->pooler ||
+        app.database->pooler->mode != api::kTransactionMode) {
+        return;
+    }
+    const bool wanted = wantsStatementProtection(app, *app.database->pooler, observed);
+    const bool off = !wanted || anyPoolerIsUnprotected(observed);
+    if (off) {
+        state.summary["statementProtection"] = "Disabled";
+    } else {
+        state.summary["statementProtection"] =
+            poolersReporting("/protectsStatements", observed).empty() ? "Unconfirmed" : "Enabled";
+    }
+    if (wanted && off) {
+        const auto restart = "`kubectl scalableapp restart " + app.name + " --tier ";
+        state.warnings.push_back(
+            {.reason = "StatementsUnprotected",
+             .message =
+                 "the pooler's statement protection is off, because pods have earlier settings or "
+                 "the database's bundle from before 0.5: if this outlasts their rollout, run " +
+                 restart + "database`, and then " + restart + "pooler`"});
+    }
+    if (anyMemberLostStatements(app, observed)) {
+        state.warnings.push_back(lostStatementsWarning(!off));
+    }
+}
+
 }  // namespace
 
 std::vector<PodRequest> poolerPolls(const api::ScalableApp& /*app*/, const Observed& observed) {
@@ -86,6 +139,7 @@ bool poolerIsFull(const Observed& observed) {
 void addPoolerFindings(const api::ScalableApp& app, const Observed& observed, TierState& state) {
     addPoolerFaults(observed, state.warnings);
     addPooledSessionState(app, observed, state.warnings);
+    addStatementProtection(app, observed, state);
     warnOfSilentPods(readyPodsOf(childrenOf(observed, kPoolerTier)), kPoolerFindingsPoll, observed,
                      state);
 }

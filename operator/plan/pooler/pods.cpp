@@ -67,11 +67,28 @@ Json signerContainer(const ScalableApp& app, const std::string& image) {
 
 }  // namespace
 
+bool wantsStatementProtection(const ScalableApp& app, const api::Pooler& pooler,
+                              const Observed& observed) {
+    if (pooler.mode != api::kTransactionMode) {
+        return false;
+    }
+    const auto* running = findChild(observed, "Deployment", poolerName(app));
+    if (pooler.statementProtection.has_value() || running == nullptr) {
+        return pooler.statementProtection.value_or(true);
+    }
+    // An affected application mostly works without the protection, and would stop at once with it.
+    const auto settings = contract::fromJson<contract::Pooler>(bundleSettingsOf(*running));
+    return settings.protectsStatements.value_or(settings.mode == "Session");
+}
+
 base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& pooler,
                                     const Observed& observed) {
     const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
     auto settings = settingsOf(app, pooler);
+    if (wantsStatementProtection(app, pooler, observed)) {
+        settings.protectsStatements = true;
+    }
     auto secrets = certificateMounts(app);
     secrets.push_back({.name = "pooler", .secret = poolerName(app)});
     if (api::hasRegions(app.geo)) {
@@ -125,6 +142,9 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     }
     if (hasShardsInTwoRegions(app)) {  // a bundle before 0.4 cannot route them in both
         inputs["shardsInTwoRegions"] = true;
+    }
+    if (settings.protectsStatements.has_value()) {
+        inputs["protectsStatements"] = true;
     }
     addExporterInput(app, inputs);
     const auto* running = findChild(observed, "Deployment", poolerName(app));

@@ -12,6 +12,10 @@
 
 namespace plan {
 
+// Whether the pods are told to drop the unnamed statement after each transaction.
+bool wantsStatementProtection(const api::ScalableApp& app, const api::Pooler& pooler,
+                              const Observed& observed);
+
 // Error: `pooler.overrides` cannot be applied.
 base::Result<base::Json> poolerDeployment(const api::ScalableApp& app, const api::Pooler& pooler,
                                           const Observed& observed);

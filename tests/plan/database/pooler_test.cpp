@@ -86,6 +86,80 @@ TEST(Pooler, TheStatusHasWhatItsPodsFind) {
     EXPECT_THAT(warningsAfter(R"({"listen": true})"), HasSubstr("used LISTEN"));
 }
 
+api::ScalableApp withPooler(const std::string& fields) {
+    return app(R"({"replicas": 1, "pooler": {)" + fields + "}}");
+}
+
+// It gives the Deployment of release 0.4.
+constexpr const char* kUnprotected = R"("statementProtection": "Disabled")";
+
+TEST(Pooler, ProtectsStatementsUnlessItAlreadyRunsWithout) {
+    const auto runningWith = [](const char* fields) {
+        return running(withPooler(fields), {{"leader"}, {"sync_standby"}});
+    };
+    const auto templateOf = [](const char* fields, const plan::Observed& seen) {
+        const auto plan = plan::planApp(withPooler(fields), seen);
+        return base::dumpJson(find(plan, "Deployment", "shop-pooler")->at("spec").at("template"));
+    };
+    const auto protects = testing::HasSubstr("protectsStatements");
+    const auto* session = R"("mode": "Session")";
+    EXPECT_THAT(templateOf("", {}), protects);
+    EXPECT_THAT(templateOf(R"("poolSize": 5)", runningWith("")), protects);
+    EXPECT_THAT(templateOf("", runningWith(session)), protects);
+    EXPECT_THAT(templateOf(session, runningWith("")), testing::Not(protects));
+    EXPECT_THAT(templateOf(kUnprotected, runningWith("")), testing::Not(protects));
+
+    auto earlier = runningWith(kUnprotected);
+    auto& deployment = *find(earlier, "Deployment", "shop-pooler");
+    EXPECT_EQ(templateOf("", earlier), base::dumpJson(deployment["spec"]["template"]));
+    EXPECT_THAT(templateOf(R"("statementProtection": "Enabled")", earlier), protects);
+    EXPECT_THAT(templateOf(R"("poolSize": 5)", earlier), testing::Not(protects));
+    deployment["metadata"]["annotations"]["scalableapp.dev/restart-requested"] = "now";
+    EXPECT_THAT(templateOf("", earlier), testing::Not(protects));
+}
+
+TEST(Pooler, ItsProtectionCountsWhenThePodsConfirmIt) {
+    const auto shop = withPooler("");
+    auto seen = running(shop, {{"leader"}, {"sync_standby"}});
+    for (const char* name : {"shop-pooler-a", "shop-pooler-b"}) {
+        seen.children.push_back(
+            {{"kind", "Pod"},
+             {"metadata", {{"name", name}, {"labels", {{"scalableapp.dev/tier", "pooler"}}}}},
+             {"status", {{"phase", "Running"}, {"podIP", "10.0.1.1"}}}});
+    }
+    auto polls = plan::pollsOf(shop, seen);
+    std::erase_if(polls, [](const auto& poll) { return poll.path != "/findings"; });
+    const auto afterAnswer = [&](size_t pod, const char* body, int code = 200) {
+        seen.answers[polls.at(pod).id] = {code, body};
+        const auto status = plan::planApp(shop, seen).status;
+        const auto warnings = base::dumpJson(base::arrayAt(status, "/warnings"));
+        return base::textAt(status, "/pooler/statementProtection") +
+               (warnings.find("restart shop --tier pooler") == std::string::npos ? ""
+                                                                                 : ", restart");
+    };
+    EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": null})"), "Unconfirmed");
+    EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": true})"), "Enabled");
+    EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": false})"), "Disabled, restart");
+    EXPECT_EQ(afterAnswer(1, R"({"hung": false})"), "Disabled, restart") << "the bundle of 0.4";
+    EXPECT_EQ(afterAnswer(1, "", 404), "Disabled, restart") << "an earlier one";
+    EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": true})"), "Enabled");
+}
+
+TEST(Pooler, TheStatusNamesTheSettingOfADriverThatLosesStatements) {
+    const auto warningsWith = [](const char* fields, const char* tags) {
+        const auto shop = withPooler(fields);
+        const auto seen = running(shop, {{"leader"}, {"sync_standby", {.tags = tags}}});
+        return base::dumpJson(base::arrayAt(plan::planApp(shop, seen).status, "/warnings"));
+    };
+    using testing::HasSubstr;
+    const auto* lost = R"({"lostStatements": true})";
+    EXPECT_THAT(warningsWith("", lost),
+                testing::AllOf(HasSubstr("does not exist"), HasSubstr("binary_parameters=yes")));
+    EXPECT_THAT(warningsWith(kUnprotected, lost), HasSubstr("statementProtection: Enabled"));
+    EXPECT_THAT(warningsWith(kUnprotected, "{}"), testing::Not(HasSubstr("statement")));
+    EXPECT_THAT(warningsWith(R"("mode": "Session")", lost), testing::Not(HasSubstr("statement")));
+}
+
 TEST(Pooler, ANewBundleDoesNotRestartIt) {
     const auto shop = app(R"({"replicas": 0, "pooler": {}})");
     auto seen = running(shop, {{"leader"}});
