@@ -123,6 +123,13 @@ TEST_F(Advise, TakesReadsOffThePrimaryStepByStep) {
     EXPECT_THAT(fields(), ElementsAre("database.replicas: 4"));
 }
 
+TEST_F(Advise, DoesNotTakeThePoolersEmptyTransactionsForReads) {
+    spec("database: {pooler: {}}");
+    app_["status"]["pooler"] = {{"bound", true}, {"statementProtection", "Enabled"}};
+    primary(0.9, 1600, 600);
+    EXPECT_THAT(text(), HasSubstr("writes are 75 % of 800 transactions"));
+}
+
 TEST_F(Advise, GrowsAPrimaryThatWritesBeforeItShardsIt) {
     spec("database: {}");
     primary(0.9, 800, 600);
@@ -158,6 +165,7 @@ TEST_F(Advise, SaysWhatANewPoolerWouldBreak) {
             cli::advice::adviceFor({.app = app_, .pods = {}, .view = {}}, load_, found).value());
     };
     EXPECT_THAT(textWith({}), Not(HasSubstr("LISTEN")));
+    EXPECT_THAT(textWith({}), HasSubstr("`binary_parameters=yes`"));
     EXPECT_THAT(textWith({.problem = "no view"}), HasSubstr("Not checked: whether"));
     EXPECT_THAT(textWith({.sessionFeatures = {{"LISTEN", 4}}}),
                 AllOf(HasSubstr("LISTEN (4 calls)"), HasSubstr("mode: Session")));

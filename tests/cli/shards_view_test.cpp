@@ -61,4 +61,11 @@ TEST(ShardsView, SaysWhatAFurtherClusterWouldMove) {
     EXPECT_TRUE(cli::shardMoves(withShards(1, {0, 0})).empty());
 }
 
+TEST(ShardsCheck, NamesTheDriversSettingsUntilAProtectedPoolerServes) {
+    api::ScalableApp app;
+    EXPECT_THAT(cli::driverCaution(app), HasSubstr("binary_parameters=yes"));
+    app.lastStatus["pooler"] = {{"bound", true}, {"statementProtection", "Enabled"}};
+    EXPECT_EQ(cli::driverCaution(app), "");
+}
+
 }  // namespace

@@ -166,6 +166,23 @@ TEST_F(DatabaseStatements, NamesWhatAPoolerWouldBreak) {
     EXPECT_THAT(check.remedy, HasSubstr("`database.pooler.mode: Session`"));
 }
 
+TEST(Statements, CheckSaysHowAPoolerGetsItsProtection) {
+    api::ScalableApp app;
+    auto& pooler = app.database.emplace().pooler.emplace();
+    const auto checkWith = [&](const char* state) {
+        app.lastStatus["pooler"]["statementProtection"] = state;
+        return cli::statementProtectionChecks(app).at(0);
+    };
+    EXPECT_EQ(checkWith("Enabled").verdict, cli::Verdict::Good);
+    EXPECT_EQ(checkWith("Unconfirmed").verdict, cli::Verdict::Warning);
+    EXPECT_THAT(checkWith("Disabled").remedy, AllOf(HasSubstr("binary_parameters=yes"),
+                                                    HasSubstr("statementProtection: Enabled")));
+    pooler.statementProtection = true;
+    EXPECT_THAT(checkWith("Disabled").remedy, HasSubstr("restarts"));
+    pooler.mode = "Session";
+    EXPECT_THAT(cli::statementProtectionChecks(app), IsEmpty());
+}
+
 TEST(Statements, AFailureShowsNoStatement) {
     const base::Result<std::string> failed = base::fail(R"(pg-0: {"waits" : "select 'secret'")");
     EXPECT_EQ(cli::load::statementsOf({{"pg-0", failed}}, "kubectl").problem,

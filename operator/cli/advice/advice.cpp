@@ -9,6 +9,7 @@
 #include "plan/database/names.h"
 #include "plan/plan.h"
 #include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
 
 namespace cli::advice {
 namespace {
@@ -185,6 +186,7 @@ void warnBeforePooling(const api::ScalableApp& app, const load::Statements& stat
     if (!addsPooler || (app.database && app.database->pooler)) {
         return;
     }
+    check.step += std::string(". Through a pooler, ") + plan::kDriverSettings;
     if (const auto obstacle = load::poolingObstacle(statements); !obstacle.empty()) {
         check.step += ". Caution: " + obstacle + "; " + load::kPoolingRemedy;
     } else if (!statements.problem.empty()) {

@@ -7,6 +7,7 @@
 #include "api/labels.h"
 #include "cli/common/pod_state.h"
 #include "plan/database/names.h"
+#include "plan/pooler/binding.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -22,10 +23,33 @@ Check poolingCheck(const load::Statements& statements) {
     return {Verdict::Good, "no session-level advisory lock or LISTEN is on record", ""};
 }
 
+std::vector<Check> statementProtectionChecks(const api::ScalableApp& app) {
+    if (!app.database || !app.database->pooler ||
+        app.database->pooler->mode != api::kTransactionMode) {
+        return {};
+    }
+    const auto state = base::textAt(app.lastStatus, "/pooler/statementProtection");
+    const auto seeStatus = "see `kubectl scalableapp status " + app.name + "`";
+    if (state == "Enabled") {
+        return {{Verdict::Good, "the pooler's pods confirm its statement protection", ""}};
+    }
+    if (state != "Disabled") {
+        return {{Verdict::Warning, "no pod has confirmed the pooler's statement protection",
+                 seeStatus}};
+    }
+    return {{Verdict::Warning,
+             "the pooler's statement protection is off, so some drivers can run other clients' "
+             "statements",
+             app.database->pooler->statementProtection.value_or(false)
+                 ? seeStatus + " for the restarts that it needs"
+                 : std::string(plan::kDriverSettings) +
+                       "; then set `database.pooler.statementProtection: Enabled`"}};
+}
+
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
     if (!app.database || app.database->pooler || app.database->sharding) {
-        return {};
+        return statementProtectionChecks(app);
     }
     const auto pods =
         named.client.list(*reconcile::childType("v1", "Pod"),

@@ -1,4 +1,5 @@
-// `check APP`: whether an application without a pooler could take one.
+// `check APP`: whether an application without a pooler could take one, and whether a pooler
+// protects statements.
 //
 //   for (const cli::Check& check : cli::poolerChecks(globals, named, app)) { ... }
 //
@@ -16,7 +17,10 @@ namespace cli {
 
 Check poolingCheck(const load::Statements& statements);
 
-// Empty without a ready member, or with a pooler, of whose clients the status warns.
+// By the status. Empty without a pooler in `Transaction` mode.
+std::vector<Check> statementProtectionChecks(const api::ScalableApp& app);
+
+// Without a pooler, it is empty unless a member is ready.
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app);
 

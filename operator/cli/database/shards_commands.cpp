@@ -112,13 +112,17 @@ int shardsCommand(const Globals& globals, const ShardsFlags& flags) {
 }
 
 int shardsCheckCommand(const Globals& globals, const ShardsFlags& flags) {
-    return withMoversAnswer(
-        globals, flags, {"check"}, [&](const Target& target, const auto& answer) {
-            return reportCheck(globals, target, answer,
-                               "The schema can be split. When every process routes by key: kubectl "
-                               "scalableapp shards split " +
-                                   flags.name);
-        });
+    return withTarget(globals, flags.name, [&](const Target& target) {
+        std::cerr << driverCaution(target.app);
+        const auto answer = askMover(target, {"check"});
+        if (!answer) {
+            return failWith(answer.error());
+        }
+        return reportCheck(globals, target, *answer,
+                           "The schema can be split. When every process routes by key: kubectl "
+                           "scalableapp shards split " +
+                               flags.name);
+    });
 }
 
 int shardsSplitCommand(const Globals& globals, const ShardsFlags& flags) {

@@ -12,6 +12,7 @@
 #include "cli/common/table.h"
 #include "plan/database/sharding/map.h"
 #include "plan/database/sharding/progress.h"
+#include "plan/pooler/binding.h"
 
 namespace cli {
 namespace {
@@ -173,6 +174,15 @@ std::vector<Change> shardMoves(const api::ScalableApp& app) {
                 std::to_string(totalMiB) + " MiB in all");
     }
     return out;
+}
+
+std::string driverCaution(const api::ScalableApp& app) {
+    if (base::boolAt(app.lastStatus, "/pooler/bound") == true &&
+        base::textAt(app.lastStatus, "/pooler/statementProtection") == "Enabled") {
+        return "";
+    }
+    return std::string("Shards are reached through a pooler, where ") + plan::kDriverSettings +
+           ".\n";
 }
 
 std::string checkText(const base::Json& answer) {

@@ -39,6 +39,10 @@ std::string shardsText(const api::ScalableApp& app);
 // What the spec would move, given the map in the status.
 std::vector<Change> shardMoves(const api::ScalableApp& app);
 
+// A line for `shards check`, also without `database.sharding`. Empty if the application already
+// connects through a pooler that protects statements.
+std::string driverCaution(const api::ScalableApp& app);
+
 // `answer`: of operator/patroni/shards/request.py.
 std::string checkText(const base::Json& answer);
 std::string queryText(const base::Json& answer);

@@ -142,9 +142,9 @@ std::optional<double> hitRate(const Pods& pods) {
     return firstOfBoth(perSecond(pods, kHits), perSecond(pods, kMisses));
 }
 
-std::optional<double> readShare(const PodLoad& primary) {
-    const auto writes =
-        shareOf(perSecond({&primary}, kWrites), perSecond({&primary}, kTransactions));
+std::optional<double> readShare(const PodLoad& primary,
+                                std::optional<double> transactionsPerSecond) {
+    const auto writes = shareOf(perSecond({&primary}, kWrites), transactionsPerSecond);
     // A savepoint that writes has an ID too, so there can be more IDs than transactions.
     return writes ? std::optional(std::max(0.0, 1 - *writes)) : std::nullopt;
 }

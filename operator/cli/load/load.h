@@ -78,7 +78,8 @@ std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*
 // Hits among lookups. Empty without lookups.
 std::optional<double> hitRate(const Pods& pods);
 // The share of a primary's transactions that only read. Empty without transactions.
-std::optional<double> readShare(const PodLoad& primary);
+std::optional<double> readShare(const PodLoad& primary,
+                                std::optional<double> transactionsPerSecond);
 std::optional<double> diskShare(const PodLoad& member);
 std::optional<double> memoryShare(const PodLoad& redis);
 
