@@ -7,7 +7,7 @@ from typing import Any
 
 from patroni.api import RestApiHandler
 from patroni.dcs import RemoteMember
-from patroni.dcs.kubernetes import Kubernetes, ObjectCache
+from patroni.dcs.kubernetes import Kubernetes, KubernetesError, ObjectCache
 from patroni.ha import Ha
 from patroni.postgresql import Postgresql
 from patroni.postgresql.bootstrap import Bootstrap
@@ -18,7 +18,7 @@ from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               logins, missed_reload, paths, primary_watch, quiet_lock, release, server_log, short_waits, time_zone)
+               late_renewal, logins, missed_reload, paths, primary_watch, quiet_lock, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -74,6 +74,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
 
     first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
     quiet_lock.install(Kubernetes, ObjectCache)
+    late_renewal.install(Kubernetes, KubernetesError)
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
     handover.guard(Ha)
