@@ -43,6 +43,7 @@ foreach(class Hung SessionState Peers FalseAlarms Resuming WithoutDns)
 endforeach()
 bundle_test(Pooler.AbortedLogins pooler_logins CLASSES AbortedLogins)
 bundle_test(Pooler.Statements pooler_statements CLASSES Statements)
+bundle_test(Pooler.Drivers pooler_drivers CLASSES Drivers)
 bundle_test(Patches patches)
 bundle_test(Shards.Keys shard_keys CLASSES AfterARestore)
 bundle_test(Shards.Keys.Failover shard_keys CLASSES AfterAFailover
