@@ -7,7 +7,7 @@
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/requeue.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/routing.h"
 

@@ -12,10 +12,10 @@
 #include <thread>
 #include <utility>
 
-#include "plan/loadbalancer/haproxy_canary.h"
-#include "plan/loadbalancer/haproxy_pods.h"
-#include "plan/loadbalancer/haproxy_retry.h"
-#include "plan/loadbalancer/maintenance.h"
+#include "plan/loadbalancer/haproxy/canary.h"
+#include "plan/loadbalancer/haproxy/maintenance.h"
+#include "plan/loadbalancer/haproxy/pods.h"
+#include "plan/loadbalancer/haproxy/retry.h"
 
 namespace plan_test {
 namespace {

@@ -20,7 +20,7 @@
 
 #include "e2e/support/process.h"
 #include "plan/dns_stub.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/own_port.h"
 #include "support/http_ask.h"
 #include "support/http_stub.h"

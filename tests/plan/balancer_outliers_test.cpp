@@ -1,7 +1,7 @@
 // What the operator does with the balancers' reports of outliers.
 #include <gmock/gmock.h>
 
-#include "plan/loadbalancer/haproxy_pods.h"
+#include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/objects.h"
 

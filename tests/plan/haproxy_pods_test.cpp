@@ -1,6 +1,6 @@
 // What balancers are told of the pods beside what names say: which pods, and what HAProxy makes of
 // it.
-#include "plan/loadbalancer/haproxy_pods.h"
+#include "plan/loadbalancer/haproxy/pods.h"
 
 #include <gmock/gmock.h>
 

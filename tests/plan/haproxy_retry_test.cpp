@@ -1,6 +1,6 @@
 // What a real HAProxy does with requests that are tried again after a wait: when they come, where
 // they go, and that the hop which this takes is seen by nobody.
-#include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/haproxy/retry.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

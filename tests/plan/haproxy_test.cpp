@@ -1,6 +1,6 @@
 // The rendered configuration: each clause as text, and as HAProxy itself reads it.
 // UPDATE_GOLDEN=1 writes the expected files anew.
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 #include <sstream>
 
 #include "plan/balancer.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
 
 namespace {
 

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/balancing.h"
-#include "plan/loadbalancer/maintenance.h"
+#include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/objects.h"
 
 namespace maintenance_test {

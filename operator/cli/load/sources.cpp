@@ -16,7 +16,7 @@
 #include "plan/common/names.h"
 #include "plan/database/bundle.h"
 #include "plan/database/names.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/pooler/binding.h"
 #include "plan/queue/backlog.h"
 

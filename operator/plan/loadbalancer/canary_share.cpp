@@ -10,7 +10,7 @@
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 namespace {

@@ -5,7 +5,7 @@
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 
 namespace plan {

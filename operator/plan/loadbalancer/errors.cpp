@@ -10,7 +10,7 @@
 #include "plan/common/polls.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
 

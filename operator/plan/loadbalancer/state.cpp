@@ -5,7 +5,7 @@
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/errors.h"
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/kept_config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"

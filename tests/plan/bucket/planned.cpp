@@ -2,7 +2,7 @@
 //   planned-bucket '{"web": {"image": "shop:1"}, "bucket": {}}'
 #include <iostream>
 
-#include "plan/loadbalancer/haproxy_bucket.h"
+#include "plan/loadbalancer/haproxy/bucket.h"
 #include "plan/plan.h"
 
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test that called it

@@ -8,7 +8,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/worker_routes.h"
-#include "plan/loadbalancer/haproxy_canary.h"
+#include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
 #include "plan/wiring.h"

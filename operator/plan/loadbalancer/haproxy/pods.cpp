@@ -1,4 +1,4 @@
-#include "plan/loadbalancer/haproxy_pods.h"
+#include "plan/loadbalancer/haproxy/pods.h"
 
 #include <algorithm>
 #include <vector>
@@ -6,8 +6,8 @@
 #include "plan/common/children.h"
 #include "plan/common/filled.h"
 #include "plan/common/web_groups.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_canary.h"
+#include "plan/loadbalancer/haproxy/canary.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
 
@@ -146,9 +146,9 @@ std::string newcomerServers(const std::string& pool, int64_t slots) {
 }
 
 std::string podsScript() {
-    return filled(kLoadbalancerPodsLua,
+    return filled(kLoadbalancerHaproxyPodsLua,
                   {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
-           std::string(kLoadbalancerOutliersLua);
+           std::string(kLoadbalancerHaproxyOutliersLua);
 }
 
 }  // namespace plan

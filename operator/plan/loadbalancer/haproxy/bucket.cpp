@@ -1,9 +1,9 @@
-#include "plan/loadbalancer/haproxy_bucket.h"
+#include "plan/loadbalancer/haproxy/bucket.h"
 
 #include "plan/bucket/address.h"
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 
@@ -19,7 +19,7 @@ std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
     const int64_t connections = kBucketMostRequests * 3 / 4 / balancers;
     // A paused download holds about 1 MiB of socket buffers, and the pod has 1 GiB by default.
     constexpr int64_t kMostDownloads = 640;
-    return filled(withoutComments(kLoadbalancerBucketCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyBucketCfg),
                   {{"address", bucket.address},
                    {"connections", std::to_string(connections)},
                    {"downloads", std::to_string(kMostDownloads / balancers)},

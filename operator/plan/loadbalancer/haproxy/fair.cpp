@@ -1,10 +1,10 @@
-#include "plan/loadbalancer/haproxy_fair.h"
+#include "plan/loadbalancer/haproxy/fair.h"
 
 #include "plan/common/edge_key.h"
 #include "plan/common/edge_priority.h"
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 namespace {
@@ -43,13 +43,13 @@ std::string fairRankRules(const HaproxyModel& model) {
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl known path " + asArgument(path) + "\n";
     }
-    out +=
-        filled(withoutComments(kLoadbalancerFairRankCfg), {{"light", std::to_string(kLightRank)}});
-    return model.canary ? out + withoutComments(kLoadbalancerFairCanaryCfg) : out;
+    out += filled(withoutComments(kLoadbalancerHaproxyFairRankCfg),
+                  {{"light", std::to_string(kLightRank)}});
+    return model.canary ? out + withoutComments(kLoadbalancerHaproxyFairCanaryCfg) : out;
 }
 
 std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t queueSeconds) {
-    return filled(withoutComments(kLoadbalancerFairQueueCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyFairQueueCfg),
                   {{"backend", backend},
                    {"light", std::to_string(kLightRank)},
                    {"single", std::to_string(kLightRank + 1)},

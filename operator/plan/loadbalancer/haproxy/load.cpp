@@ -1,8 +1,8 @@
-#include "plan/loadbalancer/haproxy_load.h"
+#include "plan/loadbalancer/haproxy/load.h"
 
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 
@@ -29,7 +29,7 @@ std::string loadReportRules(const HaproxyModel& model, const std::vector<std::st
             "    http-request set-var(txn.tripped) int(1) if { var(proc.open_until) -m int gt 0 "
             "}\n";
     }
-    return out + withoutComments(kLoadbalancerLoadReportCfg);
+    return out + withoutComments(kLoadbalancerHaproxyLoadReportCfg);
 }
 
 }  // namespace plan

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 

@@ -1,10 +1,10 @@
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
 
 #include <cctype>
 #include <cstdio>
 
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 namespace {
@@ -67,7 +67,7 @@ std::string breakerRules(const api::CircuitBreaker& breaker,
                          const std::optional<api::StaticResponse>& answer, int64_t requestSeconds) {
     // The weighed count is an estimate: half a request short of the minimum is the minimum.
     int64_t least = (breaker.minimumRequests * 2 - 1) * breaker.windowSeconds * 1000 / 2;
-    return filled(withoutComments(kLoadbalancerBreakerCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyBreakerCfg),
                   {{"refuse", degradedAnswer(answer, breaker.openSeconds)},
                    {"window", milliseconds(breaker.windowSeconds)},
                    {"openFor", milliseconds(breaker.openSeconds)},
@@ -78,7 +78,7 @@ std::string breakerRules(const api::CircuitBreaker& breaker,
 }
 
 std::string breakerMetric() {
-    return std::string(kLoadbalancerCircuitCfg);
+    return std::string(kLoadbalancerHaproxyCircuitCfg);
 }
 
 }  // namespace plan

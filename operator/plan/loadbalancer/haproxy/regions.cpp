@@ -1,10 +1,10 @@
-#include "plan/loadbalancer/haproxy_regions.h"
+#include "plan/loadbalancer/haproxy/regions.h"
 
 #include "plan/common/filled.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_canary.h"
+#include "plan/loadbalancer/haproxy/canary.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 
@@ -24,9 +24,9 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
 }
 
 std::string forwardingRules(const Forwarding& forwarding) {
-    const auto canary =
-        filled(withoutComments(kLoadbalancerForwardCanaryCfg), {{"files", kStaticFileEndings}});
-    return filled(withoutComments(kLoadbalancerForwardCfg),
+    const auto canary = filled(withoutComments(kLoadbalancerHaproxyForwardCanaryCfg),
+                               {{"files", kStaticFileEndings}});
+    return filled(withoutComments(kLoadbalancerHaproxyForwardCfg),
                   {{"canary", forwarding.canary ? canary : ""},
                    {"region", forwarding.region},
                    {"readers", forwarding.all ? "region.writes" : "region.reads"}});
@@ -36,8 +36,8 @@ std::string forwardingBackends(const Forwarding& forwarding) {
     const bool tls = forwarding.peer.starts_with("https:");
     const auto address = forwarding.peer.substr(forwarding.peer.find("//") + 2);
     const auto host = address.substr(0, address.find(':'));
-    return filled((forwarding.canary ? withoutComments(kLoadbalancerRegionsCanaryCfg) : "") +
-                      withoutComments(kLoadbalancerRegionsCfg),
+    return filled((forwarding.canary ? withoutComments(kLoadbalancerHaproxyRegionsCanaryCfg) : "") +
+                      withoutComments(kLoadbalancerHaproxyRegionsCfg),
                   {{"members", forwarding.members},
                    {"peer", address != host ? address : host + (tls ? ":443" : ":80")},
                    {"tls", tls ? " ssl verify required ca-file @system-ca sni str(" + host +

@@ -13,7 +13,7 @@
 //   opens at the first failure, and starts anew when a probe never got an answer.
 // - The retry budget is a bucket of tokens: each request adds its percentage, each retry takes one
 //   whole; below zero nothing is retried, so that a burst is paid back. Retries wait
-//   (haproxy_retry.h).
+//   (haproxy/retry.h).
 // - Pods are found by DNS, without any right in the cluster and whether the operator runs or not;
 //   by TCP: of an answer that is too long for UDP HAProxy would take the part that fits, another
 //   one each time. `parse-resolv-conf` knows UDP only, so a script names the servers.
@@ -27,7 +27,7 @@
 
 #include "api/traffic.h"
 #include "plan/common/limits.h"
-#include "plan/loadbalancer/haproxy_regions.h"
+#include "plan/loadbalancer/haproxy/regions.h"
 
 namespace plan {
 

@@ -1,7 +1,7 @@
-#include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/haproxy/retry.h"
 
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 namespace {
@@ -67,7 +67,7 @@ std::string hopRules() {
 std::string retryHop(const api::Retry& retry, int64_t requestSeconds, const std::string& routes) {
     // In the queue, at the pod, and the wait before: whoever gives up, it is not the hop.
     int64_t patience = 2 * requestSeconds + retry.maxMilliseconds / 1000 + 5;
-    return filled(withoutComments(kLoadbalancerAttemptCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyAttemptCfg),
                   {{"retries", std::to_string(retry.attempts)},
                    {"patience", std::to_string(patience)},
                    {"request", std::to_string(requestSeconds * 1000)},
@@ -91,7 +91,7 @@ std::string otherPodRule() {
 }
 
 std::string retryScript() {
-    return std::string(kLoadbalancerRetryLua);
+    return std::string(kLoadbalancerHaproxyRetryLua);
 }
 
 }  // namespace plan

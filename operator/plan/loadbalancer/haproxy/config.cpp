@@ -1,4 +1,4 @@
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 #include <strings.h>
 
@@ -9,17 +9,17 @@
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
-#include "plan/loadbalancer/haproxy_bucket.h"
-#include "plan/loadbalancer/haproxy_canary.h"
-#include "plan/loadbalancer/haproxy_fair.h"
-#include "plan/loadbalancer/haproxy_load.h"
-#include "plan/loadbalancer/haproxy_outliers.h"
-#include "plan/loadbalancer/haproxy_pods.h"
-#include "plan/loadbalancer/haproxy_retry.h"
-#include "plan/loadbalancer/haproxy_workers.h"
-#include "plan/loadbalancer/maintenance.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/bucket.h"
+#include "plan/loadbalancer/haproxy/canary.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
+#include "plan/loadbalancer/haproxy/fair.h"
+#include "plan/loadbalancer/haproxy/load.h"
+#include "plan/loadbalancer/haproxy/maintenance.h"
+#include "plan/loadbalancer/haproxy/outliers.h"
+#include "plan/loadbalancer/haproxy/pods.h"
+#include "plan/loadbalancer/haproxy/retry.h"
+#include "plan/loadbalancer/haproxy/workers.h"
 
 namespace plan {
 namespace {
@@ -317,7 +317,7 @@ std::string frontendSection(const HaproxyModel& model) {
     const bool fair = ordersFairly(resilience);
     std::string out =
         "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
-        (model.requestLogs ? withoutComments(kLoadbalancerRequestLogCfg) : "") +
+        (model.requestLogs ? withoutComments(kLoadbalancerHaproxyRequestLogCfg) : "") +
         kStrictHeaderNames + (fair ? fairEdgeRules(model.addressFrom) : "") +
         addressRules(model.addressFrom) +
         (model.maintenanceRetryAfter

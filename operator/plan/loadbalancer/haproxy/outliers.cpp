@@ -1,4 +1,4 @@
-#include "plan/loadbalancer/haproxy_outliers.h"
+#include "plan/loadbalancer/haproxy/outliers.h"
 
 namespace plan {
 namespace {

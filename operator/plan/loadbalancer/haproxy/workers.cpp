@@ -1,8 +1,8 @@
-#include "plan/loadbalancer/haproxy_workers.h"
+#include "plan/loadbalancer/haproxy/workers.h"
 
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 namespace {
@@ -34,7 +34,7 @@ std::string workerRequestRules(const std::vector<HaproxyRoute>& routes) {
 std::string workerBackends(const std::vector<HaproxyRoute>& routes) {
     std::string out;
     for (const auto& route : routes) {
-        out += filled(withoutComments(kLoadbalancerWorkerCfg),
+        out += filled(withoutComments(kLoadbalancerHaproxyWorkerCfg),
                       {{"worker", route.worker}, {"address", route.address}}) +
                "\n";
     }

@@ -1,12 +1,13 @@
-#include "plan/loadbalancer/maintenance.h"
+#include "plan/loadbalancer/haproxy/maintenance.h"
 
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 
 std::string maintenancePage(const api::Maintenance& maintenance) {
-    return maintenance.page.empty() ? std::string(kLoadbalancerMaintenanceHtml) : maintenance.page;
+    return maintenance.page.empty() ? std::string(kLoadbalancerHaproxyMaintenanceHtml)
+                                    : maintenance.page;
 }
 
 std::string maintenanceRules(int64_t retryAfterSeconds, const std::string& healthPath) {

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string>
 
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "plan/loadbalancer/haproxy.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 

@@ -1,12 +1,12 @@
-#include "plan/loadbalancer/haproxy_canary.h"
+#include "plan/loadbalancer/haproxy/canary.h"
 
 #include <array>
 #include <string_view>
 
 #include "plan/common/filled.h"
-#include "plan/loadbalancer/embedded.h"
-#include "plan/loadbalancer/haproxy_breaker.h"
-#include "plan/loadbalancer/haproxy_retry.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
+#include "plan/loadbalancer/haproxy/retry.h"
 #include "plan/release/candidate.h"
 
 namespace plan {
@@ -92,7 +92,7 @@ std::string canaryCountsFormat(const char* scope) {
 std::string canaryShareRules() {
     const auto resets =
         forEachCanaryCounter("    http-request set-var({{counter}}) int(0) if other_{{scope}}\n");
-    return filled(withoutComments(kLoadbalancerCanaryShareCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyCanaryShareCfg),
                   {{"file", kCanaryShareFile}, {"resets", resets}});
 }
 
@@ -111,7 +111,7 @@ std::string canaryVisitorRules(const api::Resilience& resilience, const std::str
         "    http-request set-header x-scalableapp-canary new if new !{ stopping }\n";
     return canaryShareRules() +
            filled(
-               withoutComments(kLoadbalancerCanaryVisitorsCfg),
+               withoutComments(kLoadbalancerHaproxyCanaryVisitorsCfg),
                {{"shared", kSharedRequestHeader},
                 {"files", kStaticFileEndings},
                 {"cacheable", kPubliclyCacheable},
@@ -137,7 +137,7 @@ std::string canaryFileRoute(const api::Resilience& resilience) {
 
 std::string canaryFileHop(int64_t requestSeconds, const std::string& routes) {
     // Longer than the queue and the pod together, so that the hop is never the one to give up.
-    return filled(withoutComments(kLoadbalancerCanaryFilesCfg),
+    return filled(withoutComments(kLoadbalancerHaproxyCanaryFilesCfg),
                   {{"patience", std::to_string(2 * requestSeconds + 10)}}) +
            routes + "\n";
 }
@@ -165,12 +165,12 @@ std::string canaryResponseRules() {
 
 std::string canaryReportRules() {
     return canaryShareRules() +
-           filled(kLoadbalancerCanaryReportCfg,
+           filled(kLoadbalancerHaproxyCanaryReportCfg,
                   {{"test", canaryCountsFormat("test")}, {"draw", canaryCountsFormat("draw")}});
 }
 
 std::string canaryScript() {
-    return filled(kLoadbalancerCanaryLua, {{"file", kCanaryShareFile}});
+    return filled(kLoadbalancerHaproxyCanaryLua, {{"file", kCanaryShareFile}});
 }
 
 }  // namespace plan
