@@ -5,6 +5,7 @@
 #include "plan/common/requeue.h"
 #include "plan/release/candidate.h"
 #include "plan/stage.h"
+#include "plan/stateful/kept_template.h"
 #include "plan/wiring.h"
 
 namespace plan {
@@ -395,9 +396,7 @@ void tellOfPendingRestarts(api::Conditions& conditions, const ScalableApp& app,
     for (const auto& report : reports) {
         if (report.restartPending) {
             tiers += (tiers.empty() ? "" : ", ") + std::string(report.tier->name);
-            commands += (commands.empty() ? "" : "; ") +
-                        ("kubectl scalableapp restart " + app.name) + " -n " + app.namespace_ +
-                        " --tier " + report.tier->name;
+            commands += (commands.empty() ? "" : "; ") + restartAdvice(app, report.tier->name);
         }
     }
     if (tiers.empty()) {

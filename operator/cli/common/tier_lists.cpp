@@ -39,7 +39,8 @@ std::vector<std::string> tiersWithLogs(const std::vector<Tier>& tiers) {
 
 std::vector<std::string> restartableTiers(const std::vector<Tier>& tiers) {
     return rankedTiers(tiers, &TierPods::restartRank, [](const Tier& tier) {
-        return hasRole(tier, PodRole::Program) || hasRole(tier, PodRole::Server);
+        return hasRole(tier, PodRole::Program) || hasRole(tier, PodRole::Server) ||
+               tier.proxy.has_value();
     });
 }
 

@@ -22,7 +22,8 @@ const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSe
 constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
 
 bool keepsItsTemplate(const std::string& tier) {
-    return podsOfTier(tier).role == plan::PodRole::Server;
+    return podsOfTier(tier).role == plan::PodRole::Server ||
+           std::ranges::count(proxyTiers(), tier) > 0;
 }
 
 // Without a tier: those whose pods run the application's own programs.
@@ -31,7 +32,7 @@ std::string selectorOf(const std::string& app, const std::string& tier) {
            selectorOfTiers(tier.empty() ? programTiers() : std::vector{tier});
 }
 
-// Servers are restarted by the operator, which knows the safe order and the current template.
+// The operator restarts servers and proxies: it knows the safe order and the current template.
 Json restartPatch(const std::string& tier) {
     const auto now = base::formatTime(base::systemClock().wall());
     if (keepsItsTemplate(tier)) {

@@ -39,27 +39,26 @@ std::string webHostOf(const ScalableApp& app) {
     return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
 }
 
-std::string edgeConfigOf(const ScalableApp& app) {
+NginxModel edgeModel(const ScalableApp& app) {
     auto check = healthCheckOf(app);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
     const auto exposure = app.loadBalancer.exposure;
-    return nginxConfig(
-        {.app = app.name,
-         .webHost = webHostOf(app),
-         .healthPath = reachable ? check.path : "",
-         .healthHeaders = check.headers,
-         .originSeconds = originSeconds(app),
-         .idleSeconds = idleSeconds(app),
-         .behindController =
-             exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
-         .requestLogs = app.monitoring.requestLogs,
-         .ownHealthPath = app.loadBalancer.healthPath,
-         .marksSharedRequests = app.web.canary.has_value(),
-         .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
-         .bucketPath = servedBucketPath(app),
-         .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
-         .cdn = *app.cdn});
+    return {.app = app.name,
+            .webHost = webHostOf(app),
+            .healthPath = reachable ? check.path : "",
+            .healthHeaders = check.headers,
+            .originSeconds = originSeconds(app),
+            .idleSeconds = idleSeconds(app),
+            .behindController =
+                exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
+            .requestLogs = app.monitoring.requestLogs,
+            .ownHealthPath = app.loadBalancer.healthPath,
+            .marksSharedRequests = app.web.canary.has_value(),
+            .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
+            .bucketPath = servedBucketPath(app),
+            .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
+            .cdn = *app.cdn};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {
@@ -119,7 +118,8 @@ Json volumesOf(const ScalableApp& app) {
                         {{"name", "tmp"}, {"emptyDir", {{"sizeLimit", "512Mi"}}}}});
 }
 
-base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) {
+base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
+                               const std::string& zone) {
     Json labels = labelsFor(app, kEdgeTier);
     labels.update(selectorIn(app, zone));
     Json out = proxyPod({.labels = labels,
@@ -134,42 +134,33 @@ base::Result<Json> podTemplate(const ScalableApp& app, const std::string& zone) 
     }
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
-        (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = edgeConfigOf(app);
+        (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = nginxConfig(model);
     }
     return done;
 }
 
-// An operator upgrade alone does not replace edges and their caches: they keep the configuration
-// of 0.2 or 0.3 until their template changes anyway, or until a user asks for the new one.
-void keepEarlierConfig(const ScalableApp& app, Json& pod, const Json* running) {
-    const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    if (runningPod == nullptr || !annotationOf(*running, kRestartRequested).empty()) {
-        return;
-    }
-    Json earlier = pod;
-    const auto script = nginxStart(webHostOf(app));
-    for (auto& container : earlier["spec"]["containers"]) {
-        if (base::viewAt(container, "/command/2") == script) {
-            container["command"][2] = withoutLateLookup(script);
-        }
-    }
-    if (differs(earlier, *runningPod)) {
-        earlier["metadata"]["annotations"][kNginxConfigAnnotation] =
-            withoutBodilessRetries(annotationOf(pod, kNginxConfigAnnotation));
-    }
-    if (!differs(earlier, *runningPod)) {
-        pod = std::move(earlier);
-    }
+Json edgeInputs(const ScalableApp& app, const NginxModel& model) {
+    Json out = templateInputs(app.cdn->image, app.cdn->resources, app.cdn->overrides);
+    out["config"] = nginxInputs(model);
+    out["drainSeconds"] = app.loadBalancer.drainSeconds;
+    return out;
+}
+
+bool edgesAreAdoptable(const ScalableApp& app, const NginxModel& model, const Json* running) {
+    const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    return pod != nullptr && wasReadyWithThisSpec(app, "CDNReady") &&
+           haveEdgeKey(base::arrayAt(*pod, "/spec/containers")) &&
+           checksHealthPath(annotationOf(*pod, kNginxConfigAnnotation), model);
 }
 
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
                                 const std::string& epoch, const Observed& observed) {
-    auto pod = podTemplate(app, group.zone);
+    const auto model = edgeModel(app);
+    auto pod = podTemplate(app, model, group.zone);
     if (!pod) {
         return base::fail(pod.error().message);
     }
-    keepEarlierConfig(app, *pod, findChild(observed, "Deployment", group.name));
     Json out = childOf(app, "apps/v1", "Deployment", group.name, kEdgeTier);
     out["metadata"]["labels"].update(selectorIn(app, group.zone));
     // Not of the pods: it would be a rollout.
@@ -181,7 +172,9 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    return out;
+    const auto* running = findChild(observed, "Deployment", group.name);
+    return withKeptTemplate(std::move(out), running, edgeInputs(app, model),
+                            ProxyTemplate{.adoptable = edgesAreAdoptable(app, model, running)});
 }
 
 // It goes with the app: no data depends on it.
@@ -308,29 +301,27 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
     });
 }
 
-bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
+bool hasAskedConfig(const ScalableApp& app, const Observed& observed, const Json& pod) {
     const auto has = annotationOf(pod, kNginxConfigAnnotation);
-    const auto asked = edgeConfigOf(app);
-    return has == asked || has == withoutBodilessRetries(asked);
+    const auto keepsIt = [&](const EdgeGroup& group) {
+        auto asked = deploymentOf(app, group, "", observed);
+        return asked && annotationOf((*asked)["spec"]["template"], kNginxConfigAnnotation) == has;
+    };
+    return has == nginxConfig(edgeModel(app)) || std::ranges::any_of(edgeGroups(app), keepsIt);
 }
 
 std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observed& observed) {
-    const auto earlier = withoutBodilessRetries(edgeConfigOf(app));
-    const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [&](const Json* child) {
-        const auto* pod = base::at(*child, "/spec/template");
-        return base::viewAt(*child, "/kind") == "Deployment" && pod != nullptr &&
-               annotationOf(*pod, kNginxConfigAnnotation) == earlier;
+    // A ReplicaSet keeps a copy of the annotations that its Deployment once had.
+    const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [](const Json* child) {
+        return base::viewAt(*child, "/kind") == "Deployment" && restartPending(*child);
     });
     if (!kept) {
         return std::nullopt;
     }
-    return Warning{.reason = "EdgeConfigOutdated",
-                   .message =
-                       "the edges do not retry a GET that reaches a pod on a lost node. The fix "
-                       "comes with their next rollout from a spec change, or with: kubectl "
-                       "annotate deployment -n " +
-                       app.namespace_ + " -l " + api::kAppLabel + "=" + app.name + "," +
-                       api::kTierLabel + "=" + kEdgeTier + " " + kRestartRequested + "=true"};
+    return Warning{
+        .reason = "EdgeConfigOutdated",
+        .message = "the edges run the configuration of an earlier operator; to update them: " +
+                   restartAdvice(app, kEdgeTier)};
 }
 
 Tier cdnTier() {

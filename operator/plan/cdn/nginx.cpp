@@ -4,10 +4,10 @@
 #include <cctype>
 #include <cstdio>
 #include <cstring>
-#include <string_view>
 
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/timeouts.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -18,8 +18,6 @@ using nginx::socketOf;
 using nginx::tally;
 
 constexpr int64_t kYear = 31536000;
-// A map tries no regular expression on an empty value, so this needs a line of its own.
-constexpr std::string_view kNoBodyIsRepeatable = "        \"\" 1; # no body\n";
 
 std::string headOf(const NginxModel& model) {
     return "# " + model.app +
@@ -110,8 +108,9 @@ std::string commonMaps() {
            "        default $http_host;\n"
            "    }\n"
            // The request has no body, or one that fits into nginx's buffer.
-           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n" +
-           std::string(kNoBodyIsRepeatable) +
+           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n"
+           // A map tries no regular expression on an empty value, so this needs a line of its own.
+           "        \"\" 1; # no body\n"
            "        \"~^[0-9]{0,4}$\" 1;\n"
            "        default 0;\n"
            "    }\n"
@@ -368,8 +367,37 @@ int64_t spareMiB(const api::Cdn& cdn) {
     return cdn.cacheSizeMiB / 4 + 512;
 }
 
-std::string withoutBodilessRetries(std::string config) {
-    return config.erase(config.find(kNoBodyIsRepeatable), kNoBodyIsRepeatable.size());
+base::Json nginxInputs(const NginxModel& model) {
+    using base::Json;
+    const auto& cdn = model.cdn;
+    Json out{{"healthPath", model.healthPath},
+             {"healthHeaders", pairsAsInput(model.healthHeaders)},
+             {"originSeconds", model.originSeconds},
+             {"behindController", model.behindController},
+             {"requestLogs", model.requestLogs},
+             {"ownHealthPath", model.ownHealthPath},
+             {"marksSharedRequests", model.marksSharedRequests},
+             {"marksPriority", model.marksPriority},
+             {"bucketPath", model.bucketPath},
+             {"publicPrefixes", model.publicPrefixes},
+             {"cacheSizeMiB", cdn.cacheSizeMiB},
+             {"staleIfError", cdn.staleIfErrorSeconds},
+             {"staleWhileRevalidate", cdn.staleWhileRevalidateSeconds}};
+    for (const auto& path : cdn.paths) {
+        const auto& key = path.cacheKey;
+        out["paths"].push_back(Json::array({path.match, path.ttlSeconds, path.clientTTLSeconds,
+                                            path.negativeTTLSeconds, key.headers,
+                                            key.query ? Json(*key.query) : Json()}));
+    }
+    for (const auto& origin : cdn.origins) {
+        out["origins"].push_back(Json::array({origin.name, origin.host, origin.port}));
+    }
+    return out;
+}
+
+bool checksHealthPath(const std::string& config, const NginxModel& model) {
+    return std::ranges::none_of(model.cdn.origins, &api::CdnOrigin::isWeb) ||
+           config.find(".sock:" + uriWord(model.healthPath)) != std::string::npos;
 }
 
 std::string nginxConfig(const NginxModel& model) {

@@ -28,6 +28,7 @@
 #include <string>
 
 #include "api/cdn.h"
+#include "base/json.h"
 #include "plan/common/limits.h"
 
 namespace plan {
@@ -62,15 +63,16 @@ struct NginxModel {
 
 std::string nginxConfig(const NginxModel& model);
 
-// A result of nginxConfig as release 0.2 rendered it: a request without a body gets one attempt to
-// connect.
-std::string withoutBodilessRetries(std::string config);
+// The values of the model that shape the configuration. Running edges get only what is listed
+// (stateful/kept_template.h).
+base::Json nginxInputs(const NginxModel& model);
+
+// Whether a configuration has the model's health path, which follows the serving release and so
+// changes without a new generation of the spec.
+bool checksHealthPath(const std::string& config, const NginxModel& model);
 
 // For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
 std::string nginxStart(const std::string& webHost);
-
-// A result of nginxStart as releases 0.2 and 0.3 rendered it: the web origin is looked up only once.
-std::string withoutLateLookup(std::string script);
 
 // Before a pod ends: answers carry "Connection: close" from now on.
 std::string nginxLeave(int64_t drainSeconds);

@@ -11,11 +11,6 @@ std::string nginxStart(const std::string& webHost) {
                                 {"webHost", webHost}});
 }
 
-std::string withoutLateLookup(std::string script) {
-    const auto from = script.find("# DNS may not answer yet");
-    return script.erase(from, script.find("# Counters start anew") - from);
-}
-
 std::string nginxLeave(int64_t drainSeconds) {
     return "touch /tmp/leaving && sleep " + std::to_string(drainSeconds);
 }

@@ -21,10 +21,10 @@
 #include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/loadbalancer/haproxy/config.h"
+#include "plan/loadbalancer/haproxy/inputs.h"
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/haproxy/retry.h"
-#include "plan/loadbalancer/kept_config.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/pod/pod_template.h"
@@ -33,6 +33,7 @@
 #include "plan/proxy_policies.h"
 #include "plan/release/candidate.h"
 #include "plan/routing.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -41,6 +42,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kContainer = "haproxy";
+constexpr const char* kBalancerConfigAnnotation = "scalableapp.dev/haproxy.cfg";
 constexpr const char* kScriptAnnotation = "scalableapp.dev/web-pods.lua";
 constexpr const char* kRetryAnnotation = "scalableapp.dev/retry.lua";
 constexpr const char* kCanaryScriptAnnotation = "scalableapp.dev/canary.lua";
@@ -146,8 +148,8 @@ HaproxyCanary canaryPoolOf(const ScalableApp& app) {
             .healthPort = check.port};
 }
 
-std::string configOf(const ScalableApp& app, const ZonesServed& served,
-                     const std::vector<WorkerRoute>& routes, const Observed& observed) {
+HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
+                           const std::vector<WorkerRoute>& routes, const Observed& observed) {
     auto check = healthCheckOf(app);
     const auto exposure = app.loadBalancer.exposure;
     HaproxyModel model{.app = app.name,
@@ -190,7 +192,7 @@ std::string configOf(const ScalableApp& app, const ZonesServed& served,
     for (const auto& [zone, most] : served) {
         model.pools.push_back(poolOf(app, zone, most));
     }
-    return haproxyConfig(model);
+    return model;
 }
 
 Json containerOf(const ScalableApp& app) {
@@ -237,15 +239,7 @@ Json configVolume(const ScalableApp& app) {
     return {{"name", "config"}, {"downwardAPI", {{"items", items}}}};
 }
 
-base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served,
-                               const Observed& observed) {
-    Json labels = labelsFor(app, kBalancerTier);
-    Json out = proxyPod({.labels = labels,
-                         .selector = selectorFor(app, kBalancerTier),
-                         .user = kUser,
-                         .graceSeconds = proxyGraceSeconds(app, answerSeconds(app.resilience)),
-                         .container = containerOf(app),
-                         .volumes = Json::array({configVolume(app)})});
+std::vector<std::string> balancerZones(const ScalableApp& app, const ZonesServed& served) {
     std::vector<std::string> zones;
     for (const auto& zone : app.zones) {
         if (std::any_of(served.begin(), served.end(),
@@ -253,14 +247,25 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
             zones.push_back(zone.name);
         }
     }
+    return zones;
+}
+
+base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model,
+                               const std::vector<std::string>& zones,
+                               const std::vector<WorkerRoute>& routes) {
+    Json labels = labelsFor(app, kBalancerTier);
+    Json out = proxyPod({.labels = labels,
+                         .selector = selectorFor(app, kBalancerTier),
+                         .user = kUser,
+                         .graceSeconds = proxyGraceSeconds(app, answerSeconds(app.resilience)),
+                         .container = containerOf(app),
+                         .volumes = Json::array({configVolume(app)})});
     if (!zones.empty()) {
         out["spec"]["affinity"] = zoneAffinity(zones);
     }
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
-        const auto routes = routesToWorkers(app, observed);
-        (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] =
-            configOf(app, served, routes, observed);
+        (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] = haproxyConfig(model);
         if (!routes.empty()) {
             (*done)["metadata"]["annotations"][kRoutesAnnotation] = routesText(routes);
         }
@@ -279,10 +284,33 @@ base::Result<Json> podTemplate(const ScalableApp& app, const ZonesServed& served
     return done;
 }
 
+Json balancerInputs(const ScalableApp& app, const HaproxyModel& model,
+                    const std::vector<std::string>& zones) {
+    const auto& spec = app.loadBalancer;
+    Json out = templateInputs(spec.image, spec.resources, spec.overrides);
+    out["config"] = haproxyInputs(model);
+    out["drainSeconds"] = spec.drainSeconds;
+    out["zones"] = zones;
+    out["maintenancePage"] = app.maintenance.enabled ? app.maintenance.page : "";
+    return out;
+}
+
+bool balancersAreAdoptable(const ScalableApp& app, const HaproxyModel& model, const Json& pod,
+                           const Json* running) {
+    const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    return runningPod != nullptr && wasReadyWithThisSpec(app, "LoadBalancerReady") &&
+           annotationOf(pod, kRoutesAnnotation) == annotationOf(*runningPod, kRoutesAnnotation) &&
+           releasedConfigFits(annotationOf(*runningPod, kBalancerConfigAnnotation), model);
+}
+
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed,
                                 const Handover& handover) {
-    auto pod = podTemplate(app, zonesServed(app, handover), observed);
+    const auto served = zonesServed(app, handover);
+    const auto zones = balancerZones(app, served);
+    const auto routes = routesToWorkers(app, observed);
+    const auto model = balancerModel(app, served, routes, observed);
+    auto pod = podTemplate(app, model, zones, routes);
     if (!pod) {
         return base::fail(pod.error().message);
     }
@@ -294,8 +322,13 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    keepBalancerConfig(app, observed, out);
-    return out;
+    const auto* running = findChild(observed, "Deployment", balancerName(app));
+    const auto* canary = findChild(observed, "Deployment", canaryName(app));
+    const ProxyTemplate proxy{
+        .adoptable = balancersAreAdoptable(app, model, out["spec"]["template"], running),
+        // A canary test needs the counts of the current configuration.
+        .mustBeCurrent = countAt(canary, "/spec/replicas") > 0};
+    return withKeptTemplate(std::move(out), running, balancerInputs(app, model, zones), proxy);
 }
 
 Json budgetOf(const ScalableApp& app) {

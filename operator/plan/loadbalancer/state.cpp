@@ -6,10 +6,10 @@
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy/config.h"
-#include "plan/loadbalancer/kept_config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/routing.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -116,7 +116,12 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     }
     reportErrors(app, observed, out);
     reportOutliers(app, observed, out);
-    reportKeptBalancerConfig(app, observed, out);
+    if (workload.deployment != nullptr && restartPending(*workload.deployment)) {
+        out.warnings.push_back({.reason = "BalancerConfigOutdated",
+                                .message = "the load balancers run the configuration of an earlier "
+                                           "operator; to update them: " +
+                                           restartAdvice(app, kBalancerTier)});
+    }
     return out;
 }
 

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/condition.h"
 #include "plan/common/annotations.h"
 #include "plan/diff.h"
 
@@ -11,10 +12,12 @@ namespace {
 
 using base::Json;
 
-// On the StatefulSet: hashes of the inputs and of the template as the operator rendered it.
+// On the workload: hashes of the inputs and of the template as the operator rendered it.
 constexpr const char* kInputsHash = "scalableapp.dev/template-inputs";
 constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
+// On a proxy's workload: a request that 0.3 or 0.4 answered, which left no mark on the template.
+constexpr const char* kAnsweredRequest = "scalableapp.dev/restart-answered";
 // On the template: the request that it answers.
 constexpr const char* kRestartedAt = "scalableapp.dev/restarted-at";
 
@@ -32,22 +35,14 @@ Json withoutEmpty(const Json& value) {
     return out;
 }
 
-Json byName(const std::vector<api::NameValue>& pairs) {
-    auto out = Json::array();
-    for (const auto& pair : pairs) {
-        out.push_back(Json::array({pair.name, pair.value}));
-    }
-    return out;
-}
-
 Json overridesAsInput(const api::Overrides& overrides) {
     auto tolerations = Json::array();
     for (const auto& one : overrides.tolerations) {
         tolerations.push_back(Json::array(
             {one.key, one.operator_, one.value, one.effect, one.tolerationSeconds.value_or(-1)}));
     }
-    return {{"labels", byName(overrides.labels)},
-            {"annotations", byName(overrides.annotations)},
+    return {{"labels", pairsAsInput(overrides.labels)},
+            {"annotations", pairsAsInput(overrides.annotations)},
             {"nodeSelector", overrides.nodeSelector},
             {"tolerations", std::move(tolerations)},
             {"serviceAccountName", overrides.serviceAccountName},
@@ -73,7 +68,39 @@ bool changedSinceFirstRelease(const Json& set, const Json& running, const Json& 
     return given != nullptr && (there == nullptr || differs(*given, *there));
 }
 
+// A template that is already the current one needs no adoption, and leaves no restart pending.
+bool adoptsProxy(const Json& pod, const Json& runningPod, const ProxyTemplate& proxy) {
+    const char* image = "/spec/containers/0/image";
+    return proxy.adoptable && base::textAt(pod, image) == base::textAt(runningPod, image) &&
+           differs(pod, runningPod);
+}
+
+// Marks `set` with the latest request for a restart, and returns whether that request is new.
+bool answerRestartRequest(Json& set, const Json& running, const Json& runningPod, bool isProxy) {
+    const auto request = annotationOf(running, kRestartRequested);
+    const auto before = annotationOf(runningPod, kRestartedAt);
+    const bool answeredEarlier = isProxy && !request.empty() &&
+                                 (annotationOf(running, kInputsHash).empty() ||
+                                  annotationOf(running, kAnsweredRequest) == request);
+    if (answeredEarlier) {
+        set["metadata"]["annotations"][kAnsweredRequest] = request;
+    }
+    const auto& latest = request.empty() || answeredEarlier ? before : request;
+    if (!latest.empty()) {
+        set["spec"]["template"]["metadata"]["annotations"][kRestartedAt] = latest;
+    }
+    return latest != before;
+}
+
 }  // namespace
+
+Json pairsAsInput(const std::vector<api::NameValue>& pairs) {
+    auto out = Json::array();
+    for (const auto& pair : pairs) {
+        out.push_back(Json::array({pair.name, pair.value}));
+    }
+    return out;
+}
 
 Json templateInputs(const std::string& image, const api::Resources& resources,
                     const api::Overrides& overrides) {
@@ -82,25 +109,34 @@ Json templateInputs(const std::string& image, const api::Resources& resources,
             {"overrides", overridesAsInput(overrides)}};
 }
 
-Json withKeptTemplate(Json set, const Json* running, const Json& inputs) {
+bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition) {
+    const auto* ready = api::findCondition(app.conditions, condition);
+    return ready != nullptr && ready->status == api::kTrue &&
+           ready->observedGeneration == app.generation;
+}
+
+Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
+                      std::optional<ProxyTemplate> proxy) {
     const Json given = withoutEmpty(inputs);
-    const std::string request = running == nullptr ? "" : annotationOf(*running, kRestartRequested);
-    if (!request.empty()) {
-        set["spec"]["template"]["metadata"]["annotations"][kRestartedAt] = request;
-    }
+    const auto* kept = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    const bool requested =
+        kept != nullptr && answerRestartRequest(set, *running, *kept, proxy.has_value());
     const std::string inputsHash = intentHash(given);
     const std::string templateHash = intentHash(set["spec"]["template"]);
     set["metadata"]["annotations"][kInputsHash] = inputsHash;
     set["metadata"]["annotations"][kTemplateHash] = templateHash;
 
-    const auto* kept = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash ||
-        (!request.empty() && annotationOf(*kept, kRestartedAt) != request)) {
+    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash || requested ||
+        (proxy && proxy->mustBeCurrent)) {
         return set;
     }
     const std::string inputsBefore = annotationOf(*running, kInputsHash);
-    if (inputsBefore.empty() ? changedSinceFirstRelease(set, *running, given)
-                             : inputsBefore != inputsHash) {
+    bool sameInputs = inputsBefore == inputsHash;
+    if (inputsBefore.empty()) {
+        sameInputs = proxy ? adoptsProxy(set["spec"]["template"], *kept, *proxy)
+                           : !changedSinceFirstRelease(set, *running, given);
+    }
+    if (!sameInputs) {
         return set;
     }
     set["spec"]["template"] = *kept;
@@ -114,6 +150,10 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs) {
 
 bool restartPending(const Json& set) {
     return !annotationOf(set, kPending).empty();
+}
+
+std::string restartAdvice(const api::ScalableApp& app, const std::string& tier) {
+    return "kubectl scalableapp restart " + app.name + " -n " + app.namespace_ + " --tier " + tier;
 }
 
 }  // namespace plan

@@ -1,6 +1,7 @@
-// Keeps the pod template of running servers across operator upgrades. A new limit, probe or script
-// of the operator must not restart every database in the cluster, so a StatefulSet gets the current
-// template only when the spec changes its pods, or on `kubectl scalableapp restart --tier`.
+// Keeps the pod template of running servers and proxies across operator upgrades. A new limit, probe
+// or script of the operator must not restart every database in the cluster, or end every WebSocket.
+// So a workload gets the current template only when the spec changes its pods, or on
+// `kubectl scalableapp restart --tier`.
 //
 //   Json inputs = plan::templateInputs(queue.image, queue.resources, queue.overrides);
 //   inputs["replicas"] = queue.replicas;   // the brokers' list of peers depends on it
@@ -9,14 +10,17 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "api/pod_fields.h"
+#include "api/scalable_app.h"
 #include "base/json.h"
 
 namespace plan {
 
-// On a StatefulSet. The plugin sets it to the current time; each new value restarts the members.
+// On a workload. The plugin sets it to the current time; each new value restarts the pods.
 inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-requested";
 
 // Empty values do not count, so a later release can add an input that is empty by default. For a
@@ -24,11 +28,26 @@ inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-reques
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
+base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
+
+// Up to 0.4, proxies recorded no inputs, so their tier has to judge such a template.
+struct ProxyTemplate {
+    bool adoptable = false;      // an earlier operator rendered it from today's inputs
+    bool mustBeCurrent = false;  // no earlier template will do
+};
+
+// Whether the tier with that condition was ready with the spec as it is now.
+bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition);
+
 // `set` with the template of `running` instead of its own, unless `inputs` changed or a restart was
 // requested. The server has to be the first container of the template.
-base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs);
+base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs,
+                            std::optional<ProxyTemplate> proxy = std::nullopt);
 
-// True for a StatefulSet whose template is older than the one that the operator would give it.
+// True for a workload whose template is older than the one that the operator would give it.
 bool restartPending(const base::Json& set);
+
+// The command that ends a pending restart.
+std::string restartAdvice(const api::ScalableApp& app, const std::string& tier);
 
 }  // namespace plan

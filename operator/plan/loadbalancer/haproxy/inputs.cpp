@@ -1,0 +1,105 @@
+#include "plan/loadbalancer/haproxy/inputs.h"
+
+#include <algorithm>
+
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/stateful/kept_template.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+Json resilienceAsInput(const api::Resilience& resilience) {
+    auto out = Json::object();
+    if (resilience.timeoutSeconds) {
+        out["timeout"] = *resilience.timeoutSeconds;
+    }
+    if (const auto& breaker = resilience.circuitBreaker) {
+        out["breaker"] = Json::array({breaker->errorRatePercent, breaker->windowSeconds,
+                                      breaker->minimumRequests, breaker->openSeconds,
+                                      breaker->halfOpenRequests});
+    }
+    if (const auto& bulkhead = resilience.bulkhead) {
+        out["bulkhead"] = Json::array(
+            {bulkhead->maxConcurrentRequests, bulkhead->maxPendingRequests, bulkhead->fair});
+    }
+    if (const auto& retry = resilience.retry) {
+        out["retry"] = Json::array({retry->attempts, retry->baseMilliseconds,
+                                    retry->maxMilliseconds, retry->budgetPercent});
+    }
+    if (const auto& response = resilience.staticResponse) {
+        out["staticResponse"] =
+            Json::array({response->statusCode, response->body, response->retryAfterSeconds});
+    }
+    return out;
+}
+
+size_t serverTemplatesIn(const std::string& config) {
+    const char* line = "\n    server-template ";
+    size_t out = 0;
+    for (auto at = config.find(line); at != std::string::npos; at = config.find(line, at + 1)) {
+        ++out;
+    }
+    return out;
+}
+
+}  // namespace
+
+Json haproxyInputs(const HaproxyModel& model) {
+    Json out{{"health",
+              Json::array({model.healthPath, pairsAsInput(model.healthHeaders), model.healthPort})},
+             {"algorithm", static_cast<int>(model.algorithm)},
+             {"resilience", resilienceAsInput(model.resilience)},
+             {"addressFrom", static_cast<int>(model.addressFrom)},
+             {"requestLogs", model.requestLogs},
+             {"ownHealthPath", model.ownHealthPath},
+             {"behindController", model.behindController},
+             {"reportsLoad", model.reportsLoad}};
+    const bool weighted = model.algorithm == api::Algorithm::WeightedRoundRobin;
+    for (const auto& pool : model.pools) {
+        out["pools"].push_back(Json::array({pool.name, pool.slots, weighted ? pool.weight : 1}));
+    }
+    for (const auto& route : model.routes) {
+        out["routes"].push_back(Json::array({route.worker, route.host, route.path}));
+    }
+    // Their limits are divided among the balancers. Otherwise, scaling restarts no pod.
+    if (model.resilience.bulkhead || model.bucket) {
+        out["balancers"] = model.balancers;
+    }
+    if (const auto& to = model.forwarding) {
+        out["forwarding"] = Json::array({to->region, to->peer, to->all});
+    }
+    if (model.maintenanceRetryAfter) {
+        out["maintenance"] = *model.maintenanceRetryAfter;
+    }
+    if (const auto& canary = model.canary) {
+        out["canary"] = Json::array({canary->pool.slots, canary->healthPath,
+                                     pairsAsInput(canary->healthHeaders), canary->healthPort});
+    }
+    if (model.bucket) {
+        out["bucket"] = model.bucket->path;
+    }
+    if (model.outlierDetection) {
+        out["outliers"] = Json::array({model.hasDatabase, model.hasExternalDatabase});
+    }
+    return out;
+}
+
+bool releasedConfigFits(const std::string& config, const HaproxyModel& model) {
+    const auto has = [&](const std::string& text) {
+        return config.find(text) != std::string::npos;
+    };
+    const auto hasPool = [&](const HaproxyPool& pool) {
+        return has("._tcp." + pool.service + ".");
+    };
+    return std::ranges::all_of(model.pools, hasPool) &&
+           serverTemplatesIn(config) == model.pools.size() + (model.canary ? 1 : 0) &&
+           (model.healthPath.empty() || has(" uri " + asArgument(model.healthPath) + " ")) &&
+           has("backend region.peer") == model.forwarding.has_value() &&
+           has("backend bucket") == model.bucket.has_value() &&
+           has("set-src req.hdr(x-real-ip) if") ==
+               (model.addressFrom == AddressFrom::HeaderOfEdges);
+}
+
+}  // namespace plan
