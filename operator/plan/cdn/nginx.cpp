@@ -5,7 +5,9 @@
 #include <cstdio>
 #include <cstring>
 
+#include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_parts.h"
+#include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
 #include "plan/stateful/kept_template.h"
 
@@ -21,17 +23,9 @@ constexpr int64_t kYear = 31536000;
 
 std::string headOf(const NginxModel& model) {
     return "# " + model.app +
-           ": rendered by the ScalableApp operator; a change here does not last.\n"
-           "worker_processes 2;\n"
-           "worker_rlimit_nofile 65536;\n"
-           "worker_shutdown_timeout " +
-           number(shutdownSeconds(model.originSeconds)) +
-           "s;\n"
-           "pid /tmp/nginx.pid;\n"
-           "error_log stderr warn;\n"
-           "events {\n"
-           "    worker_connections 16384;\n"
-           "}\n";
+           ": rendered by the ScalableApp operator; a change here does not last.\n" +
+           filled(withoutComments(kCdnMainConf),
+                  {{"shutdownSeconds", number(shutdownSeconds(model.originSeconds))}});
 }
 
 // The longest time after which something may still be given out.
@@ -45,107 +39,12 @@ int64_t longestStay(const api::Cdn& cdn) {
 }
 
 std::string commonPart(const NginxModel& model) {
-    std::string out =
-        "    include /tmp/resolver.conf;\n"
-        "    default_type application/octet-stream;\n"
-        "    server_tokens off;\n"
-        "    absolute_redirect off;\n"
-        "    merge_slashes off;\n"
-        // By default nginx drops request headers with an underscore or a dot in their name.
-        "    underscores_in_headers on;\n"
-        "    ignore_invalid_headers off;\n"
-        "    sendfile on;\n"
-        "    client_max_body_size 0;\n"
-        "    large_client_header_buffers 8 32k;\n"
-        "    variables_hash_max_size 4096;\n"
-        "    variables_hash_bucket_size 128;\n"
-        "    map_hash_max_size 4096;\n"
-        "    map_hash_bucket_size 512;\n"
-        "    include /tmp/web-address.conf;\n"
-        "    log_format tally \"\";\n"
-        "    access_log off;\n";
-    for (const char* kind : {"client_body", "proxy", "fastcgi", "uwsgi", "scgi"}) {
-        out += std::string("    ") + kind + "_temp_path /tmp/" + kind + ";\n";
-    }
-    out +=
-        "    proxy_http_version 1.1;\n"
-        "    proxy_buffer_size " +
-        number(kHeaderRoom >> 10) +
-        "k;\n"
-        "    proxy_buffers 8 32k;\n"
-        "    proxy_busy_buffers_size 64k;\n"
-        "    proxy_connect_timeout 2s;\n"
-        "    proxy_read_timeout " +
-        number(std::max<int64_t>(3600, model.originSeconds)) +
-        "s;\n"
-        "    proxy_send_timeout 1h;\n"
-        "    proxy_max_temp_file_size 0;\n"
-        "    proxy_next_upstream error timeout http_502 http_503 http_504;\n"
-        "    proxy_ignore_headers X-Accel-Redirect X-Accel-Limit-Rate X-Accel-Buffering "
-        "X-Accel-Charset;\n"
-        // It is meant for an ingress controller, which would otherwise buffer event streams.
-        "    proxy_pass_header X-Accel-Buffering;\n"
-        "    proxy_headers_hash_max_size 4096;\n"
-        "    proxy_headers_hash_bucket_size 256;\n"
-        "    proxy_set_header Host $edge_host;\n"
-        "    proxy_set_header Upgrade $http_upgrade;\n"
-        "    proxy_set_header Connection $edge_connection;\n"
-        "    proxy_cache_path " +
-        std::string(kEdgeCacheFolder) +
-        " levels=1:2 keys_zone=edge:16m use_temp_path=off max_size=" +
-        number(model.cdn.cacheSizeMiB) + "m inactive=" + number(longestStay(model.cdn)) + "s;\n";
-    return out;
-}
-
-std::string commonMaps() {
-    return "    map $http_upgrade $edge_connection {\n"
-           "        \"\" close;\n"
-           "        default upgrade;\n"
-           "    }\n"
-           // HTTP/1.0 may leave it out, as plain checks of outer balancers do; pods refuse 1.1 without.
-           "    map $http_host $edge_host {\n"
-           "        \"\" localhost;\n"
-           "        default $http_host;\n"
-           "    }\n"
-           // The request has no body, or one that fits into nginx's buffer.
-           "    map $http_transfer_encoding$http_content_length $edge_repeatable {\n"
-           // A map tries no regular expression on an empty value, so this needs a line of its own.
-           "        \"\" 1; # no body\n"
-           "        \"~^[0-9]{0,4}$\" 1;\n"
-           "        default 0;\n"
-           "    }\n"
-           "    map $request_uri $edge_path {\n"
-           "        \"~^(?<edge_raw>[^?]*)\" $edge_raw;\n"
-           "    }\n"
-           // An answer that is one user's, or whose author forbids to keep it.
-           "    map $upstream_http_set_cookie $edge_cookie {\n"
-           "        \"\" \"\";\n"
-           "        default private;\n"
-           "    }\n"
-           "    map $upstream_http_x_edge_cache_control $edge_private {\n"
-           "        \"~*(private|no-store|no-cache)\" private;\n"
-           "        default $edge_cookie;\n"
-           "    }\n"
-           "    map $upstream_cache_status $edge_cache {\n"
-           "        \"\" PASS;\n"
-           "        default $upstream_cache_status;\n"
-           "    }\n"
-           "    map $status $edge_failed {\n"
-           "        \"~^5\" 1;\n"
-           "        default 0;\n"
-           "    }\n"
-           "    map $upstream_cache_status $edge_hit {\n"
-           "        \"~^(HIT|REVALIDATED)$\" 1;\n"
-           "        default 0;\n"
-           "    }\n"
-           "    map $upstream_cache_status $edge_stale {\n"
-           "        \"~^(STALE|UPDATING)$\" 1;\n"
-           "        default 0;\n"
-           "    }\n"
-           "    map $edge_hit$edge_stale $edge_miss {\n"
-           "        00 1;\n"
-           "        default 0;\n"
-           "    }\n";
+    return filled(withoutComments(kCdnHttpConf),
+                  {{"headerKiB", number(kHeaderRoom >> 10)},
+                   {"readSeconds", number(std::max<int64_t>(3600, model.originSeconds))},
+                   {"cacheFolder", kEdgeCacheFolder},
+                   {"cacheMiB", number(model.cdn.cacheSizeMiB)},
+                   {"inactiveSeconds", number(longestStay(model.cdn))}});
 }
 
 // The visitor's address and the host that it asked for. Without a controller in front, the visitor
@@ -153,21 +52,9 @@ std::string commonMaps() {
 // client to X-Forwarded-For.
 std::string visitorMaps(bool behindController) {
     if (!behindController) {
-        return "    map \"\" $edge_visitor {\n        default $remote_addr;\n    }\n"
-               "    map \"\" $edge_asked_host {\n        default $http_host;\n    }\n";
+        return withoutComments(kCdnVisitorDirectConf);
     }
-    return "    map $http_x_forwarded_for $edge_last_hop {\n"
-           "        \"~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$\" $edge_hop;\n"
-           "        default $remote_addr;\n"
-           "    }\n"
-           "    map $http_x_real_ip $edge_visitor {\n"
-           "        \"~^[0-9A-Fa-f:.]+$\" $http_x_real_ip;\n"
-           "        default $edge_last_hop;\n"
-           "    }\n"
-           "    map $http_x_forwarded_host $edge_asked_host {\n"
-           "        \"\" $http_host;\n"
-           "        default $http_x_forwarded_host;\n"
-           "    }\n";
+    return withoutComments(kCdnVisitorForwardedConf);
 }
 
 // By IPv6 as well, where the node has it.
@@ -196,13 +83,7 @@ std::string publicFileMaps(const NginxModel& model) {
     if (!hasPublicFiles(model)) {
         return "";
     }
-    return "    map $request_method:$http_authorization$http_upgrade:$args $edge_signed {\n"
-           "        ~*x-amz- yes;\n"
-           "        ~^(GET|HEAD):: \"\";\n"
-           "        default yes;\n    }\n"
-           "    map $edge_signed$uri $edge_s3_call {\n"
-           "        ~^yes" +
-           model.bucketPath + "/ yes;\n        default \"\";\n    }\n";
+    return filled(withoutComments(kCdnPublicFilesConf), {{"bucketPath", model.bucketPath}});
 }
 
 // Such a call must reach neither the cache nor another origin. It keeps its `$request_uri`.
@@ -233,20 +114,9 @@ std::string bucketLocations(const NginxModel& model) {
 
 std::string publicServer(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    std::string out = "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) +
-                      s3CallRule(model) +
-                      "        keepalive_requests 100000;\n"
-                      "        keepalive_timeout " +
-                      number(model.idleSeconds) +
-                      "s;\n"
-                      "        if (-f /tmp/leaving) {\n"
-                      "            rewrite ^ /.edge-leaving$uri last;\n"
-                      "        }\n"
-                      "        location ^~ /.edge-leaving/ {\n"
-                      "            internal;\n"
-                      "            keepalive_timeout 0;\n"
-                      "            rewrite ^/\\.edge-leaving(/.*)$ $1 last;\n"
-                      "        }\n";
+    std::string out =
+        "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) + s3CallRule(model) +
+        filled(withoutComments(kCdnKeepaliveConf), {{"idleSeconds", number(model.idleSeconds)}});
     if (!model.ownHealthPath.empty()) {
         out += "        location = " + model.ownHealthPath +
                " {\n            access_log off;\n            return 200;\n        }\n";
@@ -336,20 +206,7 @@ std::string askOrigin(const std::string& location, const std::string& target, co
 
 std::string adminServer(const NginxModel& model) {
     std::string out = "    server {\n" + listenOn(kEdgeAdminPort) +
-                      "        default_type text/plain;\n"
-                      "        location = /healthz {\n"
-                      "            return 200 \"ok\\n\";\n"
-                      "        }\n"
-                      "        location = /epoch {\n"
-                      "            alias " +
-                      kEdgeEpochFolder +
-                      "/epoch;\n"
-                      "        }\n"
-                      "        location /tally/ {\n"
-                      "            alias /tmp/tally/;\n"
-                      "            autoindex on;\n"
-                      "            autoindex_format json;\n"
-                      "        }\n";
+                      filled(withoutComments(kCdnAdminConf), {{"epochFolder", kEdgeEpochFolder}});
     const auto& origins = model.cdn.origins;
     for (size_t i = 0; i < origins.size(); ++i) {
         auto asked = askedOf(model, origins[i]);
@@ -402,9 +259,10 @@ bool checksHealthPath(const std::string& config, const NginxModel& model) {
 
 std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    std::string out = headOf(model) + "http {\n" + commonPart(model) + commonMaps() +
-                      nginx::requestLogFormat(model) + visitorMaps(model.behindController) +
-                      nginx::keptMaps(cdn) + nginx::priorityMaps(model);
+    std::string out = headOf(model) + "http {\n" + commonPart(model) +
+                      withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
+                      visitorMaps(model.behindController) + nginx::keptMaps(cdn) +
+                      nginx::priorityMaps(model);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }

@@ -2,7 +2,9 @@
 #include <map>
 #include <set>
 
+#include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_parts.h"
+#include "plan/common/filled.h"
 
 namespace plan::nginx {
 namespace {
@@ -84,21 +86,9 @@ std::string noted(const std::string& index) {
 
 std::string pathRules(const NginxModel& model, const std::string& index) {
     return sharedRequestMark(model) +
-           "            proxy_set_header Host $edge_host;\n"
-           "            proxy_set_header Connection close;\n"
-           "            proxy_set_header X-Edge-Cache \"\";\n"
-           "            proxy_read_timeout " +
-           number(model.originSeconds) +
-           "s;\n"
-           "            proxy_send_timeout 60s;\n"
-           "            proxy_request_buffering off;\n"
-           "            proxy_hide_header Cache-Control;\n"
-           "            proxy_hide_header Expires;\n"
-           // Set by our own server for the origin: the origin's are taken out there.
-           "            proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering "
-           "X-Accel-Charset;\n"
-           "            add_header Cache-Control $edge_keep_" +
-           index + " always;\n" + tally("failed", "edge_failed") + noted(index) +
+           filled(withoutComments(kCdnCacheFetchConf),
+                  {{"originSeconds", number(model.originSeconds)}, {"index", index}}) +
+           tally("failed", "edge_failed") + noted(index) +
            "            proxy_pass http://origins-0;\n";
 }
 
@@ -118,28 +108,8 @@ std::string keptMaps(const api::Cdn& cdn) {
     for (const char* header : kWayIn) {
         way += "\\n" + variableOf(header);
     }
-    std::string out =
-        "    map \"\" $edge_way_in {\n        default \"" + way +
-        "\";\n    }\n"
-        "    map $request_method$http_upgrade $edge_whole {\n"
-        "        ~^(GET|HEAD)$ \"\";\n"
-        "        default yes;\n    }\n"
-        "    map $http_cookie $edge_withheld {\n        \"\" \"\";\n        default yes;\n    }\n"
-        "    map $sent_http_cache_control $edge_own {\n"
-        "        \"~*(private|no-store|no-cache)\" private;\n"
-        "        default $edge_cookie;\n    }\n"
-        "    map $http_x_edge_withheld/$status/$edge_own $edge_again {\n"
-        "        ~^yes/[234]../private$ @again;\n"
-        "        ~^yes/(302|303|307|401|403)/ @again;\n"
-        "        default \"\";\n    }\n"
-        // A list in the query ("tag=red&tag=blue", "tag[]=red"), or a name that is encoded: the whole
-        // query counts, as no variable has all of it.
-        "    map $args $edge_list {\n"
-        "        \"~(^|&)([^=&]+)(=[^&]*)?&(.*&)?\\2([=&]|$)\" yes;\n"
-        "        \"~(^|&)[^=&]*[%[]\" yes;\n"
-        "        default \"\";\n    }\n"
-        "    map $upstream_http_content_length $edge_large {\n        \"~" +
-        moreThan(mostKeptBytes(cdn)) + "\" yes;\n        default \"\";\n    }\n";
+    std::string out = filled(withoutComments(kCdnCacheMapsConf),
+                             {{"wayIn", way}, {"tooLarge", moreThan(mostKeptBytes(cdn))}});
     std::map<std::string, std::string> numbers;
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         const auto& query = cdn.paths[i].cacheKey.query;
@@ -183,21 +153,11 @@ std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::s
         out += "        ~^/(404|410)$ \"max-age=" + number(path.negativeTTLSeconds) + "\";\n";
     }
     out += "        default no-store;\n    }\n";
-    out += "    map $edge_keep_" + index + " $edge_unkept_" + index + " {\n        no-store rule-" +
-           index + ";\n        default \"\";\n    }\n";
-    return out + "    map $upstream_cache_status/$upstream_http_cache_control $edge_client_" +
-           index +
-           " {\n"
-           "        ~^(STALE|UPDATING)/ " +
-           clientRule(stale) +
-           ";\n"
-           "        ~^(HIT|MISS|EXPIRED|REVALIDATED)/max-age=[0-9]+,.stale " +
-           clientRule(path.clientTTLSeconds) +
-           ";\n"
-           "        ~^(HIT|MISS|EXPIRED|REVALIDATED)/max-age=[0-9]+$ " +
-           clientRule(gone) +
-           ";\n"
-           "        default $upstream_http_x_edge_cache_control;\n    }\n";
+    return out + filled(withoutComments(kCdnCachePathMapsConf),
+                        {{"index", index},
+                         {"stale", clientRule(stale)},
+                         {"fresh", clientRule(path.clientTTLSeconds)},
+                         {"gone", clientRule(gone)}});
 }
 
 namespace {
@@ -289,24 +249,8 @@ std::string handOver(const std::string& condition) {
 
 std::string keptCommon(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    // nginx counts uses up to 1,023 and then from 0, and one below the least waits for nobody.
-    return std::string("            root ") + kEdgeEpochFolder +
-           "/..data;\n"
-           "            proxy_hide_header Cache-Control;\n"
-           "            proxy_hide_header X-Edge-Cache-Control;\n"
-           "            proxy_cache_min_uses 0;\n"
-           "            proxy_cache_lock on;\n"
-           "            proxy_cache_background_update on;\n"
-           "            proxy_cache_revalidate on;\n"
-           "            proxy_no_cache $edge_large;\n"
-           "            proxy_cache_max_range_offset " +
-           number(mostKeptBytes(cdn)) +
-           ";\n"
-           // Whatever visitors send or do not fetch, it fills no disk.
-           "            proxy_request_buffering off;\n"
-           "            proxy_intercept_errors on;\n"
-           "            recursive_error_pages on;\n"
-           "            error_page 461 = @whole;\n" +
+    return filled(withoutComments(kCdnCacheConf),
+                  {{"epochFolder", kEdgeEpochFolder}, {"mostBytes", number(mostKeptBytes(cdn))}}) +
            asked(model, {}, ambiguousHeaders(cdn.paths)) + requestLog(model) +
            tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss");
 }
@@ -328,18 +272,7 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
            "            error_page 462 = @own-" +
            index + ";\n" + handOver("$edge_whole") +
            (path.cacheKey.hasHeader("Authorization") ? "" : handOver("$http_authorization")) +
-           "            set $edge_marked \"\";\n"
-           "            if (-f /tmp/unkept/rule-" +
-           index +
-           ") {\n"
-           "                set $edge_marked \"by $edge_withheld\";\n"
-           "            }\n"
-           "            if ($edge_marked = \"by yes\") {\n"
-           "                return 462;\n"
-           "            }\n"
-           "            if ($edge_marked) {\n"
-           "                return 418;\n"
-           "            }\n" +
+           filled(withoutComments(kCdnCacheLockConf), {{"index", index}}) +
            keptRules(model, path, index, model.originSeconds) +
            "        }\n"
            "        location @unkept-" +

@@ -1,4 +1,6 @@
+#include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_parts.h"
+#include "plan/common/filled.h"
 
 namespace plan::nginx {
 namespace {
@@ -10,14 +12,7 @@ constexpr int64_t kConnectAttempts = 5;
 std::string attemptLocation(int64_t attempt, const std::string& pass) {
     std::string out = "        location @attempt-" + number(attempt) + " {\n";
     if (attempt > 1) {
-        out +=
-            "            if ($upstream_connect_time ~ \"[0-9]$\") {\n"
-            "                return 502;\n"
-            "            }\n"
-            // The first attempt has failed before it had an address.
-            "            if ($upstream_connect_time = \"\") {\n"
-            "                set $edge_origin $edge_web_address;\n"
-            "            }\n";
+        out += withoutComments(kCdnNextAttemptConf);
     }
     if (attempt < kConnectAttempts) {
         out +=
@@ -34,13 +29,7 @@ std::string attemptLocation(int64_t attempt, const std::string& pass) {
 std::string webServer(const std::string& name, const std::string& settings,
                       const std::string& pass) {
     std::string out = "    server {\n        listen " + socketOf(name) + ";\n" + settings +
-                      "        recursive_error_pages on;\n"
-                      "        location / {\n"
-                      "            error_page 463 = @attempt-1;\n"
-                      "            if ($edge_repeatable) {\n"
-                      "                return 463;\n"
-                      "            }\n" +
-                      pass + "        }\n";
+                      withoutComments(kCdnFirstAttemptConf) + pass + "        }\n";
     for (int64_t attempt = 1; attempt <= kConnectAttempts; ++attempt) {
         out += attemptLocation(attempt, pass);
     }
@@ -58,12 +47,7 @@ std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index) {
                                    (index + 1 < origins.size() ? member(next, " backup") : ""));
     if (index > 0) {
         out += inner("origins-" + name,
-                     "            proxy_buffering off;\n"
-                     "            proxy_request_buffering off;\n"
-                     "            proxy_pass_header X-Accel-Redirect;\n"
-                     "            proxy_pass_header X-Accel-Buffering;\n"
-                     "            proxy_pass http://origins-" +
-                         name + ";\n");
+                     filled(withoutComments(kCdnNextOriginConf), {{"index", name}}));
     }
     return out;
 }
@@ -73,33 +57,14 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
     std::string port = number(origin.isWeb() ? 80 : origin.port);
     bool tls = !origin.isWeb() && origin.usesTls();
     // By a variable: looked up when it is asked, so that a name that is unknown hurts nobody else.
-    std::string out = "            set $edge_origin " + host + ";\n" +
-                      "            proxy_buffering off;\n"
-                      "            proxy_request_buffering off;\n";
-    // Before 1.23 a variable has the first line of an answer's header only; this one has all.
-    out +=
-        "            proxy_hide_header X-Edge-Cache-Control;\n"
-        "            add_header X-Edge-Cache-Control $sent_http_cache_control always;\n"
-        "            add_header X-Accel-Redirect $edge_again always;\n"
-        "            proxy_set_header X-Edge-Withheld \"\";\n" +
+    std::string out =
+        filled(withoutComments(kCdnOriginConf), {{"host", host}}) +
         std::string(origin.isWeb() ? "            include /tmp/edge-key.conf;\n" : "") +
         "            proxy_set_header Host " +
-        (origin.isWeb() ? "$edge_host" : host + (tls || port == "80" ? "" : ":" + port)) +
-        ";\n"
-        "            proxy_set_header Upgrade $http_upgrade;\n"
-        "            proxy_set_header Connection $edge_connection;\n";
-    // CGI-style servers read these as the headers in which the edge describes the visitor.
-    for (const char* name :
-         {"X_Real_IP", "X-Real_IP", "X_Real-IP", "X_Forwarded_For", "X-Forwarded_For",
-          "X_Forwarded-For", "X_Forwarded_Host", "X-Forwarded_Host", "X_Forwarded-Host"}) {
-        out += std::string("            proxy_set_header ") + name + " \"\";\n";
-    }
+        (origin.isWeb() ? "$edge_host" : host + (tls || port == "80" ? "" : ":" + port)) + ";\n" +
+        withoutComments(kCdnOriginHeadersConf);
     if (tls) {
-        out += "            proxy_ssl_server_name on;\n            proxy_ssl_name " + host +
-               ";\n"
-               "            proxy_ssl_verify on;\n"
-               "            proxy_ssl_verify_depth 4;\n"
-               "            proxy_ssl_trusted_certificate /tmp/ca.crt;\n";
+        out += filled(withoutComments(kCdnOriginTlsConf), {{"host", host}});
     }
     std::string pass = std::string("            proxy_pass ") + (tls ? "https" : "http") +
                        "://$edge_origin:" + port + ";\n";

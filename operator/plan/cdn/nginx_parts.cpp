@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "plan/cdn/embedded.h"
 #include "plan/common/edge_priority.h"
+#include "plan/common/filled.h"
 #include "plan/release/candidate.h"
 
 namespace plan::nginx {
@@ -46,18 +48,7 @@ std::string requestLogFormat(const NginxModel& model) {
         return "";
     }
     // The query is left out, because it may hold a token.
-    return R"(    map $http_x_request_id $edge_request_id {
-        "~^[A-Za-z0-9._-]{8,64}$" $http_x_request_id;
-        default $request_id;
-    }
-    map $status $edge_status {
-        "~^0" 0;
-        default $status;
-    }
-    log_format request escape=json '{"time":"$time_iso8601","requestId":"$edge_request_id",'
-        '"method":"$request_method","path":"$edge_path","status":$edge_status,'
-        '"bytes":$bytes_sent,"seconds":$request_time,"cache":"$edge_cache"}';
-)";
+    return withoutComments(kCdnRequestLogConf);
 }
 
 std::string requestLog(const NginxModel& model) {
@@ -83,16 +74,7 @@ std::string priorityMaps(const NginxModel& model) {
         return "";
     }
     // If every miss went first, a crawler of cached paths would take all pods from the visitors.
-    return R"(    map $http_cookie $edge_known {
-        "" "";
-        "~^scalableapp-canary=[^;]*$" "";
-        default yes;
-    }
-    map $upstream_cache_status $edge_first {
-        "~^(EXPIRED|STALE|UPDATING)$" yes;
-        default $edge_known;
-    }
-)";
+    return withoutComments(kCdnPriorityConf);
 }
 
 std::string priorityMark(const NginxModel& model, const std::string& value) {
@@ -104,24 +86,13 @@ std::string priorityMark(const NginxModel& model, const std::string& value) {
 std::string forwarded(const NginxModel& model) {
     const std::string requestId =
         model.requestLogs ? "            proxy_set_header X-Request-Id $edge_request_id;\n" : "";
-    return requestId +
-           "            proxy_set_header Host $edge_host;\n"
-           "            proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;\n"
-           "            proxy_set_header X-Forwarded-Host $edge_asked_host;\n"
-           "            proxy_set_header X-Real-IP $edge_visitor;\n";
+    return requestId + withoutComments(kCdnForwardedConf);
 }
 
 std::string passed(const NginxModel& model, const std::string& upstream) {
     return forwarded(model) + priorityMark(model, "\"\"") + requestLog(model) +
-           requestIdHeader(model) +
-           "            proxy_set_header Upgrade $http_upgrade;\n"
-           "            proxy_set_header Connection $edge_connection;\n"
-           "            proxy_buffering off;\n"
-           "            proxy_request_buffering off;\n"
-           "            proxy_intercept_errors off;\n"
-           "            proxy_hide_header X-Edge-Cache-Control;\n"
-           "            add_header X-Cache PASS always;\n" +
-           tally("pass", "") + "            proxy_pass http://" + upstream + "$request_uri;\n";
+           requestIdHeader(model) + withoutComments(kCdnPassConf) + tally("pass", "") +
+           "            proxy_pass http://" + upstream + "$request_uri;\n";
 }
 
 }  // namespace plan::nginx

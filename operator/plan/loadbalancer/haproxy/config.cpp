@@ -59,29 +59,21 @@ std::vector<std::string> webBackends(const HaproxyModel& model) {
 }
 
 std::string globalSection(const HaproxyModel& model) {
-    std::string out = "# " + model.app +
-                      ": rendered by the ScalableApp operator; a change here does not last.\n"
-                      "global\n"
-                      "    log stdout format raw local0 notice\n"
-                      "    nbthread 1\n"
-                      "    fd-hard-limit 40000\n"
-                      "    tune.bufsize " +
-                      number(kHeaderRoom) +
-                      "\n"
-                      "    tune.http.maxhdr 500\n"
-                      "    hard-stop-after " +
-                      number(shutdownSeconds(answerSeconds(model.resilience))) +
-                      "s\n"
-                      // The maintenance page needs no web pod.
-                      "    set-var proc.seen int(" +
-                      (model.maintenanceRetryAfter ? "1" : "0") + ")\n" + outlierMode(model) +
-                      ".if feature(LUA)\n"
-                      // 3.1 and later ask which it shall be, before the first script.
-                      ".if version_atleast(3.1)\n"
-                      "    tune.lua.bool-sample-conversion normal\n"
-                      ".endif\n"
-                      "    lua-load " +
-                      std::string(kPodsScriptFile) + "\n";
+    std::string out =
+        "# " + model.app +
+        ": rendered by the ScalableApp operator; a change here does not last.\n" +
+        filled(withoutComments(kLoadbalancerHaproxyGlobalCfg),
+               {{"headerBytes", number(kHeaderRoom)},
+                {"shutdownSeconds", number(shutdownSeconds(answerSeconds(model.resilience)))},
+                {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
+        outlierMode(model) +
+        ".if feature(LUA)\n"
+        // 3.1 and later ask which it shall be, before the first script.
+        ".if version_atleast(3.1)\n"
+        "    tune.lua.bool-sample-conversion normal\n"
+        ".endif\n"
+        "    lua-load " +
+        std::string(kPodsScriptFile) + "\n";
     if (waitsToRetry(model.resilience)) {
         out += std::string("    lua-load ") + kRetryScriptFile + "\n";
     }
@@ -107,22 +99,7 @@ std::string globalSection(const HaproxyModel& model) {
 // Names are kept through trouble of the DNS: what is known is better than nothing. A variable that
 // is not set would be an empty word, which 3.3.0 refuses in lines that do not apply, too.
 std::string resolversSection() {
-    std::string out = "resolvers cluster\n";
-    for (const char* index : {"1", "2", "3"}) {
-        std::string variable = std::string("NAMESERVER_") + index;
-        out += ".if defined(" + variable + ") && !streq(\"$" + variable + "\"," + kNoNameserver +
-               ")\n    nameserver dns" + index + " \"${" + variable + "}\"\n.endif\n";
-    }
-    return out +
-           "    accepted_payload_size 65535\n"
-           "    resolve_retries 3\n"
-           "    timeout resolve 1s\n"
-           "    timeout retry 500ms\n"
-           "    hold valid 1s\n"
-           "    hold nx 1m\n"
-           "    hold timeout 1h\n"
-           "    hold refused 1h\n"
-           "    hold other 1h\n"
+    return filled(withoutComments(kLoadbalancerHaproxyResolversCfg), {{"none", kNoNameserver}}) +
            "\n";
 }
 
@@ -139,49 +116,16 @@ std::string ownErrors(const api::StaticResponse& answer) {
 
 std::string defaultsSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
-    std::string bound = number(requestSeconds(model)) + "s\n";
     // With a hop, it passes over pods behind it; how often is tried again is said at the hop.
     bool hop = waitsToRetry(resilience);
     std::string out =
-        "defaults\n"
-        "    mode http\n"
-        "    log global\n"
-        "    option dontlog-normal\n"
-        // Seen by nobody. Without a format HAProxy words a line for each request, a sixth of all it
-        // computes, before it finds that its level is too low.
-        "    log-format -\n" +
+        withoutComments(kLoadbalancerHaproxyDefaultsCfg) +
         std::string(hop || model.canary ? "" : "    option forwardfor\n") +
-        "    option redispatch 1\n"
-        // Web servers accept raw UTF-8 in a URL and send odd header names; HAProxy would answer 400 and 502.
-        ".if version_atleast(3.1)\n"
-        "    option accept-unsafe-violations-in-http-request\n"
-        "    option accept-unsafe-violations-in-http-response\n"
-        ".else\n"
-        "    option accept-invalid-http-request\n"
-        "    option accept-invalid-http-response\n"
-        ".endif\n"
-        // A client that waits with its next request on a kept connection is told, not cut off.
-        "    option idle-close-on-response\n"
-        "    retries " +
-        number(resilience.retry && !hop ? resilience.retry->attempts : 3) +
-        "\n"
-        // An address that nobody has any more says nothing. Time to say it twice (TCP repeats after
-        // a second), and to be answered by another pod before a visitor with two seconds has gone.
-        "    timeout connect 1500ms\n"
-        // Of an idle connection the shorter of this and `http-keep-alive` counts.
-        "    timeout client " +
-        number(std::max<int64_t>(60, model.idleSeconds)) +
-        "s\n"
-        "    timeout http-request 10s\n"
-        "    timeout http-keep-alive " +
-        number(model.idleSeconds) +
-        "s\n"
-        "    timeout tunnel 1h\n"
-        // As patient as the kubelet: a pod that has too much to do is not dead, and without it the
-        // others have more. The connection itself has `timeout connect`.
-        "    timeout check 5s\n"
-        "    timeout queue " +
-        bound + "    timeout server " + bound;
+        filled(withoutComments(kLoadbalancerHaproxyConnectionsCfg),
+               {{"retries", number(resilience.retry && !hop ? resilience.retry->attempts : 3)},
+                {"clientSeconds", number(std::max<int64_t>(60, model.idleSeconds))},
+                {"idleSeconds", number(model.idleSeconds)},
+                {"requestSeconds", number(requestSeconds(model))}});
     if (resilience.staticResponse) {
         out += ownErrors(*resilience.staticResponse);
     }
@@ -312,20 +256,36 @@ std::string ownHealthRules(const HaproxyModel& model) {
                               readinessRules(model, path);
 }
 
+// A rule that responds or allows ends the list for its request, so the order matters.
+std::string entryRules(const HaproxyModel& model) {
+    const bool fair = ordersFairly(model.resilience);
+    const std::vector<std::string> rules{
+        // Probes are not logged, and pass during maintenance.
+        ownHealthRules(model),
+        // Before any refusal, so that the log has those too.
+        model.requestLogs ? withoutComments(kLoadbalancerHaproxyRequestLogCfg) : "",
+        kStrictHeaderNames,
+        // It reads the edges' key, which the address rules delete.
+        fair ? fairEdgeRules(model.addressFrom) : "",
+        addressRules(model.addressFrom),
+        // The page covers every destination below.
+        model.maintenanceRetryAfter
+            ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
+            : "",
+        // Requests that are not for this region's web pods leave here.
+        model.forwarding ? forwardingRules(*model.forwarding) : "",
+        model.bucket ? bucketRequestRules(*model.bucket) : "",
+        workerRequestRules(model.routes),
+        // Only the remaining requests are counted, ranked, and then judged by breaker and canary.
+        model.reportsLoad ? loadCountRule(model) : "",
+        fair ? fairRankRules(model) : "",
+    };
+    return std::accumulate(rules.begin(), rules.end(), std::string());
+}
+
 std::string frontendSection(const HaproxyModel& model) {
     const auto& resilience = model.resilience;
-    const bool fair = ordersFairly(resilience);
-    std::string out =
-        "frontend public\n" + bindOf(kBalancerPort) + ownHealthRules(model) +
-        (model.requestLogs ? withoutComments(kLoadbalancerHaproxyRequestLogCfg) : "") +
-        kStrictHeaderNames + (fair ? fairEdgeRules(model.addressFrom) : "") +
-        addressRules(model.addressFrom) +
-        (model.maintenanceRetryAfter
-             ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
-             : "") +
-        (model.forwarding ? forwardingRules(*model.forwarding) : "") +
-        (model.bucket ? bucketRequestRules(*model.bucket) : "") + workerRequestRules(model.routes) +
-        (model.reportsLoad ? loadCountRule(model) : "") + (fair ? fairRankRules(model) : "");
+    std::string out = "frontend public\n" + bindOf(kBalancerPort) + entryRules(model);
     if (resilience.circuitBreaker) {
         out += breakerRules(*resilience.circuitBreaker, resilience.staticResponse,
                             requestSeconds(model));
@@ -443,13 +403,10 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
         out += otherPodRule();
     }
     out += outlierTrialRules(model);
-    // Two connections in a row that a pod did not take say more than checks, and at once: with
-    // several such pods a request would run out of retries among them. A check brings it back.
     out +=
-        "    default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe "
-        "layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts "
-        "allow-dup-ip,ignore-weight" +
-        (model.healthPort == 0 ? "" : " port " + number(model.healthPort)) + limits + "\n";
+        filled(withoutComments(kLoadbalancerHaproxyServersCfg),
+               {{"checkPort", (model.healthPort == 0 ? "" : " port " + number(model.healthPort))},
+                {"limits", limits}});
     for (const auto& pool : pools) {
         out += "    server-template " + pool.name + "- 1-" + number(pool.slots) + " _http._tcp." +
                pool.service + ".svc.cluster.local\n" + newcomerServers(pool.name, pool.slots);

@@ -1,4 +1,6 @@
 #include "plan/loadbalancer/haproxy/outliers.h"
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
 namespace {
@@ -34,13 +36,8 @@ std::string outlierTrialRoute(const HaproxyModel& model) {
 }
 
 std::string outlierTrialRules(const HaproxyModel& model) {
-    return luaRulesIf(
-        runsOutlierTrials(model),
-        "    acl sampled var(txn.sample) -m found\n"
-        "    http-after-response set-var(txn.sample_status) status if sampled\n"
-        "    http-after-response set-var-fmt(txn.sample_retries) %rc if sampled\n"
-        "    http-after-response set-var(txn.sample) lua.end_sample if sampled\n"
-        "    use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }\n");
+    return luaRulesIf(runsOutlierTrials(model),
+                      withoutComments(kLoadbalancerHaproxyOutlierTrialCfg));
 }
 
 std::string outlierReportRule(const HaproxyModel& model) {

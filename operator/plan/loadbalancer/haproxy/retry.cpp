@@ -39,22 +39,13 @@ std::string budgetRules(const api::Retry& retry) {
     std::string cap = std::to_string(kFullOfTokens);
     std::string enough = std::to_string(kNoToken + kWholeToken);
     // Behind the hop, retries are seen as they come, and so is what they take.
-    std::string here = retry.baseMilliseconds > 0 ? " if { stopping }\n" : "\n";
-    return "    http-request set-var(proc.tokens) var(proc.tokens),add(" +
-           std::to_string(retry.budgetPercent) +
-           ")\n"
-           "    http-request set-var(proc.tokens) int(" +
-           cap + ") if { var(proc.tokens) -m int gt " + cap +
-           " }\n"
-           "    http-request disable-l7-retry if !{ var(proc.tokens) -m int ge " +
-           enough +
-           " }\n"
-           "    http-after-response set-var-fmt(txn.retries) %rc" +
-           here +
-           // "+1": tried again, on another pod.
-           "    http-after-response set-var(txn.spent) var(txn.retries),regsub(\\\\+,),mul(" +
-           std::to_string(kWholeToken) + ")" + here +
-           "    http-after-response set-var(proc.tokens) var(proc.tokens),sub(txn.spent)" + here;
+    std::string here = retry.baseMilliseconds > 0 ? " if { stopping }" : "";
+    return filled(withoutComments(kLoadbalancerHaproxyRetryBudgetCfg),
+                  {{"percent", std::to_string(retry.budgetPercent)},
+                   {"full", cap},
+                   {"enough", enough},
+                   {"condition", here},
+                   {"token", std::to_string(kWholeToken)}});
 }
 
 std::string hopRules() {
@@ -76,14 +67,10 @@ std::string retryHop(const api::Retry& retry, int64_t requestSeconds, const std:
 }
 
 std::string waitRules(const api::Retry& retry, const std::string& backend) {
-    return ".if feature(LUA)\n"
-           "    http-request lua.wait_to_retry " +
-           std::to_string(retry.baseMilliseconds) + " " + std::to_string(retry.maxMilliseconds) +
-           " " + backend +
-           " if { sc0_http_req_cnt gt 1 }\n"
-           ".endif\n"
-           "    http-request deny deny_status 504 if { var(txn.late) -m found }\n"
-           "    http-request set-timeout server var(txn.left) if { var(txn.left) -m found }\n";
+    return filled(withoutComments(kLoadbalancerHaproxyRetryWaitCfg),
+                  {{"base", std::to_string(retry.baseMilliseconds)},
+                   {"longest", std::to_string(retry.maxMilliseconds)},
+                   {"backend", backend}});
 }
 
 std::string otherPodRule() {
