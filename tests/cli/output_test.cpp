@@ -135,6 +135,8 @@ class EveryVerb : public testing::Test {
 
     std::string file(const std::string& name) const { return folder_ + "/" + name; }
 
+    std::string lastBody() const { return server_.requests().back().body; }
+
     void expectJson(const std::vector<std::string>& words) const {
         std::vector<std::string> argv{KUBECTL_SCALABLEAPP};
         argv.insert(argv.end(), words.begin(), words.end());
@@ -270,6 +272,15 @@ TEST_F(EveryVerb, TellsWhatHappensInARunOnce) {
         auto first = said.out.find("struck shop-web-1");
         EXPECT_NE(first, std::string::npos) << said.out << said.err;
         EXPECT_EQ(said.out.find("struck shop-web-1", first + 1), std::string::npos) << said.out;
+    }
+}
+
+// A patched template would restart proxies with the configuration that they have.
+TEST_F(EveryVerb, RestartAsksTheOperatorForNewProxies) {
+    for (const char* tier : {"loadBalancer", "cdn"}) {
+        expectJson({"restart", "shop", "--tier", tier});
+        ASSERT_FALSE(HasFailure());
+        EXPECT_NE(lastBody().find("scalableapp.dev/restart-requested"), std::string::npos) << tier;
     }
 }
 

@@ -49,7 +49,7 @@ TEST(TierLists, KeepTheOrderOfHelp) {
                                                   "cdn", "pooler", "backup", "sharding", "bucket"));
     EXPECT_THAT(cli::restartableTiers(),
                 ElementsAre("web", "canary", "workers", "database", "sharding", "pooler", "cache",
-                            "queue", "bucket"));
+                            "queue", "bucket", "loadBalancer", "cdn"));
 }
 
 TEST(TierLists, GiveTheDefaultsOfLogsAndRestart) {

@@ -2,11 +2,6 @@
 // without pods, and when a new epoch begins.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <openssl/sha.h>
-
-#include <array>
-#include <iomanip>
-#include <sstream>
 
 #include "plan/cdn/cdn.h"
 #include "plan/cdn/epoch.h"
@@ -64,67 +59,6 @@ TEST(Cdn, IsMadeOfTheseObjects) {
     EXPECT_EQ(cluster.last.status["cdn"]["summary"], "1/1");
     EXPECT_EQ(cluster.last.status["cdn"]["entry"], "Edge");
     EXPECT_EQ(cluster.last.status["singlePointsOfFailure"][0]["tier"], "cdn");
-}
-
-std::string& startScriptIn(Simulation& cluster) {
-    const Json::json_pointer script("/spec/template/spec/containers/0/command/2");
-    return cluster.find("Deployment", "shop-edge")->at(script).get_ref<std::string&>();
-}
-
-// Any other text, even in a comment, makes an operator upgrade replace the edges of release 0.3.
-TEST(Cdn, TheEarlierStartScriptIsTheReleasedOne) {
-    const auto script = plan::withoutLateLookup(plan::nginxStart("web"));
-    const std::vector<unsigned char> bytes(script.begin(), script.end());
-    std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
-    SHA256(bytes.data(), bytes.size(), digest.data());
-    std::ostringstream hex;
-    for (const int byte : digest) {
-        hex << std::hex << std::setw(2) << std::setfill('0') << byte;
-    }
-    EXPECT_EQ(hex.str(), "1980c7ff407dce713d70f2a2d70da013538f26b21dd6f41e867d1490cde55020")
-        << script;
-}
-
-TEST(Cdn, EdgesKeepTheirStartScriptUntilTheyRollAnyway) {
-    Simulation cluster(app(kWeb, kCdn));
-    cluster.settle();
-    const auto current = startScriptIn(cluster);
-    startScriptIn(cluster) = plan::withoutLateLookup(current);
-    cluster.settle();
-    EXPECT_NE(startScriptIn(cluster), current);
-    cluster.app.cdn->image = "nginx:other";
-    cluster.settle();
-    EXPECT_EQ(startScriptIn(cluster), current);
-}
-
-TEST(Cdn, EdgesKeepTheConfigurationOfTheEarlierReleaseUntilTheyRollAnyway) {
-    const Json::json_pointer config(
-        "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
-    const std::string fix = "        \"\" 1; # no body\n";
-    for (const bool byRequest : {false, true}) {
-        Simulation cluster(app(kWeb, kCdn));
-        cluster.settle();
-        auto edges = [&]() -> Json& { return *cluster.find("Deployment", "shop-edge"); };
-        auto warnings = [&] {
-            return base::dumpJson(cluster.last.status.value("warnings", Json()));
-        };
-        std::string earlier = edges()[config];
-        edges()[config] = earlier.erase(earlier.find(fix), fix.size());
-        startScriptIn(cluster) = plan::withoutLateLookup(startScriptIn(cluster));
-        cluster.settle();
-        EXPECT_EQ(edges()[config], earlier);
-        EXPECT_THAT(warnings(), HasSubstr("tier=cdn scalableapp.dev/restart-requested=true"));
-        EXPECT_TRUE(plan::edgesCurrent(cluster.app, cluster.seen));
-
-        if (byRequest) {
-            edges()["metadata"]["annotations"]["scalableapp.dev/restart-requested"] = "true";
-        } else {
-            cluster.app.cdn->image = "nginx:other";
-        }
-        cluster.settle();
-        EXPECT_THAT(edges()[config].get<std::string>(), HasSubstr(fix));
-        EXPECT_THAT(warnings(), testing::Not(HasSubstr("EdgeConfigOutdated")));
-    }
 }
 
 // Else it is written once more at every start of the operator, and its fate is told as an event.

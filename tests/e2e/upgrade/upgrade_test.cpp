@@ -390,7 +390,11 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
     sendVisitors({.requestsPerSecond = 100, .timeoutMilliseconds = 5000});
     const auto balancers = readyPods("shop", "loadBalancer");
     ASSERT_FALSE(balancers.empty());
-    followAdvice("annotate deployment");
+    EXPECT_THAT(warnings(), HasSubstr("BalancerConfigOutdated"));
+    // The command that 0.4's warning had.
+    ASSERT_TRUE(
+        kubectl({"annotate", "deployment", "shop-lb", "scalableapp.dev/restart-requested=true"})
+            .ok());
     EXPECT_TRUE(eventually(180s, "the balancers are replaced", [&] {
         return std::ranges::all_of(balancers, [&](const base::Json& pod) {
             return gone("pod", base::textAt(pod, "/metadata/name"));
@@ -471,7 +475,8 @@ TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
     EXPECT_EQ(podsOf(longRunning), pods);
     EXPECT_EQ(podsOf("scalableapp.dev/tier=migration"), migrations);
 
-    for (const std::string tier : {"database", "pooler", "bucket", "cache", "queue"}) {
+    for (const std::string tier :
+         {"database", "pooler", "bucket", "cache", "queue", "loadBalancer", "cdn"}) {
         ASSERT_NO_FATAL_FAILURE(restart(tier));
     }
     expectAllData();

@@ -2,7 +2,8 @@
 
     python3 tests/plan/released/record.py build/dev/tests/bundle/planned-objects tests/plan/released/VERSION
 
-Each file has the ScalableApp in its first line, and one planned object in each further line."""
+Each file has the ScalableApp in its first line, and one planned object in each further line. The files of 0.2 and 0.3 are
+tests/cli/golden/tiers-plan.yaml of those releases in this form."""
 import json
 import pathlib
 import subprocess
@@ -22,8 +23,16 @@ def record(app: dict[str, Any], planner: str, out: pathlib.Path) -> None:
     out.write_text("".join(json.dumps(one, separators=(",", ":")) + "\n" for one in objects), encoding="utf-8")
 
 
+def proxies_with_overrides() -> dict[str, Any]:
+    app = yaml.safe_load(pathlib.Path("tests/cli/golden/tiers.yaml").read_text(encoding="utf-8"))
+    for tier in ("loadBalancer", "cdn"):
+        app["spec"][tier]["overrides"] = {"nodeSelector": {"pool": "proxies"}, "serviceAccountName": "proxies"}
+    return app
+
+
 def main(planner: str, folder: pathlib.Path) -> None:
     folder.mkdir()
+    record(proxies_with_overrides(), planner, folder / "proxies.jsonl")
     for path in sorted(pathlib.Path("examples").rglob("*.yaml")):
         for document in yaml.safe_load_all(path.read_text(encoding="utf-8")):
             if document and document.get("kind") == "ScalableApp":

@@ -7,8 +7,10 @@
 #include <fstream>
 #include <set>
 
+#include "plan/common/annotations.h"
 #include "plan/default_images.h"
 #include "plan/plan.h"
+#include "plan/stateful/kept_template.h"
 
 namespace {
 
@@ -85,10 +87,21 @@ class RecordedApp {
                     changed.insert(idOf(object));
                 }
             }
-            (there == seen_.children.end() ? seen_.children.emplace_back() : *there) =
-                running(object);
+            auto& child = there == seen_.children.end() ? seen_.children.emplace_back() : *there;
+            // An apply leaves the annotations of other writers.
+            const auto request = plan::annotationOf(child, plan::kRestartRequested);
+            child = running(object);
+            if (!request.empty()) {
+                child["metadata"]["annotations"][plan::kRestartRequested] = request;
+            }
         }
         return changed;
+    }
+
+    void requestRestart(const std::string& workload, const char* value) {
+        const auto there = std::ranges::find(seen_.children, workload, idOf);
+        ASSERT_TRUE(there != seen_.children.end()) << workload;
+        (*there)["metadata"]["annotations"][plan::kRestartRequested] = value;
     }
 
     Json resource;
@@ -110,6 +123,20 @@ TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path() << ", second reconcile";
     }
     EXPECT_GE(examples, 22);
+}
+
+TEST(OperatorUpgrade, RestartsProxiesOnlyForANewRequest) {
+    for (const std::string release : {"0.2", "0.3", "0.4"}) {
+        for (const char* workload : {"Deployment/shop-lb", "Deployment/shop-edge-z1"}) {
+            RecordedApp app(RELEASED "/" + release + "/proxies.jsonl");
+            app.requestRestart(workload, "true");
+            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
+            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
+            app.requestRestart(workload, "2027-01-01T00:00:00Z");
+            EXPECT_THAT(app.reconcile(), testing::ElementsAre(workload)) << release;
+            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
+        }
+    }
 }
 
 TEST(OperatorUpgrade, StillAppliesAChangedSpecToEachTier) {

@@ -35,10 +35,10 @@ Json resilienceAsInput(const api::Resilience& resilience) {
     return out;
 }
 
-size_t serverTemplatesIn(const std::string& config) {
-    const char* line = "\n    server-template ";
+size_t poolsInConfig(const std::string& config) {
+    const char* name = " _http._tcp.";
     size_t out = 0;
-    for (auto at = config.find(line); at != std::string::npos; at = config.find(line, at + 1)) {
+    for (auto at = config.find(name); at != std::string::npos; at = config.find(name, at + 1)) {
         ++out;
     }
     return out;
@@ -94,7 +94,7 @@ bool releasedConfigFits(const std::string& config, const HaproxyModel& model) {
         return has("._tcp." + pool.service + ".");
     };
     return std::ranges::all_of(model.pools, hasPool) &&
-           serverTemplatesIn(config) == model.pools.size() + (model.canary ? 1 : 0) &&
+           poolsInConfig(config) == model.pools.size() + (model.canary ? 1 : 0) &&
            (model.healthPath.empty() || has(" uri " + asArgument(model.healthPath) + " ")) &&
            has("backend region.peer") == model.forwarding.has_value() &&
            has("backend bucket") == model.bucket.has_value() &&
