@@ -213,6 +213,23 @@ TEST_F(WorkerRoutesInHaproxy, MatchWholeSegmentsAndHosts) {
     }
 }
 
+TEST_F(WorkerRoutesInHaproxy, DotSegmentsDoNotLeadOutOfAPath) {
+    const plan_test::Pod chat("chat");
+    const plan_test::Pod whole("whole");
+    auto config = guarded();
+    config.routes = {to("chat", chat.port(), "", "/chat"), to("whole", whole.port(), "shop", "")};
+    const plan_test::Balancer balancer(config, {{"web", pods(1)}});
+    for (const char* path : {"/chat/../metrics", "/chat/%2e%2E/metrics", "/chat/.%2e%2fmetrics",
+                             "/chat/..", "/chat/..?a", "/chat/..\\metrics", "/chat/..;a/metrics"}) {
+        EXPECT_EQ(balancer.get(path).status, 400) << path;
+    }
+    EXPECT_EQ(chat.hits(), 0);
+    for (const char* path : {"/chat/.well-known", "/chat/a..b", "/chat/...", "/chat?to=/../a"}) {
+        EXPECT_EQ(balancer.get(path).body, "chat") << path;
+    }
+    EXPECT_EQ(balancer.get("/a/../b").body, "whole") << "all paths of that host are public";
+}
+
 TEST_F(WorkerRoutesInHaproxy, PassWebSockets) {
     const support::HttpStub chat([](const support::StubRequest&, support::StubReply& reply) {
         reply.raw(

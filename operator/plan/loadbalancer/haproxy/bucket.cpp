@@ -3,6 +3,7 @@
 #include "plan/bucket/address.h"
 #include "plan/common/filled.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/dot_segments.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
@@ -23,6 +24,7 @@ std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
                   {{"address", bucket.address},
                    {"connections", std::to_string(connections)},
                    {"downloads", std::to_string(kMostDownloads / balancers)},
+                   {"dotSegment", dotSegmentPattern()},
                    {"degraded", kDegradedHeader}}) +
            "\n";
 }

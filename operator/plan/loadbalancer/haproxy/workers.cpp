@@ -2,6 +2,7 @@
 
 #include "plan/common/filled.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/dot_segments.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
@@ -35,8 +36,13 @@ std::string workerBackends(const std::vector<HaproxyRoute>& routes) {
     std::string out;
     for (const auto& route : routes) {
         out += filled(withoutComments(kLoadbalancerHaproxyWorkerCfg),
-                      {{"worker", route.worker}, {"address", route.address}}) +
-               "\n";
+                      {{"worker", route.worker}, {"address", route.address}});
+        if (!route.path.empty()) {
+            // Servlet containers drop a segment's parameters, so "..;a" leads up too.
+            out += filled(withoutComments(kLoadbalancerHaproxyWorkerPathCfg),
+                          {{"dotSegment", dotSegmentPattern("|;|%3b")}});
+        }
+        out += "\n";
     }
     return out;
 }

@@ -1,0 +1,14 @@
+// Finds `.` and `..` in a path, with which a request could leave the prefix that routed it.
+#pragma once
+
+#include <string>
+
+namespace plan {
+
+// A regular expression for `path -i -m reg`. Servers may decode a path first, or take a backslash
+// for a slash. `moreEnds` has further alternatives that end a segment, such as "|;".
+inline std::string dotSegmentPattern(const std::string& moreEnds = "") {
+    return R"('(/|%2f|\\|%5c)([.]|%2e){1,2}(/|%2f|\\|%5c|#|$)" + moreEnds + ")'";
+}
+
+}  // namespace plan
