@@ -11,6 +11,12 @@ add_subdirectory(cache)
 add_subdirectory(database)
 add_subdirectory(released)
 
+add_test(NAME unit.Outliers.OnASimulatedClock
+         COMMAND lua5.3 ${CMAKE_CURRENT_SOURCE_DIR}/haproxy_outliers_test.lua ${PROJECT_SOURCE_DIR}/operator/plan/loadbalancer/haproxy 2)
+add_test(NAME unit.Outliers.WithManySeeds
+         COMMAND lua5.3 ${CMAKE_CURRENT_SOURCE_DIR}/haproxy_outliers_test.lua ${PROJECT_SOURCE_DIR}/operator/plan/loadbalancer/haproxy 30)
+set_tests_properties(unit.Outliers.OnASimulatedClock unit.Outliers.WithManySeeds PROPERTIES LABELS unit TIMEOUT 900)
+
 # People's images have newer proxies than Debian 12.
 add_test(NAME unit.Proxies.OfTheNewestVersionsDoTheSame
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies $<TARGET_FILE:plan_test> --gtest_brief=1

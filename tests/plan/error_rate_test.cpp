@@ -126,9 +126,19 @@ TEST_F(ErrorRate, AnOldReleaseIsNotBlamed) {
 TEST_F(ErrorRate, OneFailingPodIsBlamedBeforeTheRelease) {
     released(60s);
     (*plan_test::find(seen_, "Pod", "shop-web-1-0"))["status"]["podIP"] = "10.0.0.1";
-    seen_.answers["loadBalancer/outliers/lb"] = {200, "suspect 10.0.0.1:8080 failing\n"};
+    seen_.answers["loadBalancer/outliers/lb"] = {
+        200, "suspect 10.0.0.1:8080 failing proven 10.0.0.1:8080 failing"};
     EXPECT_EQ(during(45s, 50, 100), "ErrorsFromPod");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message, HasSubstr("shop-web-1-0"));
+}
+
+TEST_F(ErrorRate, AnUnprovenFindingDoesNotExcuseTheRelease) {
+    released(60s);
+    (*plan_test::find(seen_, "Pod", "shop-web-1-0"))["status"]["podIP"] = "10.0.0.1";
+    for (const char* report : {"suspect 10.0.0.1:8080 failing", "out 10.0.0.1:8080 slow"}) {
+        seen_.answers["loadBalancer/outliers/lb"] = {200, report};
+        EXPECT_EQ(during(45s, 50, 100), "ErrorsAfterRelease") << report;
+    }
 }
 
 TEST_F(ErrorRate, AFailedDatabaseIsBlamedUnlessTheReleaseCameLater) {

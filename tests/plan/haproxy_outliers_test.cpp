@@ -1,6 +1,7 @@
 // Outlier detection in a real HAProxy, with its own timers: the faults, and the false alarms.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <array>
 #include <iostream>
 #include <thread>
@@ -25,6 +26,8 @@ class OutliersInHaproxy : public plan_test::Balancing {
     using Behavior = std::function<int(size_t, const std::string& path)>;
 
     void TearDown() override {
+        exportsEnd_ = true;
+        exportsEnd_.notify_all();
         stopClients();
         if (balancer_) {
             EXPECT_THAT(balancer_->log(), Not(HasSubstr(".lua:")));
@@ -119,6 +122,36 @@ class OutliersInHaproxy : public plan_test::Balancing {
         EXPECT_THAT(report(), HasSubstr("reaches some busy"));
     }
 
+    void expectNobodyNamed() const {
+        EXPECT_FALSE(reports("127.0.0.1", 24s)) << balancer_->log();
+        EXPECT_THAT(report(), HasSubstr("reaches some busy"));
+    }
+
+    // The algorithm or the bulkhead avoids the pod with the most exports, and so must a trial.
+    void expectNobodyWaitsBehindExports(const plan::HaproxyModel& spec, int exports) {
+        start(spec, [this](size_t index, const std::string& path) {
+            if (path == "/export") {
+                ++exportsAt_.at(index);
+                exportsEnd_.wait(false);
+            }
+            return 200;
+        });
+        for (int i = 1; i <= exports; ++i) {
+            clients_.emplace_back([this] { balancer_->get("/export"); });
+            ASSERT_TRUE(plan_test::soon(
+                [&] { return exportsAt_[0] + exportsAt_[1] + exportsAt_[2] == i; }));
+        }
+        const auto busiest = std::to_string(std::max_element(exportsAt_.begin(), exportsAt_.end()) -
+                                            exportsAt_.begin());
+        for (const auto end = steady_clock::now() + 16s; steady_clock::now() < end;
+             sleep_for(30ms)) {
+            const auto answer = balancer_->get("/");
+            ASSERT_EQ(answer.status, 200);
+            ASSERT_NE(answer.body, busiest);
+        }
+        EXPECT_THAT(report(), Not(HasSubstr("127.0.0.1")));
+    }
+
     void expectNoErrors() const {
         for (int i = 0; i < 12; ++i) {
             EXPECT_EQ(balancer_->get("/").status, 200);
@@ -126,6 +159,8 @@ class OutliersInHaproxy : public plan_test::Balancing {
     }
 
     std::array<std::mutex, 3> cpus_;
+    std::array<std::atomic<int>, 3> exportsAt_{};
+    std::atomic<bool> exportsEnd_ = false;
     std::vector<std::unique_ptr<support::HttpStub>> servers_;
     std::vector<int> ports_;
     std::optional<plan_test::Balancer> balancer_;
@@ -181,6 +216,24 @@ TEST_F(OutlierScenesInHaproxy, WithADatabaseASlowPodStaysUntilFullSlotsWouldBeKn
     EXPECT_TRUE(reports(finding("out", ports_[0], "slow"))) << balancer_->log();
 }
 
+TEST_F(OutlierScenesInHaproxy, NoVisitorIsSentToThePodWithMoreConnections) {
+    expectNobodyWaitsBehindExports(comparing(api::Algorithm::LeastConnections), 1);
+}
+
+TEST_F(OutlierScenesInHaproxy, NoVisitorWaitsAtAFullBulkhead) {
+    auto spec = comparing();
+    spec.resilience.bulkhead = {.maxConcurrentRequests = 4};
+    expectNobodyWaitsBehindExports(spec, 4);
+}
+
+TEST_F(OutlierScenesInHaproxy, ASlowPodIsTakenOutWithLeastConnectionsAndABulkhead) {
+    auto spec = comparing(api::Algorithm::LeastConnections);
+    spec.resilience.bulkhead = {.maxConcurrentRequests = 4};
+    start(spec, firstIsSlow);
+    visit(4);
+    EXPECT_TRUE(reports(finding("out", ports_[0], "slow"))) << balancer_->log();
+}
+
 TEST_F(OutlierScenesInHaproxy, RetriesDoNotHideAFailingPod) {
     auto spec = comparing();
     spec.resilience.retry = api::Retry{.baseMilliseconds = 0, .budgetPercent = 100};
@@ -228,7 +281,7 @@ TEST_F(OutlierScenesInHaproxy, ABrokenUrlTakesNobodyOut) {
     start(comparing(),
           [](size_t /*index*/, const std::string& path) { return path == "/broken" ? 500 : 200; });
     visit(1, {"/", "/cart", "/broken"});
-    expectNobodyTakenOut();
+    expectNobodyNamed();
 }
 
 TEST_F(OutlierScenesInHaproxy, LockWaitsTakeNobodyOut) {
@@ -237,7 +290,7 @@ TEST_F(OutlierScenesInHaproxy, LockWaitsTakeNobodyOut) {
         return 200;
     });
     visit(30, {"/", "/locked"});
-    expectNobodyTakenOut();
+    expectNobodyNamed();
 }
 
 // With round robin, the whole queue forms at the pod that is a little slower.
@@ -248,7 +301,7 @@ TEST_F(OutlierScenesInHaproxy, SaturatedCpusTakeNobodyOut) {
         return 200;
     });
     visit(50);
-    expectNobodyTakenOut();
+    expectNobodyNamed();
 }
 
 TEST_F(OutlierScenesInHaproxy, AHotClientWithSourceIPHashTakesNobodyOut) {

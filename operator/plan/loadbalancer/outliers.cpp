@@ -31,6 +31,7 @@ constexpr size_t kMostOutliersNamed = 4;
 struct OutlierFinding {
     bool takenOut = false;
     bool slow = false;
+    bool proven = false;
 };
 
 struct OutlierReport {
@@ -44,6 +45,7 @@ struct Outlier {
     const Json* pod = nullptr;
     std::string fault;       // a sentence with the pod's name
     bool confirmed = false;  // it may be replaced
+    bool proven = true;      // false: it may merely be busy
 };
 
 OutlierReport parseOutlierReport(const PodAnswer& answer) {
@@ -53,10 +55,13 @@ OutlierReport parseOutlierReport(const PodAnswer& answer) {
         if (kind == "reaches") {
             out.reaches = subject;
             out.idle = detail == "idle";
-        } else if (kind == "out" || kind == "suspect") {
+        } else if (kind == "out" || kind == "proven") {
             auto address = subject.substr(0, subject.rfind(':'));
             std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
-            out.findings[address] = {.takenOut = kind == "out", .slow = detail == "slow"};
+            auto& finding = out.findings[address];
+            finding.takenOut = finding.takenOut || kind == "out";
+            finding.slow = detail == "slow";
+            finding.proven = finding.proven || kind == "proven" || !finding.slow;
         }
     }
     return out;
@@ -103,6 +108,7 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
     const auto address = base::textAt(pod, "/status/podIP");
     const OutlierFinding* finding = nullptr;
     bool agreed = true;
+    bool proven = false;
     for (const auto& report : reports) {
         const auto found = report.findings.find(address);
         if (found == report.findings.end()) {
@@ -110,6 +116,7 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
         } else {
             finding = &found->second;
             agreed = agreed && finding->takenOut;
+            proven = proven || finding->proven;
         }
     }
     if (finding == nullptr) {
@@ -119,7 +126,8 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
                    .fault = "web pod " + base::textAt(pod, "/metadata/name") +
                             (finding->slow ? " responds far more slowly than its peers"
                                            : " fails far more requests than its peers"),
-                   .confirmed = agreed};
+                   .confirmed = agreed && proven,
+                   .proven = proven};
 }
 
 std::vector<Outlier> outliersOf(const Observed& observed) {
@@ -248,7 +256,7 @@ void replaceOutliers(const api::ScalableApp& app, const Observed& observed, Json
 std::string outlierCausingErrors(const Observed& observed) {
     for (const auto& outlier : outliersOf(observed)) {
         // A confirmed web pod gets no requests.
-        if (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier) {
+        if (outlier.proven && (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier)) {
             return outlier.fault;
         }
     }

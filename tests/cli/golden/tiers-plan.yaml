@@ -371,7 +371,8 @@ metadata:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
   annotations:
-    scalableapp.dev/rendering: "1"
+    scalableapp.dev/template-inputs: c4a7e93bbf5d3f66
+    scalableapp.dev/template-hash: 480c4816a7009ed6
 spec:
   selector:
     matchLabels:
@@ -909,8 +910,10 @@ spec:
           -- Finds web pods that serve far worse than their peers. This continues pods.lua, in the same file.
           --
           -- HAProxy's counters only raise a suspicion, because an algorithm can send all requests for a broken URL, or too many
-          -- requests, to one pod. A trial decides: the pod gets at most half of its share, drawn at random.
+          -- requests, to one pod. A trial decides: the pod gets at most half of its share, drawn at random. A busy pod is not sick, so
+          -- a trial sends it no request that the balancer would rather serve elsewhere.
           local outlier_mode = os.getenv("OUTLIERS")  -- "remove", "report" or nil
+          local least_connections = os.getenv("LEAST_CONNECTIONS") ~= nil
 
           local warm_up_ms = 120000
           local remembered_ms = 3600000  -- for a pod that is unready
@@ -918,6 +921,9 @@ spec:
           local slow_ms = 2000
           local shortest_trial_ms, longest_trial_ms = tonumber(os.getenv("SHORTEST_TRIAL_MS") or 6000), 120000
           local quiet_ms, retest_requests = 3900, 2
+          local longest_work_ms = 60000  -- a retest waits this long for the pod's open requests
+          -- Without a trial, a pod is named once it has been suspect for this many requests. A few long ones do not make it slow.
+          local naming_requests, naming_waiting = 40, 8
           local rest_ms = 30000  -- after a trial that found nothing
           local out_ms = 300000
           local lasting_ms = 10000  -- a shorter state is not reported
@@ -953,7 +959,8 @@ spec:
               pod.quiet_since = good == pod.good and pod.quiet_since or now
               pod.sent, pod.good = stats.stot, good
               pod.window = pod.window or { sent = pod.sent, good = good, waited_ms = 0 }
-              pod.window.waited_ms = pod.window.waited_ms + 1000 * math.max(0, unanswered - pod.abandoned)
+              pod.waiting = math.max(0, unanswered - pod.abandoned)
+              pod.window.waited_ms = pod.window.waited_ms + 1000 * pod.waiting
           end
 
           local function read_pods(now, came)
@@ -1009,7 +1016,7 @@ spec:
               return values[(#values + 1) // 2] or 0
           end
 
-          -- True if a window has ended: it lasts until the pods have had a few requests each.
+          -- A window lasts until the pods have had a few requests each.
           local function update_suspicions(now)
               local total, shares, waits = 0, {}, {}
               for _, pod in pairs(pods) do
@@ -1024,21 +1031,25 @@ spec:
               end
               local enough = total > 0 and total >= 3 * pod_count
               if now - window_began < (enough and shortest_window_ms or longest_window_ms) then
-                  return false
+                  return
               end
               local failing_from = lower_median(shares) + 0.3
               local slow_from = math.max(slow_ms, 10 * lower_median(waits))
               for _, pod in pairs(pods) do
-                  if not pod.trial and not pod.out_until then
+                  -- A window says nothing about a pod that the balancer avoided throughout.
+                  local sent = pod.sent - pod.window.sent
+                  if not pod.trial and not pod.out_until and (sent > 0 or not enough) then
                       local slow = pod.window.wait_ms >= slow_from
                       local suspect = enough and now >= pod.rests_until and (slow or pod.window.failed_share >= failing_from)
+                      local counted = (not slow or pod.waiting >= naming_waiting) and sent or 0
+                      pod.suspect_requests = (pod.suspected_at and pod.suspect_requests or 0) + counted
+                      pod.compared_at = now
                       pod.suspected_at = suspect and (pod.suspected_at or now) or nil
                       pod.fault, pod.slow_from = slow and "slow" or "failing", slow_from
                   end
                   pod.window = { sent = pod.sent, good = pod.good, waited_ms = 0 }
               end
               window_began, busy_at = now, enough and now or busy_at
-              return true
           end
 
           local function oldest_since()
@@ -1054,8 +1065,8 @@ spec:
               return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
           end
 
-          local function new_trial(began)
-              return { began = began, evidence = 0, good = 0, failing = 0, slow = 0 }
+          local function new_trial(began, now)
+              return { began = began, ends_at = now + longest_trial_ms, evidence = 0, good = 0, failing = 0, slow = 0 }
           end
 
           local function settle(number, outcome)
@@ -1068,9 +1079,11 @@ spec:
               if sample.trial then
                   sample.trial.latest = outcome
                   sample.trial[outcome] = sample.trial[outcome] + 1
-                  sample.trial.evidence = sample.trial.evidence + (outcome == "good" and 0 or of_peer + math.log(worse_by))
+                  if outcome ~= "good" and sample.drawn then
+                      sample.trial.evidence = sample.trial.evidence + of_peer + math.log(worse_by)
+                  end
               elseif outcome ~= "good" then
-                  for _, pod in ipairs(on_trial) do
+                  for _, pod in ipairs(sample.speaks_for) do
                       local trial = pod.trial
                       if trial then
                           trial.evidence = trial.evidence + of_peer
@@ -1100,7 +1113,7 @@ spec:
               local trial = pod.trial
               local bad = trial.failing + trial.slow
               local cleared_by = trial.retests_left and retest_requests or 6 + 3 * bad
-              if trial.evidence <= disproven or trial.good >= cleared_by or now - trial.began >= longest_trial_ms then
+              if trial.evidence <= disproven or trial.good >= cleared_by or now >= trial.ends_at then
                   put_back(pod, now)
               elseif trial.retests_left then
                   if bad > 0 and now - trial.began >= shortest_trial_ms then
@@ -1109,7 +1122,7 @@ spec:
               elseif trial.evidence >= proven and trial.latest ~= "good" then
                   if trial.slow > trial.failing then
                       -- An overloaded pod is slow only until it has worked off its queue, so it is tested again once it is quiet.
-                      pod.trial, pod.quiet_since = new_trial(trial.began), now
+                      pod.trial, pod.quiet_since = new_trial(trial.began, now), now
                       pod.trial.retests_left, pod.trial.evidence = retest_requests, trial.evidence
                   elseif now - trial.began >= shortest_trial_ms then
                       take_out(pod, now, "failing")
@@ -1117,7 +1130,7 @@ spec:
               end
           end
 
-          local function run_trials(now, held, window_ended)
+          local function run_trials(now, held)
               local room = outlier_mode == "remove" and pod_count // 3 or 0
               for _, pod in pairs(pods) do
                   if held or (pod.out_until and now >= pod.out_until) or (room == 0 and (pod.trial or pod.out_until)) then
@@ -1130,9 +1143,9 @@ spec:
               end
               local tried = {}
               for _, pod in pairs(pods) do
-                  local suspected_again = window_ended and pod.suspected_at and pod.suspected_at < now
+                  local suspected_again = pod.compared_at == now and pod.suspected_at and pod.suspected_at < now
                   if room > 0 and suspected_again and not pod.trial and not pod.out_until and not warms_up(pod, now) then
-                      pod.trial = new_trial(now)
+                      pod.trial = new_trial(now, now)
                       pod.server:set_weight("0")
                       room = room - 1
                   end
@@ -1143,14 +1156,22 @@ spec:
               on_trial = tried
           end
 
+          local function has_evidence_against(pod, now)
+              if pod.trial then
+                  -- Slowness is proven only by the retest, which takes the pod out.
+                  return pod.trial.evidence >= proven and not pod.trial.retests_left and now - pod.suspected_at >= lasting_ms
+              end
+              return pod.suspected_at and pod.compared_at - pod.suspected_at >= lasting_ms and pod.suspect_requests >= naming_requests
+                  and not warms_up(pod, now)
+          end
+
           -- On one line, because HAProxy 2.6 would escape a line break.
           local function report_of(now)
               local findings = {}
               for address, pod in pairs(pods) do
-                  if pod.out_until then
-                      table.insert(findings, ("out %s %s "):format(address, pod.fault))
-                  elseif pod.suspected_at and (pod.trial and now or window_began) - pod.suspected_at >= lasting_ms and not warms_up(pod, now) then
-                      table.insert(findings, ("suspect %s %s "):format(address, pod.fault))
+                  if pod.out_until or has_evidence_against(pod, now) then
+                      local finding = (" %s %s "):format(address, pod.fault)
+                      table.insert(findings, (pod.out_until and "out" or "suspect") .. finding .. "proven" .. finding)
                   end
               end
               table.sort(findings)
@@ -1167,14 +1188,73 @@ spec:
               read_pods(now, came)
               keep_first_warm_ups(now, started)
               settle_overdue(now)
-              run_trials(now, held, update_suspicions(now))
+              update_suspicions(now)
+              run_trials(now, held)
               report = report_of(now)
           end
 
+          -- The balancer prefers a pod with a lower value. That of a full bulkhead is infinite.
+          local function load_of(pod)
+              local stats = pod.server:get_stats()
+              if stats.slim and stats.slim > 0 and stats.scur >= stats.slim then
+                  return math.huge
+              end
+              return least_connections and stats.scur or 0
+          end
+
+          local function any_peer_has_at_most(load)
+              for _, peer in pairs(pods) do
+                  if not peer.trial and not peer.out_until and load_of(peer) <= load then
+                      return true
+                  end
+              end
+              return false
+          end
+
+          local function is_avoided(pod)
+              local load = load_of(pod)
+              return load == math.huge or (load > 0 and any_peer_has_at_most(load - 1))
+          end
+
+          -- A pod on trial that serves well, and has more room than all of its peers.
+          local function preferred_pod()
+              for _, pod in ipairs(on_trial) do
+                  local trial = pod.trial
+                  if trial and not trial.retests_left and (trial.latest or "good") == "good" and not any_peer_has_at_most(load_of(pod)) then
+                      return pod
+                  end
+              end
+          end
+
+          local function is_too_busy(pod, now)
+              local quiet_for = now - pod.quiet_since
+              local awaits_retest = pod.trial.retests_left == retest_requests and quiet_for >= quiet_ms
+              return (awaits_retest and pod.waiting > 0 and quiet_for < longest_work_ms) or is_avoided(pod)
+          end
+
+          -- While a pod gets no samples, its peers' common errors must not clear it.
+          local function pods_open_to_samples(now)
+              local open = {}
+              for _, pod in ipairs(on_trial) do
+                  if pod.trial and not is_too_busy(pod, now) then
+                      table.insert(open, pod)
+                  end
+              end
+              return open
+          end
+
           local function admits_sample(pod, now)
-              local left = pod.trial and pod.trial.retests_left
+              if pod.trial == nil then
+                  return false
+              end
+              if is_too_busy(pod, now) then
+                  -- Otherwise the trial of a pod that hangs would end before it had enough samples.
+                  pod.trial.ends_at = now + longest_trial_ms
+                  return false
+              end
+              local left = pod.trial.retests_left
               if left == nil then
-                  return pod.trial ~= nil
+                  return true
               end
               if left == 0 or (left == retest_requests and now - pod.quiet_since < quiet_ms) then
                   return false
@@ -1191,13 +1271,16 @@ spec:
               if #on_trial == 0 or pod_count < 3 or txn:get_var("txn.until") then
                   return 0
               end
-              local pod = on_trial[txn.f:rand(2 * pod_count) + 1]
+              local preferred = preferred_pod()
+              local pod = preferred or on_trial[txn.f:rand(2 * pod_count) + 1]
               if pod and not admits_sample(pod, now) then
                   return 0
               end
               last_sample = last_sample + 1
               samples[last_sample] = {
                   trial = pod and pod.trial,
+                  drawn = preferred == nil,  -- only a request that a peer could have got is evidence against the pod
+                  speaks_for = pod == nil and pods_open_to_samples(now),
                   odds = 1 / (2 * pod_count - #on_trial),
                   -- Peers that are nearly as slow speak for the pod.
                   slow_at = now + (pod and pod.slow_from or on_trial[1].slow_from / 2),
@@ -1500,6 +1583,8 @@ metadata:
     scalableapp.dev/zone: z1
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
+    scalableapp.dev/template-inputs: b80aa49f625a9df7
+    scalableapp.dev/template-hash: 075ebfdb3bcd2d51
 spec:
   selector:
     matchLabels:
@@ -2374,6 +2459,8 @@ metadata:
     scalableapp.dev/zone: z2
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
+    scalableapp.dev/template-inputs: b80aa49f625a9df7
+    scalableapp.dev/template-hash: 087784897187ba55
 spec:
   selector:
     matchLabels:

@@ -23,7 +23,10 @@ std::string outlierMode(const HaproxyModel& model) {
         // Full connection slots can fail a single pod too. The operator needs up to 21 s to learn of
         // them and hold the trial, which begins after 4 s.
         return std::string("    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n") +
-               (model.hasDatabase ? "    setenv SHORTEST_TRIAL_MS 18000\n" : "");
+               (model.hasDatabase ? "    setenv SHORTEST_TRIAL_MS 18000\n" : "") +
+               (model.algorithm == api::Algorithm::LeastConnections
+                    ? "    setenv LEAST_CONNECTIONS yes\n"
+                    : "");
     }
     return model.outlierDetection ? "    setenv OUTLIERS report\n" : "";
 }
