@@ -16,6 +16,7 @@
 #include "plan/common/served_bucket.h"
 #include "plan/common/timeouts.h"
 #include "plan/diff.h"
+#include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
@@ -140,7 +141,8 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
 }
 
 Json edgeInputs(const ScalableApp& app, const NginxModel& model) {
-    Json out = templateInputs(app.cdn->image, app.cdn->resources, app.cdn->overrides);
+    Json out =
+        templateInputs(withoutIdleTag(app.cdn->image), app.cdn->resources, app.cdn->overrides);
     out["config"] = nginxInputs(model);
     out["drainSeconds"] = app.loadBalancer.drainSeconds;
     return out;

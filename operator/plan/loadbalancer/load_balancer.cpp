@@ -27,6 +27,7 @@
 #include "plan/loadbalancer/haproxy/retry.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/loadbalancer/state.h"
+#include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
@@ -287,7 +288,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
 Json balancerInputs(const ScalableApp& app, const HaproxyModel& model,
                     const std::vector<std::string>& zones) {
     const auto& spec = app.loadBalancer;
-    Json out = templateInputs(spec.image, spec.resources, spec.overrides);
+    Json out = templateInputs(withoutIdleTag(spec.image), spec.resources, spec.overrides);
     out["config"] = haproxyInputs(model);
     out["drainSeconds"] = spec.drainSeconds;
     out["zones"] = zones;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/quantity.h"
+#include "plan/pod/image_name.h"
 #include "plan/pod/strategic_merge.h"
 #include "plan/pod/web_pods.h"
 
@@ -100,17 +101,6 @@ base::Status patched(Json& pod, const std::string& text) {
     auto problem = malformed(pod);
     return problem.empty() ? base::Status{}
                            : base::fail("`overrides.podTemplatePatch`: " + problem);
-}
-
-// A digest alone says what runs. With a tag beside it, which is read by people only, another tag
-// for the same digest would start every pod anew.
-std::string withoutIdleTag(const std::string& image) {
-    size_t digest = image.find('@');
-    size_t tag = image.rfind(':', digest);
-    size_t path = image.rfind('/', digest);
-    bool tagged = digest != std::string::npos && tag != std::string::npos &&
-                  (path == std::string::npos || tag > path);  // and no port of a registry
-    return tagged ? image.substr(0, tag) + image.substr(digest) : image;
 }
 
 void dropIdleTags(Json& pod) {
