@@ -372,7 +372,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: c4a7e93bbf5d3f66
-    scalableapp.dev/template-hash: 480c4816a7009ed6
+    scalableapp.dev/template-hash: 879bc28ea0806d32
 spec:
   selector:
     matchLabels:
@@ -1272,6 +1272,9 @@ spec:
                   return 0
               end
               local preferred = preferred_pod()
+              if preferred then
+                  txn:set_var("proc.sample_at", now)  -- a request that skipped Lua would wait at a peer
+              end
               local pod = preferred or on_trial[txn.f:rand(2 * pod_count) + 1]
               if pod and not admits_sample(pod, now) then
                   return 0

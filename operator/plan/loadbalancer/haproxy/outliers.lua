@@ -364,6 +364,9 @@ local function draw_sample(txn)
         return 0
     end
     local preferred = preferred_pod()
+    if preferred then
+        txn:set_var("proc.sample_at", now)  -- a request that skipped Lua would wait at a peer
+    end
     local pod = preferred or on_trial[txn.f:rand(2 * pod_count) + 1]
     if pod and not admits_sample(pod, now) then
         return 0
