@@ -18,7 +18,7 @@ enum class PodRole : std::uint8_t {
     Program,  // the application's own long-running programs; `restart` rolls them by default
     Task,     // the application's own programs that run to completion
     Server,   // what programs log in to; the operator restarts them on request, in a safe order
-    Support,  // the others, such as proxies; `restart` does not offer them
+    Support,  // the others; of these, `restart` offers only the proxies
 };
 
 struct TierPods {
