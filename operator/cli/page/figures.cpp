@@ -4,13 +4,13 @@
 
 #include "cli/advice/checks.h"
 #include "plan/cache/sets.h"
+#include "plan/canary/record.h"
 #include "plan/cdn/groups.h"
 #include "plan/common/names.h"
 #include "plan/database/names.h"
 #include "plan/pod/web_pods.h"
 #include "plan/pooler/binding.h"
 #include "plan/queue/backlog.h"
-#include "plan/release/record.h"
 
 namespace cli::page {
 namespace {

@@ -10,7 +10,7 @@
 #include "cli/common/lookup.h"
 #include "cli/common/options.h"
 #include "cli/common/table.h"
-#include "plan/release/record.h"
+#include "plan/canary/record.h"
 
 namespace cli {
 namespace {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plan/canary/record.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
@@ -9,7 +10,6 @@
 #include "plan/diff.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
-#include "plan/release/record.h"
 #include "plan/release/stored.h"
 
 namespace plan {

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "plan/canary/record.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/objects.h"
-#include "plan/release/record.h"
 #include "plan/simulation.h"
 
 namespace plan_test {

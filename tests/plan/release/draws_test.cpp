@@ -1,13 +1,13 @@
 // When the lots are drawn again, and what the last draw decides. The balancers' reports are given.
-#include "plan/release/draws.h"
+#include "plan/canary/draws.h"
 
 #include <gmock/gmock.h>
 
 #include <iostream>
 #include <random>
 
+#include "plan/canary/steps.h"
 #include "plan/objects.h"
-#include "plan/release/steps.h"
 
 namespace draws_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "plan/release/verdict.h"
+#include "plan/canary/verdict.h"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "plan/release/record.h"
+#include "plan/canary/record.h"
 #include "plan/root_cause.h"
 
 namespace plan {

@@ -1,4 +1,4 @@
-#include "plan/release/evidence.h"
+#include "plan/canary/evidence.h"
 
 #include <algorithm>
 #include <set>

@@ -1,15 +1,15 @@
-#include "plan/release/canary.h"
+#include "plan/canary/canary.h"
 
 #include <chrono>
 
+#include "plan/canary/state.h"
+#include "plan/canary/steps.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
-#include "plan/release/state.h"
-#include "plan/release/steps.h"
 
 namespace plan {
 namespace {

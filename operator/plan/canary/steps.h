@@ -13,8 +13,8 @@
 
 #include <chrono>
 
-#include "plan/release/evidence.h"
-#include "plan/release/record.h"
+#include "plan/canary/evidence.h"
+#include "plan/canary/record.h"
 
 namespace plan {
 

@@ -1,14 +1,14 @@
-#include "plan/release/steps.h"
+#include "plan/canary/steps.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
+#include "plan/canary/draws.h"
+#include "plan/canary/verdict.h"
 #include "plan/common/region.h"
-#include "plan/release/draws.h"
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
-#include "plan/release/verdict.h"
 
 namespace plan {
 namespace {

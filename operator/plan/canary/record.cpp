@@ -1,4 +1,4 @@
-#include "plan/release/record.h"
+#include "plan/canary/record.h"
 
 #include <algorithm>
 #include <array>

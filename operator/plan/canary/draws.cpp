@@ -1,8 +1,8 @@
-#include "plan/release/draws.h"
+#include "plan/canary/draws.h"
 
 #include <utility>
 
-#include "plan/release/verdict.h"
+#include "plan/canary/verdict.h"
 
 namespace plan {
 namespace {

@@ -1,11 +1,11 @@
-#include "plan/release/state.h"
+#include "plan/canary/state.h"
 
 #include <chrono>
 
+#include "plan/canary/steps.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
-#include "plan/release/steps.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {
