@@ -1,10 +1,11 @@
 """The record of the libraries that sort text, with a real PostgreSQL. Only this machine's libraries are at hand, so the tests change the
 record instead of the image."""
 import json
+import os
 import unittest
 from typing import Any
 
-from lab import POSTGRES, Lab, Pod, sh
+from lab import Lab, Pod, sh
 
 LEAD = "from scalableapp import collation\nkeeper = collation.Keeper(values[0])\nkeeper.lead(1)\nresult = keeper.tags()"
 
@@ -57,18 +58,21 @@ class Collation(Lab):
 
 
 class Upgrade(Lab):
-    """Needs PostgreSQL 17 or later. pg_upgrade also takes the same version on both sides."""
+    """From OLD_POSTGRESQL, which has to be 17 or later, to POSTGRESQL."""
 
     def test_the_builtin_locale_is_kept_and_only_indexes_at_risk_are_rebuilt(self) -> None:
         pod = Pod(self, "pg")
+        old_programs, path = f"/usr/lib/postgresql/{os.environ['OLD_POSTGRESQL']}/bin", pod.environment["PATH"]
+        pod.environment["PATH"] = f"{old_programs}:{path}"
         sh("initdb", "-U", "postgres", "--no-sync", "--locale-provider=builtin", "--builtin-locale=C.UTF-8", pod.data, **pod.options())
         pod.start_postgres()
         pod.sql("CREATE COLLATION of_libc (locale = 'C.UTF-8')",
                 "CREATE TABLE names (plain text UNIQUE, other text COLLATE of_libc UNIQUE)", database="postgres")
         pod.stop_postgres()
+        pod.environment["PATH"] = path
         old, pod.data = pod.data, pod.path("upgraded")
         pod.evaluate("from scalableapp.upgrade import convert\nconvert.convert(*values)", old, pod.data,
-                     {"programs": POSTGRES, "system": "Debian 11", "libraries": {"libc": "glibc 2.31"}}, "--copy")
+                     {"programs": old_programs, "system": "Debian 11", "libraries": {"libc": "glibc 2.31"}}, "--copy")
         pod.write("upgraded/pg_hba.conf", "local all all trust\n")
         pod.start_postgres()
         self.assertEqual(pod.sql("SELECT DISTINCT datlocprovider FROM pg_database",
