@@ -51,7 +51,7 @@ sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prom
          GROUPS "/(metrics|time_zones|process|http_server).cpp")
 sa_layer(NAME api DIR operator/api DEPENDS base JSON)
 sa_layer(NAME plan DIR operator/plan DEPENDS api JSON
-         GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(canary|exposure|loadbalancer|maintenance|release)/"
+         GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(exposure|loadbalancer|maintenance)/" "/(canary|release)/"
                 "/(common|stateful)/" "/(copy|jobs|migration|pod|web|workers)/")
 sa_embed(plan)
 # These layers are half of the operator's resident code, and most of it builds a tree once a reconcile. Only the loops need speed.
