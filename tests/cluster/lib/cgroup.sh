@@ -80,17 +80,6 @@ cgroup_enter() {
     done
 }
 
-# Gives our whole cgroup the lowest CPU weight if the caller has the idle scheduling policy, which counts only within one cgroup.
-cgroup_follow_idle_policy() {
-    [[ $(chrt --pid $$) == *SCHED_IDLE* ]] || return 0
-    cgroup_make harness
-    if [ "$(cgroup_version)" = 2 ]; then
-        echo 1 >"/sys/fs/cgroup/$CGROUP/cpu.weight"
-    else
-        echo 2 >"$(cgroup_v1_tree cpu)/$CGROUP/cpu.shares"
-    fi
-}
-
 # cgroup_pids [NAME]: every process below it.
 cgroup_pids() {
     local root

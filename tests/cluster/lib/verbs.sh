@@ -104,7 +104,6 @@ fill_caches() {
         preflight || { unlock && exit 1; }
     fi
     mkdir -p "$STATE"
-    is_up || cgroup_follow_idle_policy
     supervised build_caches
     if is_up; then cgroup_remove harness || :; else take_down || :; fi
     unlock
