@@ -444,7 +444,7 @@ TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
     ASSERT_TRUE(loadOldest("redis"));
     ASSERT_NO_FATAL_FAILURE(installRelease());
     apply(appYaml("shop", "replicas: 1") + R"(  runAsUser: 1000
-  loadBalancer: {}
+  loadBalancer: {algorithm: RoundRobin}
   cdn: {cacheSizeMiB: 64, paths: [{match: "/static/*", ttlSeconds: 60}]}
   database: {replicas: 1, storage: {sizeGiB: 1}, pooler: {}, backup: {storage: {sizeGiB: 1}}}
   cache: {purpose: Session}
