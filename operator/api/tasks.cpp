@@ -11,12 +11,15 @@ namespace {
 
 constexpr int64_t kDay = 86400;
 
-void readCommand(Fields& from, std::vector<std::string>& out) {
-    from.require("command", "say what is to run, for example `[bin/migrate]`");
-    from.texts("command", out, 64, 4096,
-               "Command and arguments to run in the application's image.");
-    from.rule(!out.empty(), "`command` must have at least the name of a program",
-              {"size(self) > 0", "command"});
+void readCommand(Fields& from, std::vector<std::string>& command, std::vector<std::string>& args) {
+    from.texts("command", command, 64, 4096,
+               "Command to run in the application's image, instead of its entrypoint. Required "
+               "unless `args` is set.");
+    from.texts("args", args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
+    from.rule(!command.empty() || !args.empty(),
+              "`command` or `args` must say what is to run, for example `command: [bin/migrate]`",
+              {"(has(self.command) && size(self.command) > 0) || "
+               "(has(self.args) && size(self.args) > 0)"});
 }
 
 void readSettings(Fields& from, TaskSettings& out) {
@@ -73,7 +76,7 @@ void readMigration(Fields& spec, std::optional<Migration>& out) {
                 "If it fails, the release stops.",
                 [&](Fields& from) {
                     auto& migration = out.emplace();
-                    readCommand(from, migration.command);
+                    readCommand(from, migration.command, migration.args);
                     from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
                                  "Time after which the migration counts as failed, in seconds.");
                     from.oneOf("shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
@@ -118,7 +121,7 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
             item.text(
                 "timeZone", job.timeZone, {1, 64},
                 "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC.");
-            readCommand(item, job.command);
+            readCommand(item, job.command, job.args);
             item.integer("timeoutSeconds", job.timeoutSeconds, 1, 7 * kDay,
                          "Time after which a run is stopped and counts as failed, in seconds. "
                          "Includes retries and time spent waiting for a node.");

@@ -37,6 +37,7 @@ struct Migration {
     TaskSettings settings = {};
     bool forEachShard = true;  // `shards: Each`
     std::optional<MigrationGuard> guard = {};
+    std::vector<std::string> args = {};
     bool operator==(const Migration&) const = default;
 };
 
@@ -48,6 +49,7 @@ struct Job {
     int64_t timeoutSeconds = 3600;
     int64_t retries = 1;
     TaskSettings settings = {};
+    std::vector<std::string> args = {};
     bool operator==(const Job&) const = default;
 };
 

@@ -97,11 +97,11 @@ class WiringCheck {
         }
         tier_ = "migration";
         if (app_.migration) {
-            checkTask("migration", app_.migration->command, app_.migration->settings, web);
+            checkTask("migration", *app_.migration, web);
         }
         tier_ = "jobs";
         for (const auto& job : app_.jobs) {
-            checkTask("jobs[" + job.name + "]", job.command, job.settings, web);
+            checkTask("jobs[" + job.name + "]", job, web);
         }
         return std::move(found_);
     }
@@ -327,11 +327,10 @@ class WiringCheck {
         return scope;
     }
 
-    void checkTask(const std::string& field, const std::vector<std::string>& command,
-                   const api::TaskSettings& settings, VariableScope scope) {
-        scope.patches = settings.overrides.podTemplatePatch;
-        checkVariables(field + ".env", settings.env, scope);
-        checkCommand(field, command, {}, scope);
+    void checkTask(const std::string& field, const auto& task, VariableScope scope) {
+        scope.patches = task.settings.overrides.podTemplatePatch;
+        checkVariables(field + ".env", task.settings.env, scope);
+        checkCommand(field, task.command, task.args, scope);
     }
 
     void checkLists(const api::Worker& worker) {

@@ -100,6 +100,7 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
         spec.erase("migration");
     } else if (spec.contains("migration")) {
         restoreField(spec["migration"], "migration.", "command", then);
+        restoreField(spec["migration"], "migration.", "args", then);
     }
     return spec;
 }

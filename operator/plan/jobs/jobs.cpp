@@ -145,6 +145,7 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
         auto pod = taskPod(app, {.tier = kJobsTier,
                                  .role = job.name,
                                  .command = job.command,
+                                 .args = job.args,
                                  .timeoutSeconds = job.timeoutSeconds,
                                  .settings = job.settings,
                                  .keepEndOfLog = true});

@@ -38,6 +38,7 @@ base::Result<Json> jobOf(const ScalableApp& app, std::optional<int64_t> retries,
     settings.env = migrationEnvironment(app, shard);
     auto pod = taskPod(app, {.tier = kMigrationTier,
                              .command = app.migration->command,
+                             .args = app.migration->args,
                              .timeoutSeconds = app.migration->timeoutSeconds,
                              .settings = settings,
                              .keepEndOfLog = retries.has_value(),

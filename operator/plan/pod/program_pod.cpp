@@ -70,7 +70,13 @@ base::Result<Json> taskPod(const ScalableApp& app, const Task& task) {
     Json container{{"name", kTaskContainer},
                    {"image", app.web.image},
                    {"command", task.command},
+                   {"args", task.args},
                    {"securityContext", restrictedContainer()}};
+    for (const char* field : {"command", "args"}) {
+        if (container[field].empty()) {
+            container.erase(field);
+        }
+    }
     auto env = mergedEnvironment(environmentOf(app.web.env), environmentOf(task.settings.env));
     if (!env.empty()) {
         container["env"] = std::move(env);

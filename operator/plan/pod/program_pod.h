@@ -32,8 +32,9 @@ base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod)
 
 struct Task {
     std::string tier;
-    std::string role = {};  // a label; may be empty
-    std::vector<std::string> command;
+    std::string role = {};             // a label; may be empty
+    std::vector<std::string> command;  // empty: the image's entrypoint
+    std::vector<std::string> args = {};
     int64_t timeoutSeconds = 0;  // 0: no deadline
     api::TaskSettings settings = {};
     // If the program fails, the kubelet puts the end of its log into the pod's status.

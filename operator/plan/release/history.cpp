@@ -221,7 +221,8 @@ void reportHistory(const ScalableApp& app, const Observed& observed, TierState& 
     }
     auto& last = history.back();
     const bool migrates = record.releases.size() == 1 || changesSetting(last, "web.image") ||
-                          changesSetting(last, "migration.command");
+                          changesSetting(last, "migration.command") ||
+                          changesSetting(last, "migration.args");
     if (app.migration && migrates && !hasEnded(last)) {
         last["migration"] = migrationOutcome(app, observed);
     }

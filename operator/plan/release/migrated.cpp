@@ -16,7 +16,8 @@ namespace {
 
 bool haveSameMigration(const Json& one, const Json& other) {
     return base::viewAt(one, "/web.image") == base::viewAt(other, "/web.image") &&
-           base::arrayAt(one, "/migration.command") == base::arrayAt(other, "/migration.command");
+           base::arrayAt(one, "/migration.command") == base::arrayAt(other, "/migration.command") &&
+           base::arrayAt(one, "/migration.args") == base::arrayAt(other, "/migration.args");
 }
 
 // For a release of operator 0.3, only the status tells.
@@ -34,9 +35,12 @@ bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
 
 std::string migrationName(const api::ScalableApp& app) {
     constexpr size_t kDigits = 10;
-    std::string release =
-        intentHash({{"image", app.candidate().web.image}, {"command", app.migration->command}});
-    return app.name + "-migration-" + release.substr(0, kDigits);
+    Json release{{"image", app.candidate().web.image}, {"command", app.migration->command}};
+    // Another name would run a completed migration again after an upgrade of the operator.
+    if (!app.migration->args.empty()) {
+        release["args"] = app.migration->args;
+    }
+    return app.name + "-migration-" + intentHash(release).substr(0, kDigits);
 }
 
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
@@ -65,7 +69,9 @@ bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& obser
         findChild(observed, "Job", migrationName(app)) != nullptr) {
         return false;
     }
-    const Json wanted{{"web.image", app.web.image}, {"migration.command", app.migration->command}};
+    const Json wanted{{"web.image", app.web.image},
+                      {"migration.command", app.migration->command},
+                      {"migration.args", app.migration->args}};
     const auto isWanted = [&](const RecordedRelease& one) {
         return haveSameMigration(one.settings, wanted);
     };

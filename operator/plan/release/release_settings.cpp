@@ -194,6 +194,7 @@ Json jobAsInSpec(const api::Job& job) {
             {"schedule", job.schedule},
             {"timeZone", job.timeZone},
             {"command", job.command},
+            {"args", job.args},
             {"timeoutSeconds", job.timeoutSeconds},
             {"retries", job.retries},
             {"env", variablesAsInSpec(job.settings.env)},
@@ -237,7 +238,9 @@ Json releaseSettings(const api::ScalableApp& app) {
     }
     // An earlier image may lack the program that the present command names.
     if (app.migration) {
+        // Recorded even if empty, because it shows that the release has a migration.
         out["migration.command"] = app.migration->command;
+        put("migration.", {{"args", app.migration->args}});
     }
     return out;
 }
