@@ -5,6 +5,8 @@
 // Thread safety: plain values, pure functions.
 #pragma once
 
+#include <string>
+
 namespace api {
 
 class Fields;
@@ -12,6 +14,7 @@ class Fields;
 struct Monitoring {
     bool exporters = false;
     bool requestLogs = false;
+    std::string availabilityTarget = {};  // a percentage such as "99.99"; empty: none
     bool operator==(const Monitoring&) const = default;
 };
 

@@ -79,6 +79,7 @@ struct Bulkhead {
     int64_t maxConcurrentRequests = 0;  // at one web pod, from all balancers together
     int64_t maxPendingRequests = 100;   // waiting for a pod, at all balancers together
     bool fair = false;                  // `order`
+    std::optional<int64_t> maxWaitMilliseconds = {};
     bool operator==(const Bulkhead&) const = default;
 };
 
