@@ -55,6 +55,10 @@ def untrusted_event_triggers(cursor: Any) -> list[str]:
 
 
 def set_password(cursor: Any, role: str, password: str) -> None:
-    """Sends only the SCRAM verifier, so the password reaches no log."""
+    """Sends only the SCRAM verifier, so the password reaches no log.
+
+    The agent, the mover and a copy's load may set the same password at once. Without the lock, PostgreSQL fails one of them with
+    "tuple concurrently updated". It blocks no login."""
     verifier = extensions.encrypt_password(password, role, cursor.connection, "scram-sha-256")
-    cursor.execute(sql.SQL("ALTER ROLE {} LOGIN PASSWORD {}").format(sql.Identifier(role), sql.Literal(verifier)))
+    cursor.execute(sql.SQL("LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {} LOGIN PASSWORD {}").format(
+        sql.Identifier(role), sql.Literal(verifier)))

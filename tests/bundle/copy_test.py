@@ -46,6 +46,24 @@ OF_SUPERUSER = """
 FACTS = ("SELECT md5(string_agg(users::text, '' ORDER BY id)) FROM users", "TABLE orders", "TABLE total", "TABLE private", "TABLE units",
          "SELECT lo_get(4711)", "SHOW search_path", "SELECT indexdef FROM pg_indexes WHERE tablename = 'users' ORDER BY indexname")
 
+LOGINS_BESIDE_THE_AGENT = """
+from concurrent import futures
+from scalableapp import logins, sql
+from scalableapp.mover import access
+
+def create():
+    with sql.superuser() as cursor:
+        for number in range(40):
+            access.ensure_login(cursor, f"loader-{number}", "app")
+
+with futures.ThreadPoolExecutor() as pool, sql.superuser() as agent:
+    creating = pool.submit(create)
+    while not creating.done():
+        logins.keep_movers_passwords(agent)
+    creating.result()
+    result = len(sql.rows(agent, "SELECT FROM pg_authid WHERE rolname ~ '^loader-' AND rolpassword IS NOT NULL"))
+"""
+
 
 def answer_of(errors: bytes) -> Any:
     last = errors.decode().strip().split("\n")[-1]
@@ -116,6 +134,11 @@ class Stream(Lab):
         self.copy.sql("UPDATE users SET email = 'masked'", user="app")
         self.assertEqual(self.load(stream), {"done": True, "loadedBefore": True})
         self.assertEqual(self.copy.sql("SELECT DISTINCT email FROM users"), "masked")
+
+    def test_the_agent_may_check_a_login_while_the_load_creates_it(self) -> None:
+        self.copy.stop_postgres()
+        self.copy.start_postgres("fsync=on", "commit_delay=20000", "commit_siblings=0")  # as on a busy disk
+        self.assertEqual(self.copy.evaluate(LOGINS_BESIDE_THE_AGENT), 40)
 
     def test_a_load_that_fails_is_undone_and_none_overwrites_data(self) -> None:
         self.source.sql("CREATE EXTENSION units", "INSERT INTO units VALUES ('furlong')")
