@@ -62,10 +62,14 @@ failureLogs() {
     ' "$@"
 }
 
-# What GoogleTest calls a failure, up to the next empty line of its own; of any other test the last lines.
+# What GoogleTest calls a failure, up to the next empty line of its own; of any other test the last lines. The lines before the first
+# failure are included, because tests print a command's output and then check its exit code.
 failureText() {
     local found
     found=$(awk '
+        /: Failure$/ && !failures++ { for (i = NR - 6; i < NR; i++) if (i > began) print before[i % 7] }
+        /^\[ RUN / { began = NR }
+        { before[NR % 7] = substr($0, 1, 300) }
         /: Failure$/ { inside = 1 }
         /^\[|^$/ { inside = 0 }
         inside && length($0) > 300 { $0 = substr($0, 1, 300) "..." }

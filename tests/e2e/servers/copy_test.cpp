@@ -134,8 +134,8 @@ TEST_F(Copy, IsMaskedAndMigratedInAnotherNamespaceAndAnotherExpires) {
     ASSERT_NO_FATAL_FAILURE(fillAndBackUp(kOneDocument));
 
     const auto made = copy("pr-12", {"--image", "words-django:2", "--mask", kMask, "--apply"});
+    ASSERT_TRUE(made.ok()) << made.err << made.out;
     std::cout << made.err << made.out;
-    ASSERT_TRUE(made.ok());
     EXPECT_THAT(made.out, HasSubstr("jobs: --with jobs"));
     EXPECT_THAT(made.out, HasSubstr("the Secret keys: --with secrets"));
     EXPECT_THAT(made.out, HasSubstr("MiB, masked."));
