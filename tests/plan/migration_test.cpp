@@ -75,6 +75,18 @@ TEST(Migration, HasWhatThePodsHave) {
     EXPECT_EQ(job["spec"]["backoffLimit"], 0);
 }
 
+TEST(Migration, ArgsGoToTheEntrypointAndOtherArgsRunAgain) {
+    const auto jobWith = [](const std::string& args) {
+        const auto shop = app(R"({"image":"shop:1"})", R"({"migration":{"args":)" + args + "}}");
+        return object(plan::planApp(shop, {.children = {}, .now = clockStart()}), "Job");
+    };
+    auto job = jobWith(R"(["up"])");
+    auto container = job["spec"]["template"]["spec"]["containers"][0];
+    EXPECT_FALSE(container.contains("command"));
+    EXPECT_EQ(container["args"], Json::array({"up"}));
+    EXPECT_NE(jobWith(R"(["up","--all"])")["metadata"]["name"], job["metadata"]["name"]);
+}
+
 TEST(Migration, ComesBeforeTheFirstPod) {
     auto shop = app(R"({"image":"shop:1","autoscaling":{"maxReplicas":3}})", kMigrates);
     plan::Observed seen{.children = {}, .now = clockStart()};

@@ -346,6 +346,15 @@ TEST_F(ReleaseHistory, AFailedMigrationIsListedAndUndoneWithItsCommand) {
     EXPECT_EQ(rollback().value().brokenBy, 3);
 }
 
+TEST_F(ReleaseHistory, RollbackRestoresTheArgsOfAMigration) {
+    release("{}");
+    edit(R"({"web":{"image":"shop:2"},"migration":{"args":["up"]}})");
+    edit(R"({"web":{"image":"shop:3"},"migration":{"command":["m"],"args":["all"]}})");
+    carryOut(rollback(2).value());
+    EXPECT_TRUE(parsed().migration.value().command.empty());
+    EXPECT_THAT(parsed().migration.value().args, ElementsAre("up"));
+}
+
 TEST_F(ReleaseHistory, RollbackWorksAfterTheStatusWasLost) {
     release("{}");
     release(R"({"web":{"image":"shop:2"}})");

@@ -259,6 +259,11 @@ bool isSwitch(const std::string& path) {
 }
 
 bool isRequired(const Json& object, const std::string& name) {
+    // A task needs `command` or `args`. It has no `image` of its own.
+    if (name == "command" && base::at(object, "/properties/args") != nullptr &&
+        base::at(object, "/properties/image") == nullptr) {
+        return true;
+    }
     const auto& required = base::arrayAt(object, "/required");
     return std::find(required.begin(), required.end(), Json(name)) != required.end();
 }
