@@ -56,7 +56,7 @@ base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
     }
     if (found->items.empty()) {
         return base::fail(app.name + " has no " + (tier.empty() ? "" : tier + " ") +
-                          "pods yet: see `kubectl scalableapp status " + app.name + "`");
+                          "pods to restart: see `kubectl scalableapp status " + app.name + "`");
     }
     const Json patch = restartPatch(tier);
     std::vector<std::string> names;
