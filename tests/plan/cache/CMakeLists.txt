@@ -1,4 +1,4 @@
-sa_test(cache_test SOURCES members.cpp members_test.cpp clients_test.cpp repair_test.cpp tier_test.cpp
+sa_test(cache_test SOURCES members.cpp members_test.cpp clients_test.cpp healthy_test.cpp repair_test.cpp tier_test.cpp
         LINK sa_reconcile test_processes)
 target_compile_definitions(cache_test PRIVATE CACHE_SCRIPTS="${PROJECT_SOURCE_DIR}/operator/plan/cache")
 # For tests/bench/cache.

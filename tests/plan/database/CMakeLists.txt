@@ -11,6 +11,7 @@ add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python
 add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
 add_test(NAME unit.DatabaseMembers.CheckTheirLoginAndTheirProgress COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_test.py)
 add_test(NAME unit.DatabaseMembers.JudgeTheirPrimary COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/primary_health_test.py)
+add_test(NAME unit.DatabaseMembers.LeaveHealthyTrafficAlone COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/healthy_traffic_test.py)
 add_test(NAME unit.DatabaseMembers.KnowTheWalOfABackup COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/backup_catalog_test.py)
 add_test(NAME unit.DatabaseMembers.AgreeOnThePrimaryRegion COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/regions_test.py)
 add_test(NAME unit.DatabaseMembers.ChangeRegionsTogether COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/region_clusters_test.py)
@@ -23,4 +24,5 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
                      unit.DatabaseMembers.JudgeTheirPrimary unit.DatabaseMembers.KnowTheWalOfABackup
                      unit.DatabaseMembers.ChangeRegionsTogether unit.DatabaseMembers.KeepEveryShardInAForcedFailover
+                     unit.DatabaseMembers.LeaveHealthyTrafficAlone
                      PROPERTIES LABELS unit TIMEOUT 180 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)
