@@ -103,8 +103,8 @@ target_link_options(kubectl-scalableapp-static PRIVATE -static-pie -Wl,-Map=oper
 target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${archives} -Wl,--end-group
                       -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
-# Writes what the API server and people are told of each field: crds/*.yaml and docs/fields.md. A test runs it with --check.
-sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp EXCLUDE main.cpp JSON)
+# Writes crds/*.yaml and the generated pages of docs. A test runs it with --check.
+sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp CLI11::CLI11 EXCLUDE main.cpp JSON)
 add_executable(scalableapp-crds definitions/main.cpp)
 target_link_libraries(scalableapp-crds PRIVATE sa_definitions CLI11::CLI11)
 add_custom_target(definitions COMMAND scalableapp-crds ${PROJECT_SOURCE_DIR})

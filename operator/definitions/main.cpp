@@ -1,5 +1,5 @@
-// Writes crds/*.yaml, docs/fields.md and docs/status-fields.md: from the code that reads each
-// field, and from the parts beside this file. Not installed; the build runs it as the target
+// Writes crds/*.yaml and the manual's pages of fields, status fields, reasons and commands, from
+// the code and the YAML files beside this one. Not installed; the build runs it as the target
 // `definitions`.
 #include <CLI/CLI.hpp>
 #include <filesystem>
@@ -7,8 +7,10 @@
 #include <iostream>
 
 #include "cli/common/yaml.h"
+#include "definitions/commands_page.h"
 #include "definitions/kinds.h"
 #include "definitions/page.h"
+#include "definitions/reasons_page.h"
 
 namespace {
 
@@ -38,13 +40,20 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
     schemas.pop_back();  // nobody writes a ChaosRun
     out.emplace_back("docs/fields.md", definitions::pageOf(schemas));
     out.emplace_back("docs/status-fields.md", definitions::statusPageOf(statuses));
+    out.emplace_back("docs/commands.md", definitions::commandsPage());
+    const std::string catalog = "operator/definitions/reasons.yaml";
+    const auto reasons = definitions::reasonsPage(definitions::contentOf(tree / catalog));
+    if (!reasons) {
+        return base::fail(catalog + ": " + reasons.error().message);
+    }
+    out.emplace_back("docs/reasons.md", *reasons);
     return out;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-    CLI::App options("Writes the definitions and the page of all fields.", "scalableapp-crds");
+    CLI::App options("Writes the CRDs and the reference pages.", "scalableapp-crds");
     std::string tree;
     bool check = false;
     options.add_option("TREE", tree, "The repository")->required();

@@ -1,0 +1,451 @@
+# The source of docs/reasons.md. tests/lint/reasons compares it with the code.
+#   Reason: "Meaning."               the remedy comes from plan::failures() and Tier::remedies, unless the section has `remedies: false`
+#   Reason: ["Meaning.", "remedy"]   for a reason that has no remedy there, or too many to list
+introduction: |
+  # Reasons
+
+  <!-- Generated from operator/definitions/reasons.yaml and operator/plan: cmake --build build/dev --target definitions -->
+
+  Look up the reason of a [condition](status.md#conditions), a warning, an event or a chaos run here. `kubectl scalableapp status NAME`
+  prints the remedy that fits your case, with the names filled in. Below, `TIER` stands for the tier's field in the spec, such as `web`.
+sections:
+  - title: Pods
+    text: "Any tier can report these. The message names the pod and, if it has several, the container."
+    reasons:
+      ImagePullBackOff: ["The node cannot pull the image.", "correct `TIER.image`, push the image, or set `imagePullSecrets`, as the message says"]
+      InvalidImageName: "The image's name is malformed."
+      ErrImageNeverPull: "The node lacks the image, and the pull policy is `Never`."
+      ImageInspectError: "The container runtime cannot read the image, or refuses a name without a registry."
+      FailedMount: ["A volume cannot be mounted.", "create the ConfigMap, Secret, key or path that the message names, or correct the volume"]
+      FailedAttachVolume: "A volume cannot be attached to the node."
+      FailedCreatePodSandBox: "The node cannot set up the pod."
+      FailedPostStartHook: "A container's `postStart` hook failed."
+      CreateContainerConfigError: "A Secret, ConfigMap or key is missing, or the image's user is root or not numeric."
+      CreateContainerError: "The container runtime cannot create the container."
+      RunContainerError: ["The container's program cannot be started.", "check that the image has the program, that it is executable, and that it is built for the node's CPU"]
+      CrashLoopBackOff: ["The program keeps exiting.", "read its log: `kubectl logs POD --previous`"]
+      OOMKilled: "A container exceeded its memory limit."
+      NotReady: ["The pod runs, but fails its health check.", "check `web.port` and `web.health` against the response in the message"]
+      Unschedulable: ["No node can take the pod.", "add nodes, request less, or correct the selector, toleration or volume that the message names"]
+      Evicted: "A node that was short of memory, disk or CPU removed the pod."
+      NodeNotReady: "The pod's node does not respond."
+      NodeUnreachable: "The operator marked the pod as unready, because neither the pod nor its node responds. This reason is on the pod."
+      QuotaExceeded: "A ResourceQuota is used up, or demands a request or limit that the pod lacks."
+      LimitRangeViolation: "The pod's resources are outside the namespace's LimitRange."
+      PodSecurityViolation: "Pod Security admission rejects the pod."
+      ServiceAccountMissing: "The pod's ServiceAccount does not exist."
+      AdmissionDenied: "An admission policy or webhook rejects the pod."
+      AdmissionWebhookFailed: "An admission webhook does not respond."
+      PodCreationFailed: "The API server rejects the pod for another cause, such as a missing PriorityClass or RuntimeClass."
+  - title: The spec and its objects
+    reasons:
+      InvalidSpec: "A field has a value that the operator cannot use."
+      InvalidPatch: "A pod template patch cannot be applied. Running pods are not changed."
+      ObjectConflict: "An object with a name that the application needs already exists."
+      Forbidden: "The operator lacks a permission."
+      ApplyFailed: "The API server did not accept an object."
+      ClaimPending: "The StorageClass does not provision a PVC."
+      VolumeCannotGrow: "The StorageClass does not allow a PVC to grow."
+      ImageLacksPrograms: "The image of a database, cache or queue lacks the server's programs."
+      MemoryTooSmall: "The memory limit is too low for the server."
+      SecretMissing: ["The Secret for TLS, for backups or for an external bucket does not exist.", "create the Secret that the message names"]
+      ProgressDeadlineExceeded: "The application has not become ready within `progressDeadlineSeconds`."
+      Paused: "The application is [paused](status.md#pause)."
+      PodTemplateOutdated: ["Pods still have the template of an [earlier operator](upgrading.md#what-an-upgrade-restarts) (`RestartPending`).", "run the command in the message when a restart suits you"]
+  - title: Web pods, workers and jobs
+    reasons:
+      ScaledToZero: "The spec asks for no web pods."
+      InvalidSchedule: "A scaling schedule cannot be used."
+      ZoneShort: "A zone has fewer ready pods than its share (`ZonesSatisfied`)."
+      ZoneLost: "A zone is lost, and the others cover its share (`ZonesSatisfied`)."
+      BacklogUnknown: "The operator cannot read the length of a worker's Redis lists."
+      NoConsumer: "Messages wait in a queue, but no running worker consumes it."
+      OldPodRemains: "A singleton worker cannot start until its previous pod is gone."
+      JobFailed: "The last run of a job failed (`JobsSucceeded`)."
+  - title: Held scaling
+    text: "The condition `ScalingHeld` says why [more web pods would not help](web.md#scaling-by-requests)."
+    reasons:
+      DatabaseNotServing: "`DatabaseReady` is False."
+      PoolerNotServing: "`PoolerReady` is False."
+      CacheNotServing: "`CacheReady` is False."
+      MigrationRunning: "A migration has not finished."
+      LockWaits: "At least as many database sessions as there are web pods wait for a lock. Advisory locks do not count."
+      ClientsWaitAtPooler: "A client has waited 100 ms for a pooled connection."
+      CircuitOpen: "The circuit breaker is open."
+  - title: Migrations and releases
+    reasons:
+      MigrationFailed: "The [migration](migrations.md) failed, and the previous release keeps serving."
+      MigrationBlocked: "The migration waited for a lock, and other sessions waited behind it for more than `maxBlockSeconds`. It is tried again three times."
+      MigrationBlocks: "The migration held a lock for which another session waited more than `maxBlockSeconds`. It is not tried again."
+      MigrationBreaksRelease: "A statement of the running release would not fit the new schema, so the transaction was rolled back."
+      ReleaseWithdrawn: "The [canary](#canaries) failed, and the previous release keeps serving."
+  - title: Canaries
+    text: "These are the values of `status.canary.reason`."
+    reasons:
+      Passed: "The visitors of the new release fared no worse than the others."
+      PromotedOnLittleEvidence: "The test passed, but fewer than 100 visitors tried the release."
+      PromotedOnRequest: "Someone ran `release promote`."
+      VisitorsFailed: "More visitors of the new release got a 5xx status or no response."
+      VisitorsSlow: "More of them waited longer than `slowMilliseconds`."
+      VisitorsRejected: "More of them got a 4xx status."
+      PodsCrashed: "A canary container restarted twice."
+      PodsNotReady: "The canary pods were not ready in time, or kept becoming unready."
+      Aborted: "Someone ran `release abort`."
+      NoReadyPods: "The test was skipped, because the previous release has no ready pod."
+      Rollback: "The test was skipped, because this is the last good release."
+      PreviousReleaseBroken: "The test was skipped, because an accepted migration breaks the previous release."
+      Maintenance: "The test was skipped or suspended for maintenance."
+      AcceptedByPrimaryRegion: "The primary region has tested and accepted the release."
+      WithdrawnByPrimaryRegion: "The primary region has withdrawn the release."
+  - title: Failing requests
+    text: "The condition [`HighErrorRate`](releases.md#errors-after-a-release) has the first of these reasons that fits."
+    reasons:
+      ErrorsFromPod: "One pod causes the errors."
+      ErrorsFromDependency: "A data tier has a fault."
+      ErrorsAfterRelease: "The errors began during a rollout, or within 15 minutes after it."
+      ServerErrors: "The cause is unknown."
+  - title: Load balancer, exposure and CDN
+    text: "An application can also have the reason with which a Gateway controller rejects its Gateway or HTTPRoute."
+    reasons:
+      Open: "The circuit breaker responds instead of the web pods (`CircuitOpen`)."
+      HalfOpen: "The circuit breaker is testing whether the web pods have recovered."
+      BalancersSilent: "The operator cannot poll the load balancers, so `CircuitOpen` is Unknown."
+      WaitingForAddress: "The Service, Ingress or Gateway has no external address yet (`Exposed`)."
+      GatewayAPIMissing: "The cluster lacks the Gateway API."
+      GatewayClassUnknown: "The operator cannot tell which GatewayClass to use."
+      NotExpressible: "An Ingress or Gateway cannot enforce a setting of the spec (`PartiallyEnforced`)."
+      OriginUnreachable: "The edges cannot reach one of their origins."
+      OriginDown: "The edges reach no origin, and serve expired responses (`ServingStale`)."
+      OriginFails: "The origin returns errors, and the edges serve expired responses (`ServingStale`)."
+      PathShadowed: "An entry of `cdn.paths` never applies, because an earlier one covers it."
+  - title: Database
+    reasons:
+      WaitingForSynchronousStandby: ["Commits need a standby, and none is ready.", "find out why no standby runs. `durability: PreferSynchronous` allows writes without one"]
+      NoSafeStandby: "The primary is lost, and [no standby is known to have every commit](database.md#when-no-standby-can-take-over)."
+      CommitsStalled: "The primary runs, but [its commits hang](database.md#a-primary-that-runs-and-does-no-work)."
+      ConnectionsHang: "The primary runs, but new connections get no response."
+      PrimaryIsolated: "The primary runs, but cannot be reached over the network."
+      LoginTimedOut: "Two logins in a row took more than 5 s."
+      LoginFailed: "The application's Secret has another `username`, or the user may not connect."
+      DatabaseMissing: "The database `app` was dropped. The application's user cannot create it, so tasks such as `db:reset` do not work."
+      ReadOnly: "The application's sessions are read-only."
+      TooManyConnections: "Open connections work, but new ones are refused. `Ready` stays True."
+      DataMissing: "Every member's volume is empty, although the database had data."
+      DiskFull: "Less than 32 MiB of a volume is free."
+      PostgreSQLDown: "A member's pod runs, but PostgreSQL does not. Corrected `parameters` are applied even without a primary."
+      InvalidParameter: "A parameter is out of range or not in PostgreSQL's units (`64MB`, not `64Mi`). No change is applied until it is corrected."
+      ExtensionMissing: "The image lacks an extension. Meanwhile no extension, database or role is created."
+      CannotCreate: "PostgreSQL refused to create an extension, database or role. The primary tries again."
+      InitdbFailed: "The database could not be initialized, for example because the image lacks the `locale`."
+      LocaleFixed: "The locale of an existing database cannot change. `Ready` stays True."
+      InvalidCertificate: "The TLS certificate cannot be used. The members keep their previous one."
+      MembersSilent: "The operator cannot poll the members, usually because of a NetworkPolicy."
+      StandbyMissing: "A standby is not replicating (`ReplicationHealthy`)."
+      StandbyBehind: "A standby lags by at least 64 MiB or 60 s (`ReplicationHealthy`)."
+      ReplayStalled: "A standby receives WAL, but does not replay it."
+      StandbyCannotFollow: "A standby cannot get the primary's WAL. If that WAL is gone, it clones the primary again."
+      PoolTooLarge: "The poolers would need more connections than the database allows."
+  - title: Imports and major upgrades
+    reasons:
+      CheckingSource: "The [import](moving.md#import) checks the source database."
+      Copying: "The import copies the existing rows."
+      Following: "The import applies the source's changes, and waits for the cutover."
+      ImportBlocked: "The import cannot continue."
+      Imported: "The cutover is complete."
+      Cancelled: "The import was cancelled."
+      UpgradeRefused: "`upgradeTo` is lower than the data's version and no old data is kept, or the last upgrade is not confirmed. Nothing has changed."
+      UpgradeFailed: "The database runs the old version with all its data. The Job's log has the output of `pg_upgrade` for an hour."
+  - title: Backups
+    text: "Only the two reasons of a restore affect `Ready`."
+    reasons:
+      WaitingForFirstBackup: "There is no backup yet. The message says what it waits for."
+      RepositoryUnavailable: "The backup storage is unreachable, or refuses the keys."
+      WrongPassphrase: "The repository was encrypted with another passphrase."
+      BackupFailed: "The last backup failed. The pod tries again."
+      BackupOverdue: "A scheduled backup has not started within ten minutes, or the last one is older than `retentionDays`."
+      NotArchivingYet: "No primary archives to this repository yet."
+      ArchiveStalled: "WAL has waited for 90 s to be archived."
+      WalMissing: "The archive has a gap. `ArchiveHealthy` stays False for a day."
+      RehearsalFailed: "The last trial restore, or its query, failed."
+      RestoreFailed: "The database or the uploaded files could not be restored."
+      RestoreNotApplied: "The PVCs of this name already have data."
+  - title: Shards
+    text: "These are the reasons of `ShardsPlaced`. `ShardsReplicated` and `ShardsBackedUp` use those of the database and its backups."
+    reasons:
+      Placed: "No shard has to move."
+      AwaitingSplit: "`shards split` has not been run."
+      Moving: "Shards are moving, and the message says how many remain."
+      MovesPaused: "Shards have to move, but moves are paused."
+      WaitingForMigration: "No shard moves until the migration is done."
+      WaitingForOperation: "No shard moves until another operation on the database is done."
+      WaitingForCluster: "The target cluster is not ready, or has no backup yet."
+      MoveBlocked: "A move cannot continue, for example because of a full target, a long transaction or a replication error."
+      CopyKept: "The old copy of a moved shard differs, or could not be compared. It is the database `shard_N-epoch-E`, which accepts no connections, or the rows in `app`."
+      MoverSilent: "Cluster 0 has no primary, or its members need a restart."
+  - title: Regions
+    reasons:
+      Copying: "The standby region copies the database."
+      CatchingUp: "The standby region replays what it has missed."
+      HandingOver: "The other region is becoming the primary one."
+      PeerUnreachable: "The other region's address does not respond."
+      WrongPeer: "The other region's address leads somewhere else."
+      PeerNotPrepared: "The other region lacks `geo.regions`."
+      PeerRefusesLogin: "The regions have different Secrets."
+      RegionBehind: "The link or the standby is too slow."
+      VersionMismatch: "The regions run different major versions of PostgreSQL."
+      LimitTooLow: "`max_connections` or a similar limit is lower than in the primary region."
+      OlderBundle: "A member of a sharded database has the bundle of 0.3 or earlier. No shard moves and no handover begins until it has restarted."
+      UpgradePending: "Only one region has had its [major upgrade](regions.md#major-upgrade)."
+      ForeignData: "The regions have databases of different origin. Neither is overwritten."
+      AwaitingHandover: "This region is to become the primary one, but the other has not handed over."
+      HandoverRefused: "The other region cannot take over yet, and the message says why."
+      ForceRefused: "The takeover is refused, because the other region still runs as the primary one."
+      Fenced: "The other region took over by force, and this one [may have rows that it lacks](regions.md#return)."
+      PeerFenced: "The other region is fenced."
+      PromotionRefused: "This region was down for over 30 s, and cannot ask the other whether it has taken over. It stays read-only."
+      NoPrimaryRegion: "Neither region claims to be the primary one."
+      TwoPrimaries: "Both regions claim to be the primary one."
+  - title: Cache
+    reasons:
+      NoPrimary: "Redis has had no primary for 30 s."
+      CacheFull: "Redis refuses writes for lack of memory. Releases still roll out."
+      CannotPersist: "Redis refuses writes, because it cannot write to its volume."
+      PersistenceFixed: "The persistence of an existing cache cannot change."
+      StorageClassFixed: "The StorageClass of existing PVCs cannot change."
+  - title: Queue
+    reasons:
+      MemoryAlarm: "A broker is short of memory, and blocks publishers."
+      DiskAlarm: "A broker is short of disk space, and blocks publishers."
+      QueueNotReplicated: "A client declared a classic queue before it was added to `queues`."
+      PolicyOverridden: "One of your policies overrides the queue's, and lacks `dead-letter-exchange` or `delivery-limit`."
+      TooManyPolicies: "The list of policies is larger than 1 MiB."
+      UnsupportedUpgrade: "RabbitMQ cannot go directly to the version of the new image."
+      LoginRefused: "The brokers reject the operator's password."
+      BrokersHaveData: "`queue.replicas` is 1, but the volumes of three brokers exist."
+  - title: Bucket
+    reasons:
+      SecretKeyMissing: ["The Secret of an external bucket lacks a key.", "create it with all six keys"]
+      VolumeFull: ["Less than 16 MiB or no inode is free. Files are still served.", "raise `bucket.storage.sizeGiB`, or delete files"]
+      VolumeUnusable: ["The volume is read-only, or has no extended attributes.", "use another StorageClass, or `bucket.external`"]
+  - title: Copies
+    reasons:
+      MaskFailed: "The command of `copy.mask` failed, so the [copy](copies.md) does not start."
+      VolumesExist: "PVCs of an earlier application of this name exist."
+      Expired: "`copy.expiresAt` has passed, and the copy's pods and PVCs are removed."
+  - title: In progress
+    text: "These need no action unless they last."
+    remedies: false
+    reasons:
+      Applying: "The operator applies a change."
+      Creating: "A tier's objects are being created."
+      Starting: "A pod is starting."
+      RollingOut: "Pods are being replaced."
+      WaitingForPods: "A tier has too few ready pods."
+      Resizing: "Web pods get new resources without a restart."
+      Moving: "Web pods or edges move between zones."
+      SwitchingOver: "Traffic is being routed to the load balancers or the edges."
+      WaitingForWeb: "A tier in front of the web pods waits for them."
+      Purging: "Not every edge has purged its cache yet."
+      WaitingForPrimary: "The database has no primary yet."
+      WaitingForStandbys: "Not every standby replicates yet."
+      CheckingLogin: "The application's database login is being tested."
+      GrowingVolumes: "PVCs are being enlarged."
+      ChangingParameters: "The database applies new parameters."
+      ChangingTls: "The database applies new TLS settings."
+      CreatingObjects: "Extensions, databases or roles are being created."
+      CreatingShards: "The shards are being created."
+      Restoring: "A backup is being restored."
+      CuttingOver: "The application changes to its imported database."
+      Upgrading: "PostgreSQL gets a new major version."
+      Electing: "Redis elects a primary."
+      DeclaringQueues: "The queues are being declared."
+      Migrating: "The migration runs."
+      RetryingMigration: "The guard stopped the migration, and it will run again."
+      WaitingForServers: "A migration or a copy waits for the data tiers."
+      WaitingForEarlierMigration: "The migration of an earlier release still runs."
+      WaitingForPrimaryRegion: "The primary region has to take this step first."
+      WaitingForSplit: "The migration waits until the database is split into shards."
+      StartingCanary: "The canary pods start."
+      WaitingForBalancers: "The canary waits until the load balancers can route visitors to it."
+      TestingRelease: "A share of the visitors tries the new release."
+      AwaitingPromotion: "The canary waits for `release promote`."
+      PromotingRelease: "Web pods, workers and jobs get the tested release."
+      EnteringMaintenance: "Requests, workers and jobs are being stopped."
+      WaitingForData: "A copy waits for its data."
+      Masking: "The command of `copy.mask` runs."
+      Releasing: "A copy's data is about to be opened to its pods."
+  - title: Healthy
+    reasons:
+      Ready: "The application matches its spec."
+      Serving: "The tier serves."
+      Satisfied: "Every zone has its share of pods."
+      Active: "The autoscaler has CPU metrics."
+      Closed: "The circuit breaker lets requests through."
+      Fresh: "The edges reach an origin."
+      Streaming: "The standbys replicate."
+      Archiving: "The primary archives its WAL."
+      Restored: "The last trial restore succeeded."
+      Migrated: "The migration has completed."
+  - title: Warnings
+    text: "`status.warnings` lists what works, but is unsafe or not in force. Each message has its remedy, and none affects `Ready`."
+    remedies: false
+    reasons:
+      NoResourceRequests: "Web pods or workers request neither CPU nor memory, so they start slowly on a busy node and are evicted first."
+      InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](application.md#warnings)."
+      ScalingHeld: "Requests pile up, but [more web pods would not help](#held-scaling)."
+      BalancerConfigOutdated: "The load balancers keep the configuration of an [earlier operator](upgrading.md#what-an-upgrade-restarts)."
+      EdgeConfigOutdated: "The edges keep the configuration of an earlier operator."
+      OutlierPod: "A web pod or a load balancer [serves far worse than its peers](load-balancer.md#outlier-detection)."
+      OutlierReplaced: "Such a pod was replaced in the last ten minutes."
+      PartiallyEnforced: "`web.canary` does not test `web.ports`, or `migration.guard` [checked less than it should](migrations.md#what-the-guard-cannot-see)."
+      WorkerNotStopped: "A worker with `scaling.mode: External` keeps running during maintenance. Pause its autoscaler and scale it to 0."
+      PrimarySteppedDown: "A [primary that did no work](database.md#a-primary-that-runs-and-does-no-work) was replaced in the last ten minutes."
+      StandbySlow: "A standby [delayed commits](database.md#standbys-that-fall-behind), so another one is synchronous."
+      ParameterOverridden: "`ALTER SYSTEM` has set a parameter on a member, and wins over `database.parameters`."
+      VolumeNotResized: "A PVC is smaller than it requests. Its driver reports an error, has not begun, or has taken over five minutes."
+      UntestedVersion: "PostgreSQL is newer than 18."
+      Reindexing: "PostgreSQL is [rebuilding its text indexes](database.md#text-order)."
+      PoolerHung: "PgBouncer [hangs](pooler.md#a-pod-that-cannot-serve), or was replaced for that."
+      PoolerCutOff: "A pooler pod cannot reach the database."
+      PooledSessionState: "Clients use session-level advisory locks or `LISTEN` [through the pooler](clients.md#through-the-pooler), or a driver lost its [unnamed statement](pooler.md#statement-protection). The latter is found only in an English server log."
+      StatementsUnprotected: "Pooler pods lack the [statement protection](pooler.md#statement-protection), because the database's bundle is older than 0.5. Restart the database, and then the pooler."
+      PodNotAnswering: "A ready pooler pod or broker has not answered the operator for 15 s."
+      ReservedName: "An entry of `database.databases` has a name that the pooler uses."
+      WayBackClosed: "A cluster of shards has no data from [before the major upgrade](moving.md#with-shards-or-a-second-region)."
+      DatabaseExposed: "Connections to the database from outside [a region](regions.md#set-up) may be unencrypted, or come from any address."
+      ForwardedInClearText: "Requests are forwarded to the other region without TLS."
+      ImportNeedsAttention: "An [import](moving.md#import) found a difference after the cutover, or has kept an earlier copy."
+      EarlierDatabase: "The repository has [backups of an earlier database](backup.md#an-earlier-database-of-the-same-name)."
+      WhenStalledNotInForce: "The primary needs a restart for `whenStalled: KeepServing`."
+      RestoreUnfinished: "The bucket [lacks files of a restore](backup.md#an-unfinished-restore)."
+      ManyFiles: "The bucket nears [the limit of its backups](backup.md#many-files)."
+      NoFilesRestored: "A restore found no [snapshot of the uploaded files](backup.md#uploaded-files)."
+      EarlierFiles: "The repository has snapshots of a volume that was lost."
+      VolumeAlmostFull: "The bucket has used 80 % of its bytes or inodes."
+      UploadsNotSynced: "The bucket's file system cannot write synchronously, so a power failure may lose the latest uploads. Use ext4 or XFS."
+      BucketNotServed: "Browsers cannot reach the bucket, because there is a host but no load balancer, or `publicEndpoint` but no host."
+      SchemasDiffer: "A column, an index or a constraint is not in every shard."
+      RowsInWrongDatabase: "A sharded table has rows in `app`, or a shard has rows of another shard."
+      UnshardedTableWritten: "A shard that 0.2 split off has rows in its copy of an unsharded table."
+      ShardNotChecked: "A shard could not be read or locked for its check, which is tried again."
+  - title: Events
+    text: "`kubectl describe scalableapp NAME` lists events. They have the reasons above, or one of these."
+    remedies: false
+    reasons:
+      Adopted: "An existing object now belongs to the application."
+      ChangedBack: "The operator reverted someone else's change to one of its objects."
+      FieldRewritten: "The cluster stores a field differently than the operator applied it."
+      ReleaseStarted: "A new release began."
+      Released: "A release is rolled out."
+      RolledBack: "An earlier release runs again."
+      CanaryStarted: "A canary test began."
+      CanarySuspended: "Maintenance interrupted a canary test."
+      CanarySkipped: "A release is rolled out without a test."
+      ReleasePromoted: "A release passed its canary test."
+      ResizeRolls: "New resources need a rollout, because the pods cannot be resized in place."
+      MaintenanceStarted: "Maintenance is in force."
+      HighErrorRate: "Many responses have a 5xx status."
+      ErrorRateNormal: "The error rate is normal again."
+      CircuitOpened: "The circuit breaker opened."
+      CircuitClosed: "The circuit breaker closed."
+      ServingStale: "The edges began to serve expired responses."
+      ServingFresh: "The edges reach an origin again."
+      ZoneBack: "A lost zone has returned."
+      PrimaryPromoted: "A database member became the primary."
+      DivergedWalSaved: "A database member had WAL that the new primary lacks, and saved it."
+      PrimaryRegionChanged: "The other region became the primary one."
+      ShardMoved: "A shard moved to another cluster."
+      ChaosInjecting: "A chaos run began its fault."
+      ChaosAborted: "A chaos run ended early."
+      ChaosLeftBehind: "A fault could not be [reverted](chaos-reference.md#automatic-revert), and needs manual repair."
+  - title: Chaos verdicts
+    text: "`status.reason` of a ChaosRun explains its [verdict](chaos.md#verdicts), and `status.reasons` has the measured values."
+    remedies: false
+    reasons:
+      AllHold: "Every expectation was met."
+      WebErrors: "More requests failed than `webErrorPercent` allows."
+      ErrorsLasted: "Errors lasted longer than `maxErrorSeconds`."
+      PeakErrors: "The worst five seconds exceeded `peakErrorPercent`."
+      TooManyErrors: "The run was aborted at `safety.abortErrorPercent`."
+      ReadOutage: "No request succeeded for longer than `maxReadOutageSeconds`."
+      WriteOutage: "No write succeeded for longer than `maxWriteOutageSeconds`."
+      TooSlow: "The latency exceeded `maxP99Milliseconds`."
+      NotReported: "The application's status never reported an affected pod."
+      ReportedLate: "It did so later than `reportedWithinSeconds`."
+      NotRestored: "The tier had not recovered when the run ended."
+      RestoredLate: "It recovered later than `redundancyRestoredSeconds`."
+      NoFailover: "A failover was required, and none happened."
+      FailedOver: "A failover was forbidden, and one happened."
+      LostWrites: "More acknowledged writes were lost than `lostWrites` allows."
+      LostMessages: "More confirmed messages were lost than `queue.lostMessages` allows."
+      Duplicates: "More messages were delivered again than `queue.maxDuplicates` allows."
+      DidNotScale: "Scaling was required, and none happened."
+      Scaled: "Scaling was forbidden, and it happened."
+      ReactedLate: "The autoscaler did not react within `reactWithinSeconds`."
+      SettledLate: "Pods and latency did not settle within `settleWithinSeconds`."
+      RateTooLow: "A ramp sustained less than `minRequestsPerSecond`."
+      SlowWorkers: "The backlog was not cleared within `backlogClearedSeconds`."
+      NotFinished: "The report is of a run that has no verdict yet."
+  - title: Inconclusive chaos runs
+    text: "The run was refused, or could not measure the outcome."
+    remedies: false
+    reasons:
+      NotAllowed: ["The application has not opted in.", "label it `scalableapp.dev/chaos=allowed`"]
+      AppNotFound: ["The application does not exist in this namespace.", "correct `spec.app`"]
+      AppDeleted: "The application is being deleted."
+      ProtectedNamespace: "The application is in a [protected namespace](chaos-reference.md#safety-limits)."
+      AppBusy: ["The application is [busy](chaos-reference.md#busy-applications).", "run it later"]
+      TierNotSupported: ["This tier cannot be a target.", "choose one that the message lists"]
+      FaultNotSupported: ["The fault is disabled, or cannot be applied here.", "[enable it](chaos-reference.md#faults) in the chart"]
+      NoPowerDriver: ["The fault needs a [driver](chaos-reference.md#power-and-network-drivers).", "configure one in the chart"]
+      NoTarget: ["No pod can be targeted.", "correct `target`"]
+      BlastRadius: ["The fault would hit more pods than `safety` allows.", "run more pods, target fewer, or adjust `safety`"]
+      BelowMinimum: ["Too few pods would remain.", "run more pods, or set `safety.expectOutage`"]
+      OthersAffected: "[Other workloads](chaos-reference.md#shared-nodes) run on the node."
+      OthersUnknown: "The controller cannot list the node's pods."
+      NodeUnderFault: ["Another fault has marked the node.", "run it later"]
+      AnotherRunActive: ["Another run conflicts with this one.", "run it later"]
+      NoDatabase: "The experiment needs a database that the operator runs."
+      NoQueue: "The experiment needs a queue."
+      NoWorkers: "The experiment needs workers."
+      NoAutoscaler: "The experiment needs `web.autoscaling`."
+      NothingExpected: ["`expectations` is empty.", "set at least one"]
+      NothingToAdd: ["A load fault does not say what load to add.", "set the field that the message names"]
+      Contradiction: ["Two settings do not fit together.", "correct the field that the message names"]
+      AbortTooEarly: ["The time limit is too short for the run.", "raise `safety.abortAfterSeconds`"]
+      TooLittleTraffic: ["There is too little traffic before the fault. A run needs at least 50 requests.", "raise the rate or `steadyState.holdSeconds`"]
+      TooManyWrites: ["The run could write too many rows.", "lower the rate or `safety.abortAfterSeconds`"]
+      TooManyMessages: ["The run would publish too many messages.", "correct the field that the message names"]
+      DryRun: "`safety.dryRun` is set."
+      Paused: "The run stayed paused."
+      SteadyStateNotMet: ["The application was not stable before the fault.", "if every request got a 4xx status, check `load.path` and the [headers](chaos-reference.md#requests-and-responses)"]
+      ProbeNotRunning: ["The pod that sends the requests did not start.", "check that pod and its image"]
+      ProbeFailed: ["That pod failed, or its log is incomplete.", "check that pod"]
+      ProbeBlind: ["The probe missed seconds that affect the verdict.", "raise `load.cpuMillicores`, or `safety.abortAfterSeconds` if the message says so"]
+      NothingMeasured: "The run has no measurements."
+      ReadRefused: ["The API server refused to show something that the run needs.", "check the controller's permissions"]
+      TargetMissed: "The run observed no effect of the fault."
+      AppChanged: "The application was modified during the run."
+      Aborted: "The run was aborted."
+      ClockSkew: "The clocks of the controller and the nodes differ by more than two seconds."
+      NotWatched: ["The deciding moment fell into an [observation gap](chaos-reference.md#observation-gaps).", "repeat the run"]
+      RampIncomplete: "A ramp ended below `minRequestsPerSecond` without exceeding a bound, usually because its pod got too little CPU."
+      BacklogNotRead: "The queue's length could not be read when `backlogClearedSeconds` passed."
+      NotReadBack: "Data loss is unknown, because the run could not read its records back."
+  - title: Chaos experiments and schedules
+    text: "A game day has [further reasons](game-day.md#skipped-experiments) for skipping an experiment."
+    remedies: false
+    reasons:
+      Running: "The experiment has runs left."
+      ControlFailed: "The control run, which has no fault, was not `Resilient`."
+      NameTaken: "Another ChaosRun has the name that the next run needs."
+      InvalidSchedule: "The schedule cannot be parsed."
+      UnknownTimeZone: "`timeZone` is not an IANA name that the controller knows."
+      NeverFires: "The schedule names a time that never comes."
+      RunActive: "The schedule waits for its previous run."
+      TooLate: "The run could not start within `startingDeadlineSeconds`."
+      Overtaken: "The next scheduled time arrived before this run could start."
+      TooManyMissedTimes: "More than 100 times were missed. Only the last one counts."
+      QuietHours: "The time was skipped, because it is within the quiet hours."
+      CoolDown: "The time was skipped, because it is within the cooldown."
+      Suspended: "The schedule is suspended."
