@@ -47,7 +47,7 @@ class CacheFlush final : public Fault {
         if (step.end.starts_with(ledger::kFlushed)) {
             return "";
         }
-        return "no key was seen to be deleted: " +
+        return "the flush was not confirmed: " +
                (step.end.empty() ? "the pod reported nothing" : step.end);
     }
 };

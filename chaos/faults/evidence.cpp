@@ -24,7 +24,7 @@ void miss(run::Evidence& evidence, const char* why) {
 Look lookPending(run::Evidence& evidence, const topology::Pod* pod, base::WallTime intentAt,
                  base::WallTime now) {
     if (pod == nullptr) {
-        miss(evidence, "gone before this run's delete was seen to be accepted");
+        miss(evidence, "gone before the API server confirmed this run's deletion");
     } else if (!pod->deletedAt) {
         return Look::Apply;
     } else if (notBefore(*pod->deletedAt, intentAt)) {

@@ -126,7 +126,7 @@ std::string tiles(const base::Json& document) {
         spanOf(document, run::kWholeAfterEnd) ? run::kWholeAfterEnd : run::kWholeAfterDelete;
     auto out = tile(span(document, run::kDetected), "until it was detected") +
                tile(span(document, whole), verdict::since(whole)) +
-               tile(gap, "longest time without an answer") +
+               tile(gap, "longest time without a response") +
                tile(span(document, run::kFailover), "until another pod was the primary") +
                tile(seconds(document, m + "writes/longestGapMilliseconds"),
                     "longest time without a write") +
@@ -144,7 +144,7 @@ std::string comparison(const base::Json& document) {
         return said.empty() ? "" : "<h2>Predicted</h2><p>" + escaped(said) + "</p>\n";
     }
     std::string out =
-        "<h2>Prediction against observation</h2><table><tr><th></th><th>predicted</th>"
+        "<h2>Predicted and observed</h2><table><tr><th></th><th>predicted</th>"
         "<th>observed</th><th></th></tr>";
     for (const auto& line : lines) {
         auto holds = base::boolAt(line, "/holds");
@@ -200,7 +200,7 @@ std::string ledger(const base::Json& document, const char* pointer, const char* 
     };
     row("longest time without an acknowledgement", seconds(*all, "/longestGapMilliseconds"));
     if (base::textAt(document, "/fault") != "RegionDrill") {
-        row("due from the fault on", count("/writes"));
+        row("attempted since the fault began", count("/writes"));
         row("of them without an acknowledgement in time", count("/failed"));
         row("median time to an acknowledgement", milliseconds(*all, "/p50Microseconds"));
         row("99 %", milliseconds(*all, "/p99Microseconds"));
@@ -224,7 +224,7 @@ std::string views(const base::Json& document) {
         return "";
     }
     std::string out =
-        "<h2>The request path during the fault</h2><table><tr><th>asked</th><th "
+        "<h2>The request path during the fault</h2><table><tr><th>probed at</th><th "
         "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">failed before</th><th "
         "class=\"n\">after</th><th class=\"n\">median</th><th class=\"n\">99 %</th><th "
         "class=\"n\">longest gap</th></tr>";
@@ -258,7 +258,7 @@ std::string zones(const base::Json& document) {
     }
     std::string out =
         "<h2>Zones that lost pods</h2><table><tr><th></th><th class=\"n\">ready before</th><th "
-        "class=\"n\">fewest</th><th class=\"n\">its own pods back, after the fault "
+        "class=\"n\">fewest</th><th class=\"n\">recovered, after the fault "
         "began</th></tr>";
     for (const auto& zone : all) {
         auto count = [&](const char* pointer) {
@@ -289,7 +289,7 @@ std::string scaling(const base::Json& document) {
     }
     base::WallTime load;
     bool known = base::parseTime(base::textAt(document, "/scaling/loadAt"), load);
-    std::string out = "<h2>Autoscaling, from the added load on</h2><table>";
+    std::string out = "<h2>Autoscaling, timed from the start of the load</h2><table>";
     auto row = [&](const char* what, const char* pointer) {
         base::WallTime when;
         bool there = base::parseTime(base::textAt(document, pointer), when);
@@ -300,8 +300,8 @@ std::string scaling(const base::Json& document) {
     };
     row("a metric was over its target", "/scaling/metricAt");
     row("a scale-up was requested", "/scaling/desiredAt");
-    row("all of them were ready", "/scaling/readyAt");
-    row("answers were fast again", "/scaling/calmAt");
+    row("all new pods were ready", "/scaling/readyAt");
+    row("latency was normal again", "/scaling/calmAt");
     row("a scale-down was requested", "/scaling/scaledInAt");
     auto count = [&](const char* pointer) {
         return std::to_string(base::intAt(document, pointer).value_or(0));
@@ -317,7 +317,7 @@ std::string scaling(const base::Json& document) {
 
 std::string events(const base::Json& document) {
     std::string out =
-        "<h2>What happened</h2><table><tr><th class=\"n\">from the fault</th>"
+        "<h2>What happened</h2><table><tr><th class=\"n\">since the fault</th>"
         "<th></th></tr>";
     for (const auto& entry : base::arrayAt(document, "/timeline")) {
         out += "<tr>" + cell(sinceFault(document, base::textAt(entry, "/time")), "n") +

@@ -192,7 +192,7 @@ class Picture {
             most = std::max(most, one);
         }
         double decades = std::ceil(std::log10(most / 100.0));
-        frame(1, "time to a good answer", 0, true);
+        frame(1, "latency of successful requests", 0, true);
         legend(1, 162, "median", "class=\"p50\"");
         legend(1, 240, "99 % below", "class=\"p99\"");
         for (double decade = 0; decade <= decades; ++decade) {
@@ -319,12 +319,12 @@ class Picture {
             }
         }
         if (death >= 0) {
-            markAt(death, "last death", 1);
+            markAt(death, "last pod stopped", 1);
         }
         if (!base::arrayAt(document_, "/effects").empty()) {
-            mark("/revertedAt", "taken back", 0);
+            mark("/revertedAt", "reverted", 0);
         }
-        mark("/wholeAt", "whole", 2);
+        mark("/wholeAt", "recovered", 2);
     }
 
     const base::Json& document_;

@@ -41,10 +41,10 @@ std::string proved(const Statistics& all) {
                " judged runs were Resilient; at most " + bound.data() +
                " % of such runs would not be, with 95 % confidence\n";
     if (all.inconclusive > 0) {
-        out += std::to_string(all.inconclusive) + " proved nothing\n";
+        out += std::to_string(all.inconclusive) + " inconclusive\n";
     }
     if (all.recovered > 0) {
-        out += "recovered after " + inSeconds(all.p50Milliseconds) + " in the median, " +
+        out += "recovered after " + inSeconds(all.p50Milliseconds) + " at the median, " +
                inSeconds(all.p95Milliseconds) + " at the 95th percentile, " +
                inSeconds(all.maxMilliseconds) + " at most";
         if (all.recovered < all.judged) {
@@ -88,7 +88,7 @@ std::string seriesText(const base::Json& series) {
             out += "Warning: " + base::textAt(run, "/name") + ": " + warning + "\n";
         }
     }
-    out += cellOf("RUN", 32) + cellOf("VERDICT", 14) + cellOf("REASON", 20) + "WHOLE AFTER\n";
+    out += cellOf("RUN", 32) + cellOf("VERDICT", 14) + cellOf("REASON", 20) + "RECOVERED AFTER\n";
     for (const auto& run : base::arrayAt(series, "/runs")) {
         out += rowOf(run);
     }

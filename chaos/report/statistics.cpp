@@ -132,10 +132,11 @@ Regression compare(const Statistics& accepted, const Statistics& now) {
     auto share = [&](const Statistics& set) {
         return std::to_string(failed(set)) + " of " + std::to_string(set.judged);
     };
-    auto numbers = share(now) + " runs were not Resilient, " + share(accepted) +
-                   " in the accepted set; recovered after " + std::to_string(now.p50Milliseconds) +
-                   " ms in the median, " + std::to_string(accepted.p50Milliseconds) +
-                   " ms there (95th percentile " + std::to_string(accepted.p95Milliseconds) + ")";
+    auto numbers =
+        share(now) + " runs were not Resilient, " + share(accepted) +
+        " in the baseline; the median recovery took " + std::to_string(now.p50Milliseconds) +
+        " ms, and " + std::to_string(accepted.p50Milliseconds) +
+        " ms in the baseline (95th percentile " + std::to_string(accepted.p95Milliseconds) + ")";
     if (std::min(accepted.judged, now.judged) < kEnoughRuns) {
         return {"Unknown", "at least " + std::to_string(kEnoughRuns) +
                                " judged runs are needed on both sides: " + numbers};

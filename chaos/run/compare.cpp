@@ -55,7 +55,7 @@ Comparison minimum(const Status& status) {
     Comparison out{"the minimum of " + to_string(prediction.minimum), word(predicted),
                    word(observed), predicted == observed};
     if (observed && !status.gaps.empty()) {
-        out.observed = "was not seen to be broken";
+        out.observed = "held while it was observed";
         out.holds.reset();
     }
     return out;

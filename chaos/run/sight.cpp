@@ -83,8 +83,7 @@ std::string unwatched(const Status& status) {
     }
     return "no observation for " + tenths(millisBetween(longest->from, longest->to)) + " from " +
            clockOf(longest->from) +
-           " on (the controller was away, or the API server did not answer, or a switch took its "
-           "time)";
+           " on (the controller was down, or was waiting for the API server or the power driver)";
 }
 
 }  // namespace chaos::run

@@ -98,11 +98,11 @@ void Turn::takeResults() {
             if (result.error.empty()) {
                 evidence.hit = Hit::Accepted;
                 evidence.deletedAt = now();
-                tell("struck " + evidence.name);
+                tell("injected the fault into " + evidence.name);
             } else if (!result.transient) {
                 evidence.hit = Hit::Missed;
                 evidence.message = result.error;
-                tell("could not strike " + evidence.name + ": " + result.error);
+                tell("could not inject the fault into " + evidence.name + ": " + result.error);
             }
         }
     }
@@ -309,7 +309,7 @@ void Turn::observing() {
     }
     if (seenEnough() || late()) {
         status().observedUntil = now();
-        tell(late() && !seenEnough() ? "the run's time is over" : "observed long enough");
+        tell(late() && !seenEnough() ? "the run reached its time limit" : "observed long enough");
         return enter(Phase::Reverting);
     }
     again(stillMoving() ? kWatchClosely : kWatch);

@@ -215,7 +215,7 @@ void Turn::intend() {
                  (target.zone.empty() ? "" : " in " + target.zone);
     }
     std::string what = fault_->type() + (names.empty() ? "" : " of " + names);
-    tell("steady; going on with " + what);
+    tell("the application is steady; starting " + what);
     step_.notes.push_back({true, "ChaosInjecting", what});
     enter(Phase::Injecting);
 }

@@ -258,7 +258,7 @@ void Turn::verifying() {
         }
         status().observedUntil = now();
         status().phaseSince = now();
-        tell(enough ? "observed long enough" : "the run's time is over");
+        tell(enough ? "observed long enough" : "the run reached its time limit");
         again(kWatchClosely);
         return;
     }

@@ -86,7 +86,8 @@ std::string recoveryText(const run::Measurements& all) {
     }
     numbers += " after the delete";
     if (const auto& death = all.wholeAfterDeathMilliseconds) {
-        numbers += ", " + took(all, run::kWholeAfterDeath, *death) + " after the last death";
+        numbers +=
+            ", " + took(all, run::kWholeAfterDeath, *death) + " after the last target stopped";
     }
     return numbers;
 }
@@ -252,7 +253,7 @@ std::vector<Assertion> judgeReadOutage(const Case& of) {
     bool broken = gap > limit * 1000;
     return {{broken ? Grade::Broken : Grade::Holds, "ReadOutage",
              "maxReadOutageSeconds " + to_string(limit) + (broken ? " is broken: " : " holds: ") +
-                 "the longest time without a good answer was " + seconds(gap)}};
+                 "the longest time without a successful response was " + seconds(gap)}};
 }
 
 bool asksLatency(const api::ChaosExperimentSpec& spec) {
@@ -298,13 +299,13 @@ std::vector<Assertion> judgeReported(const Case& of) {
     if (!all.reportedMilliseconds) {
         // A condition may have come and gone while the controller did not watch.
         return {judged(of.status.gaps.empty() ? Grade::Broken : Grade::Holds, Grade::Broken,
-                       "NotReported", name, "", "the application's status named no target",
-                       of.status)};
+                       "NotReported", name, "",
+                       "the application's status reported none of the affected pods", of.status)};
     }
     const auto most = *all.reportedMilliseconds;
     return {judged(inTime(all.atLeast(run::kReported, most), limit, Grade::Broken),
                    inTime(most, limit, Grade::Broken), "ReportedLate", name, "",
-                   "the application named a target " + took(all, run::kReported, most) +
+                   "the status reported an affected pod " + took(all, run::kReported, most) +
                        " after the fault began",
                    of.status)};
 }
@@ -387,7 +388,7 @@ std::vector<Assertion> judgeQueue(const Case& of) {
     if (asked.maxDuplicates) {
         out.push_back(counted("queue.maxDuplicates", *asked.maxDuplicates, messages,
                               messages.doubled, "Duplicates",
-                              "confirmed messages, so many came once more"));
+                              "confirmed messages were delivered more than once"));
     }
     return out;
 }
@@ -412,7 +413,7 @@ std::vector<Assertion> judgeAutoscaling(const Case& of) {
     }
     if (asked.settleWithinSeconds) {
         out.push_back(within(of.status, "settleWithinSeconds",
-                             "all replicas ready and latency back",
+                             "normal latency with all replicas ready",
                              sinceLoad(scaling, settled(of.status, scaling)),
                              *asked.settleWithinSeconds, "SettledLate"));
     }

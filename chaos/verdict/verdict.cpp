@@ -262,9 +262,9 @@ Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
         return gradeAll(spec, other).verdict;
     };
     if (verdictIf(true) != verdictIf(false)) {
-        return inconclusive({kProbeBlind, missed + ", and the verdict depends on the others"});
+        return inconclusive({kProbeBlind, missed + ", and the verdict depends on the rest"});
     }
-    out.reasons.push_back(missed + ": whatever was in the others, the verdict is the same");
+    out.reasons.push_back(missed + ": whatever happened in the rest, the verdict is the same");
     return out;
 }
 

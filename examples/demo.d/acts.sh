@@ -69,20 +69,20 @@ allThere() {
 }
 
 scaleStatus() {
-    echo "CPU $(cpuOfTarget) % of the request (aim 60 %), $(wanted) pods wanted, $(readyCount) ready"
+    echo "CPU $(cpuOfTarget) % of the request (target 60 %), $(wanted) pods desired, $(readyCount) ready"
 }
 
 scaleOut() {
     title "$actTitle"
-    await 90 "the autoscaler has figures" metricSeen scaleStatus || return
+    await 90 "the autoscaler has CPU metrics" metricSeen scaleStatus || return
     local began reacted
     before=$(wanted)
     startClient load '/burn?ms=20' 15 600
     began=$SECONDS
-    await 120 "more pods are wanted" moreWanted scaleStatus || return
+    await 120 "the autoscaler adds pods" moreWanted scaleStatus || return
     reacted=$((SECONDS - began))
     await 120 "they are Ready" allThere scaleStatus || return
-    outcome="$before -> $(readyCount) pods; wanted after $reacted s, Ready after $((SECONDS - began)) s"
+    outcome="$before -> $(readyCount) pods; scaled up after $reacted s, Ready after $((SECONDS - began)) s"
     good "$outcome"
     stopClient load
 }

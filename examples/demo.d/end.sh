@@ -76,5 +76,5 @@ howToReach() {
     ! service=$(shopService 2>/dev/null) || note "$cluster forward $shopPort $service      the shop, at $shopAddress"
     note "$cluster zone off z1; $cluster zone on z1"
     note "examples/demo.d/add-images      for examples with a bucket or with the image tools:1"
-    note "$cluster down      takes it away"
+    note "$cluster down      removes the cluster"
 }

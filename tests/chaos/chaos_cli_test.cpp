@@ -60,7 +60,7 @@ class ChaosCli : public testing::Test {
 TEST_F(ChaosCli, RunsItAnewEachTimeItIsCalled) {
     EXPECT_EQ(run(podKill()), 0) << out << err;
     EXPECT_THAT(out, HasSubstr("run kill-1: Resilient"));
-    EXPECT_THAT(out, HasSubstr("struck shop-web-"));
+    EXPECT_THAT(out, HasSubstr("injected the fault into shop-web-"));
     EXPECT_EQ(cluster.podDeletes(), 1U);
     EXPECT_EQ(run(podKill()), 0) << out << err;
     EXPECT_THAT(out, HasSubstr("run kill-2: Resilient"));
@@ -148,7 +148,7 @@ TEST_F(ChaosCli, AnAbortEndsTheRunWithItsReason) {
     cluster.experiment("kill", podKill()["spec"]);
     cluster.drive(5);
     EXPECT_EQ(call([&] { return cli::abortOne(on, "kill-1", "enough", "text"); }), 0);
-    EXPECT_THAT(out, HasSubstr("run ns/kill-1: asked to end"));
+    EXPECT_THAT(out, HasSubstr("run ns/kill-1: abort requested"));
     cluster.drive();
     EXPECT_EQ(base::textAt(cluster.runs()[0], "/status/reason"), "Aborted");
     EXPECT_THAT(base::textAt(cluster.runs()[0], "/status/reasons/0"), HasSubstr("enough"));

@@ -83,8 +83,8 @@ TEST(Report, OnePageHoldsEverythingAndFetchesNothing) {
     keep("report.html", page);
     keep("report.json", base::dumpJsonPretty(document));
     for (const char* part :
-         {"ZoneOutage of shop in z2", "<svg", "Prediction against observation", "class=\"bad\"",
-          "class=\"fault\"", "taken back", "z3", "web-z2</td>"}) {
+         {"ZoneOutage of shop in z2", "<svg", "Predicted and observed", "class=\"bad\"",
+          "class=\"fault\"", ">reverted", "z3", "web-z2</td>"}) {
         EXPECT_NE(page.find(part), std::string::npos) << part;
     }
     // One request that gets through ends no outage: only the longest time without an answer is told.

@@ -65,7 +65,7 @@ TEST(Verdict, AllWellIsResilientWithANumberForEachExpectation) {
               "webErrorPercent 1 holds during the fault: 0.00 % errors (0 of 500 requests)");
     EXPECT_EQ(judged.reasons[2],
               "redundancyRestoredSeconds 60 holds: the tier had recovered 4.2 s after the delete, "
-              "3.1 s after the last death");
+              "3.1 s after the last target stopped");
 }
 
 TEST(Verdict, BoundsHowLongErrorsLastAndTheirPeak) {
@@ -161,7 +161,7 @@ TEST(Verdict, SecondsThatNobodySawCountWhereTheyDecide) {
     auto judged = judge(spec, status);
     EXPECT_EQ(judged.verdict, Verdict::Resilient);
     EXPECT_EQ(judged.reasons.back(),
-              "the probe saw 9 of 10 seconds during the fault: whatever was in the others, the "
+              "the probe saw 9 of 10 seconds during the fault: whatever happened in the rest, the "
               "verdict is the same");
 
     spec.expectations.maxReadOutageSeconds = 1;

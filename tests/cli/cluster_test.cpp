@@ -276,7 +276,7 @@ TEST(Cluster, AWatchTellsWhatChangesAndWhyItSeesNothing) {
     EXPECT_EQ(countOf(watch.out, "shop in ns:"), 3U) << watch.out;
     EXPECT_EQ(countOf(watch.out, "stage Web"), 2U) << "once more when it is seen again";
     EXPECT_EQ(countOf(watch.err, "503"), 1U) << watch.err;
-    EXPECT_THAT(watch.err, HasSubstr("looking again"));
+    EXPECT_THAT(watch.err, HasSubstr("retrying"));
     EXPECT_THAT(watch.err, HasSubstr("no ScalableApp \"shop\" in namespace ns"));
 }
 

@@ -80,7 +80,7 @@ TEST(StatusView, IsOneScreen) {
          .pods = {waiting("shop-web-b", "ImagePullBackOff"), pod("shop-web-a", "n2", true)},
          .zoneOfNode = {{"n1", "z1"}, {"n2", "z2"}}});
     EXPECT_EQ(cli::text(view, now(), false),
-              "shop in ns: not ready, stage LoadBalancer (how far it has grown)\n"
+              "shop in ns: not ready, growth stage LoadBalancer\n"
               "✖ root cause: web: ImagePullBackOff \"shop:9\"\n"
               "  what to do: correct `web.image` or push it: kubectl -n ns describe pod "
               "shop-web-b\n"
@@ -112,7 +112,7 @@ TEST(StatusView, OffersARollbackWhereAnEarlierImageStillServes) {
         return cli::text(cli::viewOf(app(Json::array({ready})), {.pods = pods}), now(), false);
     };
     EXPECT_THAT(shown("shop:0"),
-                HasSubstr("or go back: kubectl scalableapp rollback shop -n ns\n"));
+                HasSubstr("or roll back: kubectl scalableapp rollback shop -n ns\n"));
     EXPECT_THAT(shown("shop:1"), Not(HasSubstr("rollback")));
 }
 

@@ -229,9 +229,8 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
 
 std::string text(const Advice& advice) {
     const auto& view = advice.view;
-    std::string out =
-        view.name + " in " + view.namespace_ +
-        (view.stage.empty() ? "" : ": stage " + view.stage + " (how far it has grown)") + "\n";
+    std::string out = view.name + " in " + view.namespace_ +
+                      (view.stage.empty() ? "" : ": growth stage " + view.stage) + "\n";
     if (!view.errors.empty()) {
         out += "First of all, requests fail: " + view.errors +
                "\n  what to do: " + view.errorsRemedy + "\n";

@@ -131,7 +131,7 @@ int chaosReport(const Globals& globals, const ChaosFlags& flags) {
         return complain("chaos report needs the name of a run, or --experiment, and not both");
     }
     if (!flags.experiment.empty() && flags.format == "html") {
-        return complain("-o html is of one run: chaos report RUN -o html");
+        return complain("-o html needs a single run: chaos report RUN -o html");
     }
     return withCluster(globals, [&](const ChaosCluster& cluster) {
         return flags.experiment.empty() ? reportRun(cluster, flags.name, flags.format)

@@ -64,10 +64,10 @@ void printAborted(const std::string& output, const std::vector<std::string>& pau
         std::cout << what << '\n';
     }
     for (const auto& run : asked) {
-        std::cout << "run " << run << ": asked to end\n";
+        std::cout << "run " << run << ": abort requested\n";
     }
     for (const auto& what : reverted) {
-        std::cout << "taken back: " << what << '\n';
+        std::cout << "reverted: " << what << '\n';
     }
 }
 

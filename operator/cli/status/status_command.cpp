@@ -55,7 +55,7 @@ class Screen {
     // What was seen before may be so no longer: it is drawn anew when it can be seen again.
     void showProblem(const kube::ApiError& error) {
         if (error.str() != problem_) {
-            complain(error.str() + ": looking again");
+            complain(error.str() + ": retrying");
         }
         shown_ = {};
         problem_ = error.str();

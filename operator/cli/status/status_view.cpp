@@ -436,9 +436,8 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     } else if (!view.outOfDate.empty()) {
         state = paint.bad("status out of date");
     }
-    std::string out =
-        paint.title(view.name) + " in " + view.namespace_ + ": " + state +
-        (view.stage.empty() ? "" : ", stage " + view.stage + " (how far it has grown)") + "\n";
+    std::string out = paint.title(view.name) + " in " + view.namespace_ + ": " + state +
+                      (view.stage.empty() ? "" : ", growth stage " + view.stage) + "\n";
     if (view.operator_.missing) {
         out += paint.bad("✖ no operator is running, so this status may be out of date") +
                "\n  see why: " + view.operator_.remedy + "\n";
@@ -468,7 +467,7 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
         out += "  what to do: " + view.whatToDo + "\n";
     }
     if (!view.rollback.empty()) {
-        out += "  or go back: " + view.rollback + "\n";
+        out += "  or roll back: " + view.rollback + "\n";
     }
     if (const auto* pending = api::findCondition(view.conditions, "RestartPending");
         pending != nullptr && pending->status == api::kTrue) {

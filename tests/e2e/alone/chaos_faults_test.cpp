@@ -74,7 +74,7 @@ TEST_F(NodeFaults, AbortAllEndsItAndTheReportSaysSo) {
     ASSERT_TRUE(eventually(90s, "the zone is marked", [&] { return !marks().empty(); }));
     auto abort = plugin({"chaos", "abort", "--all"});
     EXPECT_EQ(abort.exitCode, 0) << abort.err;
-    EXPECT_NE(abort.out.find("run " + ns() + "/zone-1: asked to end"), std::string::npos)
+    EXPECT_NE(abort.out.find("run " + ns() + "/zone-1: abort requested"), std::string::npos)
         << abort.out;
     EXPECT_TRUE(nothingIsMarked());
     auto run = finished("zone", 60s);
