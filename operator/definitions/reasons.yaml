@@ -47,8 +47,8 @@ sections:
       ClaimPending: "The StorageClass does not provision a PVC."
       VolumeCannotGrow: "The StorageClass does not allow a PVC to grow."
       ImageLacksPrograms: "The image of a database, cache or queue lacks the server's programs."
-      MemoryTooSmall: "The memory limit is too low for the server."
-      SecretMissing: ["The Secret for TLS, for backups or for an external bucket does not exist.", "create the Secret that the message names"]
+      MemoryTooSmall: "The memory limit is too low for the server. PostgreSQL needs 128Mi more than `shared_buffers`, which is at least 128MB unless you set it."
+      SecretMissing: ["The Secret for TLS, for backups or for an external bucket does not exist.", "create the Secret that the message names. Running pods see it about a minute later"]
       ProgressDeadlineExceeded: "The application has not become ready within `progressDeadlineSeconds`."
       Paused: "The application is [paused](status.md#pause)."
       PodTemplateOutdated: ["Pods still have the template of an [earlier operator](upgrading.md#what-an-upgrade-restarts) (`RestartPending`).", "run the command in the message when a restart suits you"]
@@ -133,11 +133,11 @@ sections:
       DataMissing: "Every member's volume is empty, although the database had data."
       DiskFull: "Less than 32 MiB of a volume is free."
       PostgreSQLDown: "A member's pod runs, but PostgreSQL does not. Corrected `parameters` are applied even without a primary."
-      InvalidParameter: "A parameter is out of range or not in PostgreSQL's units (`64MB`, not `64Mi`). No change is applied until it is corrected."
+      InvalidParameter: "A parameter is out of range or not in PostgreSQL's units (`64MB`, not `64Mi`). No change is applied until it is corrected, except that an unknown `timezone` blocks nothing."
       ExtensionMissing: "The image lacks an extension. Meanwhile no extension, database or role is created."
       CannotCreate: "PostgreSQL refused to create an extension, database or role. The primary tries again."
       InitdbFailed: "The database could not be initialized, for example because the image lacks the `locale`."
-      LocaleFixed: "The locale of an existing database cannot change. `Ready` stays True."
+      LocaleFixed: "The locale of an existing database cannot change, so use `COLLATE` for another sort order. `Ready` stays True."
       InvalidCertificate: "The TLS certificate cannot be used. The members keep their previous one."
       MembersSilent: "The operator cannot poll the members, usually because of a NetworkPolicy."
       StandbyMissing: "A standby is not replicating (`ReplicationHealthy`)."
@@ -161,13 +161,13 @@ sections:
       WaitingForFirstBackup: "There is no backup yet. The message says what it waits for."
       RepositoryUnavailable: "The backup storage is unreachable, or refuses the keys."
       WrongPassphrase: "The repository was encrypted with another passphrase."
-      BackupFailed: "The last backup failed. The pod tries again."
+      BackupFailed: "The last backup failed. The pod tries again. If its PVC is full, raise `backup.storage.sizeGiB`."
       BackupOverdue: "A scheduled backup has not started within ten minutes, or the last one is older than `retentionDays`."
       NotArchivingYet: "No primary archives to this repository yet."
       ArchiveStalled: "WAL has waited for 90 s to be archived."
-      WalMissing: "The archive has a gap. `ArchiveHealthy` stays False for a day."
+      WalMissing: "The archive has a gap (`status.backup.gaps`), because WAL was lost with a primary, discarded or deleted. `ArchiveHealthy` stays False for a day."
       RehearsalFailed: "The last trial restore, or its query, failed."
-      RestoreFailed: "The database or the uploaded files could not be restored."
+      RestoreFailed: "The database or the uploaded files could not be restored. A restore of files goes on until you [abandon it](backup.md#an-unfinished-restore)."
       RestoreNotApplied: "The PVCs of this name already have data."
   - title: Shards
     text: "These are the reasons of `ShardsPlaced`. `ShardsReplicated` and `ShardsBackedUp` use those of the database and its backups."
@@ -208,7 +208,7 @@ sections:
   - title: Cache
     reasons:
       NoPrimary: "Redis has had no primary for 30 s."
-      CacheFull: "Redis refuses writes for lack of memory. Releases still roll out."
+      CacheFull: "Redis refuses writes for lack of memory. Without eviction, it counts as full until less than 95 % of `maxmemory` is in use. Releases still roll out."
       CannotPersist: "Redis refuses writes, because it cannot write to its volume."
       PersistenceFixed: "The persistence of an existing cache cannot change."
       StorageClassFixed: "The StorageClass of existing PVCs cannot change."
@@ -216,7 +216,7 @@ sections:
     reasons:
       MemoryAlarm: "A broker is short of memory, and blocks publishers."
       DiskAlarm: "A broker is short of disk space, and blocks publishers."
-      QueueNotReplicated: "A client declared a classic queue before it was added to `queues`."
+      QueueNotReplicated: "A client declared a classic queue before it was added to `queues`. Stop that client first."
       PolicyOverridden: "One of your policies overrides the queue's, and lacks `dead-letter-exchange` or `delivery-limit`."
       TooManyPolicies: "The list of policies is larger than 1 MiB."
       UnsupportedUpgrade: "RabbitMQ cannot go directly to the version of the new image."
