@@ -22,9 +22,12 @@ const std::vector<DatabaseParameter>& databaseParameters() {
     using enum DatabaseParameter::Kind;
     constexpr int64_t kInt = std::numeric_limits<int32_t>::max();
     constexpr int64_t kProcesses = 65535;
+    constexpr int64_t kBillion = 1'000'000'000;
     static const std::vector<DatabaseParameter> kAll{
         {"autovacuum_analyze_scale_factor", Number, 0, 100},
+        {"autovacuum_freeze_max_age", Number, 100000, 2 * kBillion},
         {"autovacuum_max_workers", Number, 1, kProcesses},
+        {"autovacuum_multixact_freeze_max_age", Number, 10000, 2 * kBillion},
         {"autovacuum_naptime", Number, 1, kInt / 1000, "s"},
         {"autovacuum_vacuum_cost_delay", Number, -1, 100, "ms"},
         {"autovacuum_vacuum_cost_limit", Number, -1, 10000},
@@ -78,6 +81,12 @@ const std::vector<DatabaseParameter>& databaseParameters() {
         {"timezone", TimeZone},
         {"track_activity_query_size", Number, 100, 1048576, "B"},
         {"track_io_timing", Boolean},
+        {"vacuum_failsafe_age", Number, 0, 2'100'000'000},
+        {"vacuum_freeze_min_age", Number, 0, kBillion},
+        {"vacuum_freeze_table_age", Number, 0, 2 * kBillion},
+        {"vacuum_multixact_failsafe_age", Number, 0, 2'100'000'000},
+        {"vacuum_multixact_freeze_min_age", Number, 0, kBillion},
+        {"vacuum_multixact_freeze_table_age", Number, 0, 2 * kBillion},
         {"wal_buffers", Number, -1, 262143, "8kB"},
         {"wal_compression", Compression},
         {"wal_keep_size", Number, 16, kInt, "MB"},
