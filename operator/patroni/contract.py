@@ -466,6 +466,8 @@ class Tags:
     disk_full: bool | None = None
     guard: GuardTag | None = None
     masking: str | None = None
+    age: tuple[Finding, ...] | None = None  # IDs and keys that are running out
+    restoring: str | None = None  # how far this member's restore has got
 
 
 # From JSON and to it.

@@ -24,6 +24,7 @@ TAGS = {
     "primary": dataclasses.replace(
         MEMBER, unknown_time_zone="Berlin", backup_server=True, used_mib=1187, overridden=("timezone", "work_mem"), kept_major=15,
         reindex="rebuilding the index public.orders_name_key",
+        age=(contract.Finding(reason="SequenceRunningOut", message="public.orders.id in the database app has used 75 % of integer"),),
         archive=contract.ArchiveTag(id="5f0c3a1e", error="the bucket does not answer", keeps_serving=True, discarded_at=1801387000,
                                     stalled_since=1801387800, minutes_left=64, credentials="AccessKey"),
         objects=contract.ObjectsTag(id="9b7d2c44", reason="ExtensionMissing", subject="postgis", message="the image does not have it",
@@ -32,6 +33,7 @@ TAGS = {
                                       target_time="2027-01-31T09:30:00Z", finished_at="2027-01-31T10:00:42Z", seconds=42)),
     "standby": dataclasses.replace(
         MEMBER, login="Checking", waiting="waiting for leader to bootstrap", no_data=True, stalled=True, disk_full=True,
+        restoring="replaying WAL, 40 % of 1200 files",
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(

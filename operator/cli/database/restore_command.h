@@ -19,6 +19,7 @@ struct RestoreFlags {
     std::string file;  // a manifest, for an application that no longer exists
     std::string time;
     std::string newName;
+    std::string repository = {};  // the UID that names a folder in the bucket
 };
 
 // Error: the application has no backups, or by its status none for that time.

@@ -755,6 +755,9 @@ struct Tags {
     std::string slowStandby = {};
     bool lostStatements = false;  // a client missed its unnamed statement in the last hour
 
+    std::vector<Finding> age = {};  // of a primary: IDs and keys that are running out
+    std::string restoring = {};     // how far its restore has got
+
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
         key("bundle", self.bundle);
@@ -770,6 +773,8 @@ struct Tags {
         key("steppedDown", self.steppedDown);
         key("slowStandby", self.slowStandby);
         key("lostStatements", self.lostStatements);
+        key("age", self.age);
+        key("restoring", self.restoring);
         key("noData", self.noData);
         key("waiting", self.waiting);
         key("tls", self.tls);
