@@ -31,6 +31,9 @@ enum class Ownership {
 };
 Ownership ownershipOf(const kube::Meta& object, const kube::Meta& app);
 
+// The operator wrote it for an app of this name, and it has lost its owner (plan/restored.h).
+bool isOrphanOf(const kube::Object& object, const kube::Meta& app);
+
 class Observer {
   public:
     void watch(const kube::ResourceType& type, const std::string& namespace_,
@@ -42,6 +45,8 @@ class Observer {
     // The app's children, and theirs (ReplicaSets, pods): told by the owner's UID, not by the label
     // alone, so that neither a stranger's object nor a predecessor's pods count.
     std::vector<kube::ObjectPtr> family(const kube::Meta& app) const;
+
+    std::vector<kube::ObjectPtr> orphans(const kube::Meta& app) const;
 
     // The chaos runs of the app that are not over; none where they are not watched.
     std::vector<kube::ObjectPtr> chaosRuns(const kube::ObjectKey& app) const;

@@ -63,6 +63,10 @@ class Reconciler {
   private:
     // A whole look at an app that is there.
     runtime::Outcome look(const kube::ObjectPtr& object, const runtime::ReconcileContext& context);
+    // Set: the app was restored, and cannot be planned yet (plan/restored.h).
+    std::optional<runtime::Outcome> recover(const kube::Object& object, const base::Json& before,
+                                            const api::ScalableApp& app, const plan::Observed& seen,
+                                            const runtime::ReconcileContext& context);
     runtime::Outcome refuse(const kube::ObjectPtr& app, const std::string& message,
                             const runtime::ReconcileContext& context);
     // Empty: the status is written, or need not be.

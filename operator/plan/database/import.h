@@ -42,4 +42,7 @@ void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& 
 
 void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
+// Stores the import's id on the members' Service, where a restore of the namespace keeps it.
+void recordImportId(const Cluster& db, const Observed& observed, TierIntents& out);
+
 }  // namespace plan
