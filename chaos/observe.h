@@ -1,5 +1,5 @@
-// Looks at the cluster for a run: live reads only, so that no decision rests on a cache that is
-// behind.
+// Looks at the cluster for a run with live reads, so that no decision rests on a cache that is
+// behind. The exception is the pods of a large application (pod_reader.h).
 //
 //   chaos::Observer observer(client, clock);
 //   auto seen = observer.look(run, run::needs(run.status), stop);
@@ -11,6 +11,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <mutex>
 #include <random>
 #include <stop_token>
@@ -21,6 +22,8 @@
 #include "kube/client.h"
 
 namespace chaos {
+
+class PodReader;
 
 class Observer {
   public:
@@ -78,6 +81,7 @@ class Observer {
     kube::Client& client_;
     const base::Clock& clock_;
     run::Site site_;
+    std::shared_ptr<PodReader> pods_;
     std::mutex mutex_;
     struct Zone {
         std::string name;

@@ -199,6 +199,15 @@ struct ErrorMeasure {
     bool operator==(const ErrorMeasure&) const = default;
 };
 
+// What a LoadStep's requests and the steady ones met together, and the steady ones afterwards.
+struct LoadStepMeasure {
+    int64_t sentPerSecond = 0;
+    int64_t servedPerSecond = 0;
+    int64_t errorsAfterMilliseconds = 0;  // from the end of the step to the last failed request
+    bool errorsEnded = true;              // before the observation did
+    bool operator==(const LoadStepMeasure&) const = default;
+};
+
 // Names of those that may have a bound.
 inline constexpr const char* kDeleteToDeath = "deleteToDeathMilliseconds";
 inline constexpr const char* kWholeAfterDelete = "wholeAfterDeleteMilliseconds";
@@ -234,6 +243,7 @@ struct Measurements {
     std::optional<LedgerMeasure> writes;               // into the database
     std::optional<LedgerMeasure> messages;             // through the queue
     std::optional<int64_t> reportedMilliseconds = {};  // until the status named a target
+    std::optional<LoadStepMeasure> loadStep = {};
     // The lower bound of a measure that is `most`; the same where it was seen.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
