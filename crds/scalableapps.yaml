@@ -2362,7 +2362,9 @@ spec:
                           type: string
                           enum:
                           - autovacuum_analyze_scale_factor
+                          - autovacuum_freeze_max_age
                           - autovacuum_max_workers
+                          - autovacuum_multixact_freeze_max_age
                           - autovacuum_naptime
                           - autovacuum_vacuum_cost_delay
                           - autovacuum_vacuum_cost_limit
@@ -2416,6 +2418,12 @@ spec:
                           - timezone
                           - track_activity_query_size
                           - track_io_timing
+                          - vacuum_failsafe_age
+                          - vacuum_freeze_min_age
+                          - vacuum_freeze_table_age
+                          - vacuum_multixact_failsafe_age
+                          - vacuum_multixact_freeze_min_age
+                          - vacuum_multixact_freeze_table_age
                           - wal_buffers
                           - wal_compression
                           - wal_keep_size
@@ -5201,19 +5209,24 @@ spec:
               migration:
                 description: "Task that runs once before the first pod of each release (a new `web.image` or command), such as a database schema migration."
                 type: object
-                required:
-                - command
+                x-kubernetes-validations:
+                - rule: "(has(self.command) && size(self.command) > 0) || (has(self.args) && size(self.args) > 0)"
+                  message: "`command` or `args` must say what is to run, for example `command: [bin/migrate]`"
                 properties:
                   command:
-                    description: "Command and arguments to run in the application's image."
+                    description: "Command to run in the application's image, instead of its entrypoint."
                     type: array
                     maxItems: 64
                     items:
                       type: string
                       maxLength: 4096
-                    x-kubernetes-validations:
-                    - rule: "size(self) > 0"
-                      message: "`command` must have at least the name of a program"
+                  args:
+                    description: "Arguments to `command`, or to the image's entrypoint."
+                    type: array
+                    maxItems: 64
+                    items:
+                      type: string
+                      maxLength: 4096
                   timeoutSeconds:
                     description: Time after which the migration counts as failed, in seconds.
                     type: integer
@@ -5464,7 +5477,9 @@ spec:
                   required:
                   - name
                   - schedule
-                  - command
+                  x-kubernetes-validations:
+                  - rule: "(has(self.command) && size(self.command) > 0) || (has(self.args) && size(self.args) > 0)"
+                    message: "`command` or `args` must say what is to run, for example `command: [bin/migrate]`"
                   properties:
                     name:
                       description: Name of the job, used in the names of its objects.
@@ -5488,15 +5503,19 @@ spec:
                       minLength: 1
                       maxLength: 64
                     command:
-                      description: "Command and arguments to run in the application's image."
+                      description: "Command to run in the application's image, instead of its entrypoint."
                       type: array
                       maxItems: 64
                       items:
                         type: string
                         maxLength: 4096
-                      x-kubernetes-validations:
-                      - rule: "size(self) > 0"
-                        message: "`command` must have at least the name of a program"
+                    args:
+                      description: "Arguments to `command`, or to the image's entrypoint."
+                      type: array
+                      maxItems: 64
+                      items:
+                        type: string
+                        maxLength: 4096
                     timeoutSeconds:
                       description: "Time after which a run is stopped and counts as failed, in seconds. Default: 3600."
                       type: integer
