@@ -32,16 +32,11 @@ bool keepsTemplate(const SetView& view, const Json& pod) {
 
 Json redisSet(const ScalableApp& app, const CacheSet& set, const SetView& view,
               const std::vector<std::string>& addresses, const Json& pod) {
-    Json out = statefulSet(app, memberSetOf(set), view,
-                           {.replicas = set.replicas,
-                            .pod = pod,
-                            .keepsTemplate = keepsTemplate(view, pod),
-                            .inputs = cachePodInputs(app, set, addresses)});
-    if (set.persistent) {
-        // Every member has all data. What one that was taken away had would only grow old.
-        out["spec"]["persistentVolumeClaimRetentionPolicy"]["whenScaled"] = "Delete";
-    }
-    return out;
+    return statefulSet(app, memberSetOf(set), view,
+                       {.replicas = set.replicas,
+                        .pod = pod,
+                        .keepsTemplate = keepsTemplate(view, pod),
+                        .inputs = cachePodInputs(app, set, addresses)});
 }
 
 std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& observed) {
@@ -116,11 +111,11 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             }
             continue;
         }
-        out.objects.push_back(redisSet(app, set, view, addresses, *pod));
+        Json object = redisSet(app, set, view, addresses, *pod);
+        append(claimsOfRemovedMembers(asked, object, observed), out.replaced);
+        append(nextReplaced(set, object, observed), out.replaced);
+        out.objects.push_back(std::move(object));
         growVolumes(members, view, observed, out);
-        if (const auto* next = nextReplaced(set, out.objects.back(), observed)) {
-            out.replaced.push_back(next);
-        }
     }
     // First, so that no member is created when the policy cannot be.
     out.objects.insert(out.objects.begin(),
@@ -132,11 +127,11 @@ std::optional<Hop> hop(const HopEvidence& seen) {
     return hopByCondition(seen, kCacheTier, kCacheCondition);
 }
 
-bool wanted(const ScalableApp& app) {
+bool cacheWanted(const ScalableApp& app) {
     return app.cache.has_value();
 }
 
-std::vector<Binding> bindings(const ScalableApp& app) {
+std::vector<Binding> cacheBindings(const ScalableApp& app) {
     std::vector<Binding> out;
     for (const auto& set : cacheSets(app)) {
         bool sessions = set.type == kSessions;
@@ -170,13 +165,13 @@ Tier cacheTier() {
                 TierPods{
                     .role = PodRole::Server, .statefulSets = true, .logsRank = 6, .restartRank = 6},
             .diagram = TierDiagram{.rank = 4, .after = {"web"}, .rows = cacheRows},
-            .wanted = wanted,
+            .wanted = cacheWanted,
             .intents = intents,
             .state = cacheState,
             .hop = hop,
             .probePort = "members",
             .polls = cachePolls,
-            .bindings = bindings,
+            .bindings = cacheBindings,
             .remedies = {
                 {"NoPrimary",
                  "see why its members do not agree: kubectl -n $NS logs -l $PODS -c sentinel"},

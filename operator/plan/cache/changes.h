@@ -1,7 +1,7 @@
 // In which order the pods of a set change, so that it keeps its data and goes on taking writes.
 //
 //   CacheSet now = plan::scaleStep(set, observed);     // of three to one: two first
-//   if (const auto* pod = plan::nextReplaced(now, statefulSet, observed)) { ... }
+//   for (const auto* pod : plan::nextReplaced(now, statefulSet, observed)) { ... }
 //
 // Thread safety: pure functions.
 #pragma once
@@ -13,8 +13,13 @@ namespace plan {
 // What there can be now on the way to what is asked for.
 CacheSet scaleStep(const CacheSet& asked, const Observed& observed);
 
-// The pod that gets the present template next; null: none, or not now. `wanted`: the StatefulSet.
-const base::Json* nextReplaced(const CacheSet& set, const base::Json& wanted,
-                               const Observed& observed);
+// The PVCs to delete, so that a member that is added again starts empty. Kubernetes' `whenScaled`
+// would also delete them when someone else scales the set. Records the removal in `wanted`.
+std::vector<const base::Json*> claimsOfRemovedMembers(const CacheSet& asked, base::Json& wanted,
+                                                      const Observed& observed);
+
+// The pods that get the present template now: as a rule at most one. `wanted`: the StatefulSet.
+std::vector<const base::Json*> nextReplaced(const CacheSet& set, const base::Json& wanted,
+                                            const Observed& observed);
 
 }  // namespace plan

@@ -149,15 +149,17 @@ std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observ
     }
     const auto* there = statefulSetOf(set, observed);
     auto out = there == nullptr ? std::vector<std::string>() : membersIn(*there);
-    for (int64_t i = 0; out.size() < static_cast<size_t>(set.members); ++i) {
-        const auto* service = findChild(observed, "Service", memberName(set, i));
-        auto address = observed.assumeServing ? memberName(set, i)
-                       : service == nullptr   ? ""
-                                              : base::textAt(*service, "/spec/clusterIP");
+    out.resize(static_cast<size_t>(set.members));
+    for (int64_t i = 0; i < set.members; ++i) {
+        auto& address = out[static_cast<size_t>(i)];
+        if (address.empty() && observed.assumeServing) {
+            address = memberName(set, i);
+        } else if (const auto* service = findChild(observed, "Service", memberName(set, i))) {
+            address = base::textAt(*service, "/spec/clusterIP", address);
+        }
         if (address.empty()) {
             return {};
         }
-        out.push_back(address);
     }
     return out;
 }

@@ -90,7 +90,7 @@ inline std::string loginsSecret(const CacheSet& set) {
     return set.secret + "-admin";
 }
 
-// In order. What a set began with it keeps. Empty: not all are known yet, or it is a set of one.
+// In order; a deleted Service keeps its address. Empty: not all are known yet, or it is a set of one.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
 
 std::vector<PodRequest> cachePolls(const api::ScalableApp& app, const Observed& observed);

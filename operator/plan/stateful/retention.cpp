@@ -33,6 +33,11 @@ std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
                                     const Observed& observed) {
     std::vector<Patch> out;
+    // Up to 0.4, Redis's sets had this policy.
+    if (base::viewAt(set, kWhenScaled) == "Delete") {
+        const Json retain{{"op", "replace"}, {"path", kWhenScaled}, {"value", "Retain"}};
+        out.push_back(patchOf(set, {retain}));
+    }
     if (app.deletionPolicy == api::DeletionPolicy::Delete ||
         base::viewAt(set, "/kind") != "StatefulSet") {
         return out;
@@ -66,7 +71,8 @@ std::vector<std::string> claimsDeletedAt(int64_t replicas, const Json& set,
                                          const Observed& observed) {
     std::vector<std::string> out;
     const int64_t present = base::intAt(set, "/spec/replicas").value_or(0);
-    for (int64_t i = replicas; i < present && base::viewAt(set, kWhenScaled) == "Delete"; ++i) {
+    // The other tiers keep the PVCs of the members that they remove.
+    for (int64_t i = replicas; i < present && tierOf(set) == "cache"; ++i) {
         auto name = base::textAt(set, "/spec/volumeClaimTemplates/0/metadata/name") + "-" +
                     base::textAt(set, "/metadata/name") + "-" + std::to_string(i);
         if (findChild(observed, "PersistentVolumeClaim", name) != nullptr) {

@@ -5,6 +5,7 @@
 
 #include "plan/cache/cluster.h"
 #include "plan/plan.h"
+#include "plan/stateful/retention.h"
 
 namespace {
 
@@ -371,6 +372,74 @@ TEST(CacheTier, OfThreeToOneTheLastGoFirst) {
               "the only member of shop-sessions");
 }
 
+TEST(CacheTier, NewAddressesReplaceAllMembersAtOnce) {
+    Cluster cluster("{}");
+    cluster.settle();
+    for (const std::string place : {"0", "1", "2"}) {
+        (*cluster.find("Service", "shop-redis-" + place))["spec"]["clusterIP"] = "10.9.0." + place;
+    }
+    cluster.behind = 2;
+    cluster.step();
+    EXPECT_EQ(cluster.variable("StatefulSet", "shop-redis", "MEMBERS"),
+              "10.9.0.0 10.9.0.1 10.9.0.2");
+    EXPECT_THAT(cluster.gone, IsEmpty());
+    cluster.step();
+    EXPECT_THAT(cluster.gone, ElementsAre("shop-redis-0", "shop-redis-1", "shop-redis-2"));
+    cluster.settle();
+    EXPECT_EQ(cluster.gone.size(), 3U);
+}
+
+class CacheVolumes : public testing::Test {
+  protected:
+    static constexpr const char* kSingle = R"({"purpose":"Session","highlyAvailable":false})";
+
+    CacheVolumes() {
+        for (const std::string place : {"0", "1", "2"}) {
+            cluster.seen.children.push_back({{"kind", "PersistentVolumeClaim"},
+                                             {"metadata",
+                                              {{"name", "data-shop-sessions-" + place},
+                                               {"labels", {{"scalableapp.dev/tier", "cache"}}}}}});
+        }
+    }
+
+    Json& set() { return *cluster.find("StatefulSet", "shop-sessions"); }
+    size_t claims() { return cluster.names("PersistentVolumeClaim").size(); }
+
+    Cluster cluster{R"({"purpose":"Session"})"};
+};
+
+TEST_F(CacheVolumes, GoOnlyWithMembersThatTheOperatorRemoves) {
+    cluster.settle();
+    set()["spec"]["replicas"] = 0;
+    cluster.settle();
+    EXPECT_EQ(claims(), 3U);
+    EXPECT_THAT(plan::claimsDeletedAt(1, set(), cluster.seen),
+                ElementsAre("data-shop-sessions-1", "data-shop-sessions-2"));
+    cluster.app = appWith(kSingle);
+    for (int i = 0; i < 10; ++i) {
+        cluster.step();
+        EXPECT_GE(claims(), cluster.names("Pod").size());
+        EXPECT_EQ(set()["spec"]["persistentVolumeClaimRetentionPolicy"]["whenScaled"], "Retain");
+    }
+    EXPECT_THAT(cluster.names("PersistentVolumeClaim"), ElementsAre("data-shop-sessions-0"));
+}
+
+TEST_F(CacheVolumes, AStoppedSetStartsAllMembersBeforeItShrinks) {
+    cluster.settle();
+    set()["spec"]["replicas"] = 0;
+    cluster.app = appWith(kSingle);
+    cluster.behind = 1;
+    cluster.settle();
+    EXPECT_EQ(cluster.names("Pod").size(), 3U);
+    EXPECT_EQ(claims(), 3U);
+}
+
+TEST_F(CacheVolumes, ThoseOfAnEarlierSetStay) {
+    cluster.app = appWith(kSingle);
+    cluster.settle();
+    EXPECT_EQ(claims(), 3U);
+}
+
 TEST(CacheTier, PersistenceCannotChangeUnderTheData) {
     Cluster cluster("{}");
     cluster.settle();
@@ -386,7 +455,7 @@ TEST(CacheTier, GoesWithItsClauseAndLeavesItsVolumes) {
     cluster.settle();
     EXPECT_EQ((*cluster.find("StatefulSet",
                              "shop-sessions"))["spec"]["persistentVolumeClaimRetentionPolicy"],
-              Json({{"whenDeleted", "Retain"}, {"whenScaled", "Delete"}}));
+              Json({{"whenDeleted", "Retain"}, {"whenScaled", "Retain"}}));
     cluster.app = appWith("");
     cluster.settle();
     EXPECT_THAT(cluster.names("StatefulSet"), IsEmpty());
