@@ -18,6 +18,7 @@
 #include "plan/release/unrecorded.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
+#include "plan/stateful/scratch_volumes.h"
 #include "plan/stateful/volumes.h"
 #include "plan/status.h"
 #include "plan/tier.h"
@@ -154,6 +155,8 @@ class Planner {
         }
         stay(releases_.droppedWorkers());
         findRemovals();
+        std::ranges::move(scratchVolumeAnnotations(observed_),
+                          std::back_inserter(plan_.annotations));
         const auto readiness = readinessPatches(app_, observed_);
         plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
         if (observes()) {
@@ -275,7 +278,7 @@ class Planner {
                            [&](const Intent& intent) { return sameObject(intent.object, child); });
     }
 
-    // Also while the operator only observes: the application may be deleted before it is resumed.
+    // Also while the operator only observes: the application may be deleted or scaled meanwhile.
     void retainClaims() {
         for (const auto& child : observed_.children) {
             if (base::viewAt(child, "/kind") == "StatefulSet" && ownedByApp(child, app_) &&

@@ -1,0 +1,53 @@
+#include "plan/stateful/scratch_volumes.h"
+
+#include <string>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kEvictableVolumes =
+    "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+
+// By name, because a volume from `overrides` may hold something that its user wants to keep.
+std::string scratchVolumesOf(const base::Json& pod) {
+    std::string out;
+    for (const auto& volume : base::arrayAt(pod, "/spec/volumes")) {
+        const auto name = base::viewAt(volume, "/name");
+        if (volume.contains("emptyDir") && (name == "patroni" || name == "tmp" || name == "data")) {
+            out.append(out.empty() ? "" : ",").append(name);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+std::vector<AnnotationPatch> scratchVolumeAnnotations(const Observed& observed) {
+    std::vector<AnnotationPatch> out;
+    for (const auto& pod : observed.children) {
+        if (base::viewAt(pod, "/kind") != "Pod" ||
+            base::viewAt(pod, "/metadata/ownerReferences/0/kind") != "StatefulSet" ||
+            base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+            continue;
+        }
+        const auto* set = findChild(observed, "StatefulSet",
+                                    base::textAt(pod, "/metadata/ownerReferences/0/name"));
+        const auto* podTemplate = set == nullptr ? nullptr : base::at(*set, "/spec/template");
+        if (podTemplate == nullptr || !annotationOf(*podTemplate, kEvictableVolumes).empty()) {
+            continue;
+        }
+        const auto scratch = scratchVolumesOf(pod);
+        const auto wanted = base::intAt(*set, "/spec/replicas") > 1 ? scratch : "";
+        // Any other value is a user's or a webhook's.
+        const auto present = annotationOf(pod, kEvictableVolumes);
+        if (present != wanted && (present.empty() || present == scratch)) {
+            out.push_back(annotationPatch(pod, kEvictableVolumes, wanted));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
