@@ -34,6 +34,11 @@ std::vector<Failure> refused() {
     return {
         {Creation, "", "failed calling webhook", "AdmissionWebhookFailed", "",
          "bring that webhook back, or remove it", ""},
+        // A policy's own message can have any of the words below.
+        {Creation, "", "denied the request", "AdmissionDenied", "",
+         "comply with that policy, or ask its owner", "", true},
+        {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
+         "comply with that policy, or ask its owner", "", true},
         {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in $QUOTA", kQuota,
          true},
         {Creation, "", "exceeded quota", "QuotaExceeded", "", "raise the quota, or request less",
@@ -55,10 +60,6 @@ std::vector<Failure> refused() {
         {Creation, "", "runtimeclass", "PodCreationFailed", "",
          "create that class, or remove it from `$TIER.overrides.podTemplatePatch`",
          "kubectl get runtimeclasses", true},
-        {Creation, "", "denied the request", "AdmissionDenied", "",
-         "comply with that policy, or ask its owner", "", true},
-        {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
-         "comply with that policy, or ask its owner", "", true},
         {Creation, "", "is forbidden", "PodCreationFailed", "", "",
          "kubectl -n $NS get events --field-selector=reason=FailedCreate", true},
         {Creation, "", "", "PodCreationFailed", "", "",
@@ -98,6 +99,8 @@ std::vector<Failure> withoutImage() {
          "log in to it by `$TIER.overrides.imagePullSecrets`, or wait", kDescribe},
         {Image, kReason, "no space left", kReason, "the node's disk is full",
          "free the disk, or add a node", kNodes},
+        {Image, kReason, "signature validation failed", kReason, "its signature is not accepted",
+         "sign the image as the nodes' policy requires", kDescribe},
         {Image, kReason, "x509", kReason, "the registry's certificate is not trusted",
          "let the nodes trust it", kDescribe},
         {Image, kReason, "http response to https", kReason, "the registry speaks HTTP only",
@@ -116,6 +119,8 @@ std::vector<Failure> withoutImage() {
          kDescribe},
         {Image, kReason, "dial tcp", kReason, "the registry does not answer", kCorrectImage,
          kDescribe},
+        {Image, kReason, "registry is unavailable", kReason, "the registry does not answer",
+         kCorrectImage, kDescribe},
         {Image, kReason, "", kReason, "", kCorrectImage, kDescribe},
         {Image, "InvalidImageName", "", "InvalidImageName", "", "correct `$TIER.image`", "", true},
         {Image, "ErrImageNeverPull", "", "ErrImageNeverPull", "",
@@ -158,6 +163,8 @@ std::vector<Failure> warned() {
          kDescribe},
         {Event, kSandbox, "cni", kSandbox, "", "see why the node's network plugin fails",
          kDescribe},
+        {Event, "NetworkNotReady", "network", kSandbox, "",
+         "see why the node's network plugin fails", kDescribe},
         {Event, kSandbox, "", kSandbox, "", "", kDescribe},
         {Event, "FailedPostStartHook", "", "FailedPostStartHook", "",
          "correct `postStart` in `$TIER.overrides.podTemplatePatch`", kDescribe},
@@ -205,7 +212,13 @@ std::vector<Failure> ended() {
 
 std::vector<Failure> givenUp() {
     using enum Source;
+    constexpr const char* kOwnLimit =
+        "raise the limit of `ephemeral-storage` in `$RESOURCES`, or write less";
     return {
+        {Node, "Evicted", "usage of emptydir volume", "Evicted", "",
+         "raise that volume's `sizeLimit`, or write less to it", ""},
+        {Node, "Evicted", "local ephemeral storage limit", "Evicted", "", kOwnLimit, ""},
+        {Node, "Evicted", "ephemeral local storage usage", "Evicted", "", kOwnLimit, ""},
         {Node, "Evicted", "ephemeral-storage", "Evicted", "",
          "free the node's disk, or write less to the pod's ephemeral storage", kNodes},
         {Node, "Evicted", "memory", "Evicted", "",
@@ -225,7 +238,22 @@ std::vector<Failure> givenUp() {
 std::vector<Failure> unplaced() {
     using enum Source;
     constexpr const char* kReason = "Unschedulable";
+    constexpr const char* kAtVolume =
+        "let the pod run where its volume is: uncordon or bring back a node there, or add room";
     return {
+        {Placement, "", "bound to non-existent", kReason, "",
+         "restore the PVC's volume, or delete the PVC and the pod to start with an empty one",
+         kClaims},
+        {Placement, "", "is being deleted", kReason, "", "delete the pods that still use that PVC",
+         kClaims},
+        {Placement, "", "ephemeral volume controller", kReason, "", "", kDescribe},
+        {Placement, "", "readwriteoncepod", kReason, "",
+         "stop the other pod that uses the PVC, or use one that pods can share", kClaims},
+        // Before the rest, because no change to the other nodes helps. The words depend on the
+        // version of Kubernetes and on the kind of volume.
+        {Placement, "", "persistentvolume's node affinity", kReason, "", kAtVolume, kClaims},
+        {Placement, "", "volume node affinity", kReason, "", kAtVolume, kClaims},
+        {Placement, "", "no available volume zone", kReason, "", kAtVolume, kClaims},
         {Placement, "", "persistentvolumeclaim \"", kReason, "",
          "create that PVC, or correct the volume", "kubectl -n $NS get pvc"},
         {Placement, "", "unbound immediate", kReason, "",
@@ -242,8 +270,10 @@ std::vector<Failure> unplaced() {
          "add nodes: these have reached their pod limit", kNodes},
         {Placement, "", "insufficient ", kReason, "", "add nodes that have it, or request less",
          kNodes},
-        {Placement, "", "volume node affinity", kReason, "",
-         "let the pod run where its volume is: add room there", kClaims},
+        {Placement, "", "max volume count", kReason, "",
+         "add nodes: these cannot attach more volumes", kNodes},
+        {Placement, "", "enough free storage", kReason, "",
+         "add capacity to the StorageClass, or request a smaller volume", kClaims},
         {Placement, "", "free ports", kReason, "",
          "remove `hostPort` from `$TIER.overrides.podTemplatePatch`, or add nodes", kDescribe},
         {Placement, "", "node affinity/selector", kReason, "",
@@ -251,10 +281,21 @@ std::vector<Failure> unplaced() {
          "kubectl get nodes --show-labels"},
         {Placement, "", "anti-affinity", kReason, "", "add nodes: these pods may not share one",
          kNodes},
+        {Placement, "", "pod affinity rules", kReason, "",
+         "start the pods that it has to run beside, or correct `$TIER.overrides.podTemplatePatch`",
+         kDescribe},
+        {Placement, "", "missing required label", kReason, "",
+         "give the nodes the label that the pods are spread by", "kubectl get nodes --show-labels"},
         {Placement, "", "topology spread", kReason, "",
          "add nodes where there are fewest of its pods", kNodes},
         {Placement, "", "were unschedulable", kReason, "",
          "let the nodes take pods again: kubectl uncordon", "kubectl get nodes"},
+        {Placement, "", "taint {node.kubernetes.io/", kReason, "",
+         "repair the nodes that have that condition, or add nodes", kNodes},
+        {Placement, "", "taint(s)", kReason, "",
+         "repair the nodes that are not ready, or tolerate the others' taints by "
+         "`$TIER.overrides.tolerations`",
+         kNodes},
         {Placement, "", "taint", kReason, "",
          "tolerate that taint by `$TIER.overrides.tolerations`, or add nodes without it", kNodes},
         {Placement, "", "no nodes available", kReason, "", "add nodes", "kubectl get nodes"},
@@ -309,6 +350,7 @@ std::vector<Failure> unmade() {
         {Spec, "", "", "InvalidPatch", "", "correct `$TIER.overrides.podTemplatePatch`", ""},
         {Spec, "", "", "ObjectConflict", "",
          "delete or rename the object that the message names: it has another owner", ""},
+        {Spec, "", "", "RestoredFromOtherNamespace", "", "run the command in the message", ""},
         {Spec, "", "", "Forbidden", "",
          "grant the operator the permission that the message names: upgrade its chart", ""},
         {Spec, "", "", "ApplyFailed", "",

@@ -106,13 +106,35 @@ bool unreadySince(const Json& pod, const std::string& time) {
     return !changed.empty() && changed <= time;
 }
 
-// A first start whose probes fail only as those of any program that is not up yet.
+// The pod turned unready well after this container last started, so its previous exit is not the
+// cause. The margin is for a kubelet that reports a crash only after the restart.
+bool servedSinceRestart(const Json& pod, const Json& container) {
+    constexpr std::chrono::seconds kReportingDelay{10};
+    const auto* ready = conditionOf(pod, "Ready");
+    base::WallTime started;
+    base::WallTime unready;
+    return ready != nullptr && base::parseTime(textAt(*ready, "/lastTransitionTime"), unready) &&
+           base::parseTime(textAt(container, "/state/running/startedAt"), started) &&
+           unready > started + kReportingDelay;
+}
+
+// The container did not exit: its node lost it, as in a reboot. The first reason is containerd's, and
+// the second the kubelet's.
+bool endedWithItsNode(const Json& status) {
+    const auto reason = base::textAt(status, "/state/terminated/reason",
+                                     base::viewAt(status, "/lastState/terminated/reason"));
+    return reason == "Unknown" || reason == "ContainerStatusUnknown";
+}
+
+// A first start, or one after a reboot, whose probes fail only as those of any program that is not
+// up yet.
 bool isBooting(const Json& pod, const Json& status, const std::string& failure) {
+    const bool rebooted = endedWithItsNode(status) && !servedSinceRestart(pod, status);
     if (base::at(status, "/state/running") == nullptr ||
-        base::at(status, "/lastState/terminated") != nullptr) {
+        (base::at(status, "/lastState/terminated") != nullptr && !rebooted)) {
         return false;
     }
-    if (base::boolAt(status, "/started") != false) {
+    if (base::boolAt(status, "/started") != false && !rebooted) {
         return failure.starts_with("Startup probe") &&
                unreadySince(pod, textAt(status, "/state/running/startedAt"));
     }
@@ -216,7 +238,8 @@ std::optional<PodCause> waiting(const Json& pod, const Json& container, const Js
     std::string reason = textAt(state, "/reason");
     std::string message = textAt(state, "/message");
     if (reason == "CrashLoopBackOff" || reason == "RunContainerError") {
-        if (const auto* last = base::at(container, "/lastState/terminated")) {
+        if (const auto* last = base::at(container, "/lastState/terminated");
+            last != nullptr && !endedWithItsNode(container)) {
             return ended(pod, container, *last);
         }
         return ended(
@@ -224,7 +247,8 @@ std::optional<PodCause> waiting(const Json& pod, const Json& container, const Js
             {{"reason", reason == "RunContainerError" ? "StartError" : ""}, {"message", message}});
     }
     // A pull error and its back-off are one cause.
-    if (reason == "ErrImagePull") {
+    if (reason == "ErrImagePull" || reason == "RegistryUnavailable" ||
+        reason == "SignatureValidationFailed") {
         reason = "ImagePullBackOff";
     }
     if (const auto* failure = failureOf(Source::Image, reason, message)) {
@@ -243,20 +267,12 @@ std::optional<PodCause> waiting(const Json& pod, const Json& container, const Js
     return std::nullopt;
 }
 
-// The pod turned unready well after this container last started, so its previous exit is not the
-// cause. The margin is for a kubelet that reports a crash only after the restart.
-bool servedSinceRestart(const Json& pod, const Json& container) {
-    constexpr std::chrono::seconds kReportingDelay{10};
-    const auto* ready = conditionOf(pod, "Ready");
-    base::WallTime started;
-    base::WallTime unready;
-    return ready != nullptr && base::parseTime(textAt(*ready, "/lastTransitionTime"), unready) &&
-           base::parseTime(textAt(container, "/state/running/startedAt"), started) &&
-           unready > started + kReportingDelay;
-}
-
 std::optional<PodCause> containerCause(const Json& pod, const Json& container) {
     if (base::boolAt(container, "/ready") == true) {
+        return std::nullopt;
+    }
+    const auto waitsFor = base::viewAt(container, "/state/waiting/reason");
+    if (endedWithItsNode(container) && (waitsFor.empty() || waitsFor == "CrashLoopBackOff")) {
         return std::nullopt;
     }
     if (const auto* state = base::at(container, "/state/waiting")) {

@@ -33,7 +33,7 @@ std::string timeOf(const Json& event) {
 // What a pod needs before its containers: once one of them is at hand, it is there.
 bool isOfPod(const std::string& reason) {
     return reason == "FailedMount" || reason == "FailedAttachVolume" ||
-           reason == "FailedCreatePodSandBox";
+           reason == "FailedCreatePodSandBox" || reason == "NetworkNotReady";
 }
 bool isOfContainer(const std::string& reason) {
     return reason == "Pulling" || reason == "Pulled" || reason == "Created" || reason == "Started";

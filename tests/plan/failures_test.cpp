@@ -189,6 +189,35 @@ std::vector<FailureCase> failureCases() {
          "Unschedulable", "`web.overrides.nodeSelector`"},
         {"Taint", unplaced("0/1 nodes are available: 1 node(s) had untolerated taint {gpu: yes}."),
          "taint {gpu: yes}", "`web.overrides.tolerations`"},
+        {"TaintOf136", unplaced("0/1 nodes are available: 1 node(s) had untolerated taint(s)."),
+         "taint(s)", "repair the nodes that are not ready, or tolerate"},
+        {"LostNode",
+         unplaced("1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }."),
+         "unreachable", "repair the nodes"},
+        {"VolumeOf131",
+         unplaced("1 Insufficient cpu, 5 node(s) had volume node affinity conflict."), "conflict",
+         "where its volume is"},
+        {"VolumeOf134",
+         unplaced("1 node(s) had untolerated taint {a: b}, 5 node(s) didn't match "
+                  "PersistentVolume's node affinity."),
+         "node affinity", "where its volume is"},
+        {"LostVolume",
+         unplaced(R"(persistentvolumeclaim "a" bound to non-existent persistentvolume "b".)"),
+         "non-existent", "restore the PVC's volume"},
+        {"DeletedClaim", unplaced(R"(persistentvolumeclaim "a" is being deleted.)"), "deleted",
+         "pods that still use"},
+        {"TooManyVolumes", unplaced("3 node(s) exceed max volume count."), "count",
+         "cannot attach"},
+        {"NoTopologyLabel",
+         unplaced(
+             "3 node(s) didn't match pod topology spread constraints (missing required label)."),
+         "spread", "give the nodes the label"},
+        {"NoRegistry",
+         pod(waiting("RegistryUnavailable",
+                     "image pull failed for shop:1 because the registry is unavailable")),
+         "the registry does not answer", "`web.image`"},
+        {"NoNetwork", warned("NetworkNotReady", "network is not ready: NetworkReady=false"),
+         "network is not ready", "network plugin"},
         {"WrongPath",
          warned("Unhealthy", "Startup probe failed: HTTP probe failed with statuscode: 404",
                 running),
@@ -329,6 +358,33 @@ TEST(Failures, AnEarlierRestartIsNoCrashLoop) {
     };
     EXPECT_THAT(unreadyFrom("2026-01-01T00:00:05Z"), HasSubstr("CrashLoopBackOff"));
     EXPECT_THAT(unreadyFrom("2026-01-01T00:05:00Z"), HasSubstr("web: NotReady"));
+}
+
+TEST(Failures, ARebootIsNoCrash) {
+    for (const auto& end :
+         {terminated("Unknown", 255), terminated("ContainerStatusUnknown", 137)}) {
+        auto container = crashed(end);
+        EXPECT_THAT(told(pod(container)), HasSubstr("web: Starting"));
+        EXPECT_THAT(told(pod({{"state", {{"terminated", end}}}})), HasSubstr("web: Starting"));
+        container["state"] = {{"running", {{"startedAt", "2026-01-01T00:00:04Z"}}}};
+        EXPECT_THAT(told(warned("Unhealthy", "statuscode: 503", container)),
+                    HasSubstr("web: Starting"));
+        container["state"] = {{"terminated", terminated("Error", 255)}};
+        EXPECT_THAT(told(pod(container)), HasSubstr("CrashLoopBackOff: exit code 255"));
+    }
+}
+
+TEST(Failures, APodsOwnLimitAndAPolicysWordsAreNotMisread) {
+    using enum plan::Source;
+    for (const char* message :
+         {R"(Usage of EmptyDir volume "memory" exceeds the limit "1Mi". )",
+          R"(Container web exceeded its local ephemeral storage limit "1Mi". )",
+          "Pod ephemeral local storage usage exceeds the total limit of containers 1Mi. "}) {
+        EXPECT_THAT(plan::failureOf(Node, "Evicted", message)->fix, HasSubstr("raise")) << message;
+    }
+    EXPECT_STREQ(
+        plan::failureOf(Creation, "", "webhook denied the request: set serviceAccountName")->reason,
+        "AdmissionDenied");
 }
 
 TEST(Failures, NameTheContainerWhereThereAreSeveral) {
