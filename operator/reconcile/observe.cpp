@@ -6,6 +6,9 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/diff.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {
@@ -30,6 +33,10 @@ bool isKept(const kube::Meta& object, const kube::Meta& app) {
     return data && controllerOf(object) == nullptr && appOf(object) == app.key;
 }
 
+bool isAdoptedByKubernetes(const std::string& kind) {
+    return kind == "Pod" || kind == "ReplicaSet";
+}
+
 }  // namespace
 
 Ownership ownershipOf(const kube::Meta& object, const kube::Meta& app) {
@@ -42,6 +49,18 @@ Ownership ownershipOf(const kube::Meta& object, const kube::Meta& app) {
     }
     bool sameName = controller->kind == scalableApps().kind && controller->name == app.key.name;
     return sameName ? Ownership::Predecessor : Ownership::Foreign;
+}
+
+bool isOrphanOf(const kube::Object& object, const kube::Meta& app) {
+    const auto& meta = object.meta();
+    if (!meta.owners.empty() || meta.deleting || appOf(meta) != app.key ||
+        isAdoptedByKubernetes(meta.kind) || isKept(meta, app)) {
+        return false;
+    }
+    const auto tree = object.json();
+    // The revisions of a StatefulSet inherit its hash.
+    return !plan::annotationOf(tree, plan::kHashAnnotation).empty() &&
+           (meta.kind != plan::kReleaseStoreKind || plan::tierOf(tree) == plan::kReleaseStoreTier);
 }
 
 void Observer::watch(const kube::ResourceType& type, const std::string& namespace_,
@@ -97,6 +116,23 @@ std::vector<kube::ObjectPtr> Observer::family(const kube::Meta& app) const {
                     (controller != nullptr && uids.contains(controller->uid))) {
                     uids.insert(object->meta().uid);
                     out.push_back(object);
+                }
+            }
+        }
+    }
+    return out;
+}
+
+std::vector<kube::ObjectPtr> Observer::orphans(const kube::Meta& app) const {
+    std::vector<kube::ObjectPtr> out;
+    for (const auto* types : {&childTypes(), &optionalTypes()}) {
+        for (const auto& type : *types) {
+            if (isAdoptedByKubernetes(type.kind)) {
+                continue;
+            }
+            for (auto& object : labelled(type, app.key)) {
+                if (isOrphanOf(*object, app)) {
+                    out.push_back(std::move(object));
                 }
             }
         }

@@ -49,12 +49,15 @@ plan::EventIntent eventFor(const Problem& problem) {
 }
 
 plan::EventIntent loginRefused(const plan::PodRequest& command) {
-    return {.warning = true,
-            .reason = "LoginRefused",
-            .action = "Apply",
-            .note = command.tier +
-                    ": its pods refuse the operator's password: restore the Secret `" + kKeySecret +
-                    "` that they were created with, and restart the operator"};
+    return {
+        .warning = true,
+        .reason = "LoginRefused",
+        .action = "Apply",
+        .note =
+            command.tier + ": its pods refuse the operator's password: restore the Secret `" +
+            kKeySecret +
+            "` that they were created with and restart the operator, or replace their passwords "
+            "(docs/disaster-recovery.md)"};
 }
 
 // Within the first minute of a pod's silence, tiers report it or poll another pod instead. No answer
@@ -169,6 +172,9 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     plan::Observed seen = observe(*object, *app, std::move(family),
                                   std::get<plan::Environment>(environment), context.stop);
     plan::useFullImageNames(*app, before, seen.children);
+    if (auto outcome = recover(*object, before, *app, seen, context)) {
+        return *outcome;
+    }
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     plan::Plan plan = plan::planApp(*app, seen);

@@ -6,6 +6,7 @@
 #include "api/condition.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "plan/restored.h"
 #include "plan/root_cause.h"
 #include "reconcile/observe.h"
 #include "reconcile/resources.h"
@@ -16,7 +17,8 @@ namespace {
 // A line that a person reads; the definition's own bound is far above.
 constexpr size_t kLongest = 1000;
 
-constexpr const char* kReasons[] = {kObjectConflict, kForbidden, kApplyFailed, kInvalidSpec};
+constexpr const char* kReasons[] = {kObjectConflict, kForbidden, kApplyFailed, kInvalidSpec,
+                                    plan::kRestoredElsewhere};
 
 api::Conditions conditionsOf(const base::Json& status) {
     return api::parseConditions(base::arrayAt(status, "/conditions"));

@@ -18,6 +18,7 @@ using base::Json;
 
 constexpr const char* kDone = "Done";
 constexpr const char* kCheckingImport = "Checking";
+constexpr const char* kImportIdAnnotation = "scalableapp.dev/import-id";
 constexpr size_t kLongestWord = 64;
 constexpr size_t kLongestImportMessage = 400;
 // The agent gives up much earlier, and reopens the source. This is for an agent that never answers.
@@ -118,7 +119,8 @@ void recoverImport(const ScalableApp& app, const Observed& observed, api::Rememb
     }
 }
 
-// A cancelled import begins again only in a new StatefulSet, which is what `id` tells the agent.
+// A cancelled import begins again only after the database was removed from the spec, which a new `id`
+// tells the agent. The id is the UID of the first StatefulSet.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     if (!db.spec.import || members == nullptr) {
@@ -126,8 +128,19 @@ std::optional<contract::Import> importSettings(const Cluster& db, const Observed
     }
     const auto recorded = recordedOperation(db.app, db.name());
     const bool asked = recorded && recorded->running() && isOfImport(*recorded);
-    return contract::Import{.id = base::textAt(*members, "/metadata/uid"),
+    const auto* service = findChild(observed, "Service", db.name());
+    const auto id = service == nullptr ? "" : annotationOf(*service, kImportIdAnnotation);
+    return contract::Import{.id = id.empty() ? base::textAt(*members, "/metadata/uid") : id,
                             .request = asked ? recorded->parameter("request") : ""};
+}
+
+void recordImportId(const Cluster& db, const Observed& observed, TierIntents& out) {
+    const auto settings = importSettings(db, observed);
+    const auto* service = findChild(observed, "Service", db.name());
+    if (settings && service != nullptr &&
+        annotationOf(*service, kImportIdAnnotation) != settings->id) {
+        out.annotations.push_back(annotationPatch(*service, kImportIdAnnotation, settings->id));
+    }
 }
 
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,

@@ -16,6 +16,7 @@
 #include "plan/release/serving.h"
 #include "plan/release/stored.h"
 #include "plan/release/unrecorded.h"
+#include "plan/restored.h"
 
 namespace plan {
 namespace {
@@ -192,6 +193,7 @@ std::optional<Json> Releases::store() const {
     out["revision"] = 1;
     out["data"] = {{"format", 1}};
     auto& notes = out["metadata"]["annotations"];
+    notes[kNamespaceAnnotation] = candidate_.namespace_;
     notes[kReleasesAnnotation] = releasesText(releasesUpTo(candidate_, observed_));
     if (!servingText_.empty()) {
         notes[kServingAnnotation] = servingText_;

@@ -6,6 +6,7 @@
 #include "plan/adoption.h"
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/restored.h"
 #include "plan/tier.h"
 #include "reconcile/apply.h"
 #include "reconcile/apply/errors.h"
@@ -30,14 +31,20 @@ bool canBeGiven(const kube::Meta& object) {
                                  [](const auto& owner) { return owner.controller; });
 }
 
-Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app) {
+Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app,
+                 const std::vector<base::Json>& seen) {
+    // Under another name the application would start without its data.
+    const bool hasData = std::ranges::any_of(seen, [](const base::Json& child) {
+        return base::viewAt(child, "/kind") == "PersistentVolumeClaim";
+    });
     std::string otherwise = canBeGiven(current)
                                 ? "; to have it taken over, annotate it with " +
                                       std::string(plan::kAdoptAnnotation) + "=" + app.key.name
                                 : "";
     return {.reason = kObjectConflict,
             .message = nameOf(intent) + " exists and " + holderOf(current) +
-                       ": delete or rename it, or rename this ScalableApp" + otherwise};
+                       ": delete or rename it" + (hasData ? "" : ", or rename this ScalableApp") +
+                       otherwise};
 }
 
 // What differs after an apply as it did before it differs for good: the hash, which differs until
@@ -120,6 +127,18 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         return write(app, *type, withZeroReplicasIfPlanned(intent, plan), nullptr, context,
                      applied);
     }
+    // It was restored after the plan was made. The next plan sees it, and may keep parts of it.
+    if (isOrphanOf(*current, app)) {
+        const auto patch = plan::adoptionPatch(current->json(), intent);
+        const auto problems = applied.problems.size();
+        if (!patchOne(app, patch, context, applied)) {
+            return false;
+        }
+        if (applied.refused.erase(patch.tier) == 0 && applied.problems.size() == problems) {
+            applied.retry = runtime::Outcome::after(std::chrono::seconds(1));
+            return false;
+        }
+    }
     switch (ownershipOf(current->meta(), app)) {
         case Ownership::Foreign:
             return takeOver(app, plan, intent, *current, seen, context, applied);
@@ -148,7 +167,7 @@ bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base
     const auto& meta = current.meta();
     auto there = current.json();
     if (!canBeGiven(meta) || !plan::isGivenTo(there, app.key.name)) {
-        applied.problems.push_back(conflict(intent, meta, app));
+        applied.problems.push_back(conflict(intent, meta, app, seen));
         return true;
     }
     bool planned = std::any_of(seen.begin(), seen.end(), [&](const base::Json& object) {
