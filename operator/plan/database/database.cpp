@@ -213,6 +213,7 @@ TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
     }
     out.annotations = std::move(step.answered);
     removeAnsweredRequest(db, view, out);
+    recordImportId(db, observed, out);
     addUpgradeJobs(db, upgrade, view, observed, out);
     return out;
 }

@@ -143,6 +143,12 @@ std::optional<Cause> causeOf(const Cluster& db, const Database& database, base::
         ofPods->detail = waits;  // says more than the probe that fails because of it
         ofPods->fix.clear();
     }
+    if (const auto* member = ofPods ? database.cluster.find(ofPods->pod) : nullptr;
+        member != nullptr && member->state == "creating replica") {
+        ofPods->reason = "Starting";
+        ofPods->detail = member->name + " is copying the primary's data";
+        ofPods->fix.clear();
+    }
     return ofPods;
 }
 

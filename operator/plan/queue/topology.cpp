@@ -285,7 +285,8 @@ Topology topologyOf(const ScalableApp& app, const Observed& observed) {
         out.problem =
             problemOf("LoginRefused", "",
                       "the brokers have another password for the operator than its key gives: "
-                      "restore the Secret `scalableapp-key` that they were created with");
+                      "restore the Secret `scalableapp-key` that they were created with, or "
+                      "replace their passwords (docs/disaster-recovery.md)");
         return out;
     }
     if (answer->second.tooLong) {

@@ -44,6 +44,14 @@ TEST(DatabaseCauses, AStandbyWithoutWalIsNamedOnceItHadTimeToConnect) {
     EXPECT_THAT(readyMessage(spec, seen), HasSubstr("delete pvc/data-shop-pg-1 pod/shop-pg-1"));
 }
 
+TEST(DatabaseCauses, AStandbyThatIsBeingClonedIsStarting) {
+    const auto spec = app(R"({"replicas":1})");
+    const auto seen =
+        running(spec, {{"leader"}, {"replica", {.ready = false, .state = "creating replica"}}});
+    EXPECT_THAT(readyMessage(spec, seen),
+                HasSubstr("Starting: shop-pg-1 is copying the primary's data"));
+}
+
 api::Condition conditionOf(const char* type, const std::vector<Member>& members) {
     auto spec = app(R"({"replicas":)" + std::to_string(members.size() - 1) + "}");
     auto status = plan::planApp(spec, running(spec, members)).status;
