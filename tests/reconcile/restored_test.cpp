@@ -242,7 +242,7 @@ TEST_F(Restored, AForgedLabelGivesNoObject) {
     auto unmarked = forged("ServiceAccount", "shop-pg");
     unmarked["metadata"].erase("annotations");
     const std::vector<Json> others{world.put(owned), world.put(unmarked),
-                                   world.put(forged("Service", "shop-debug")),
+                                   world.put(forged("Role", "shop-debug")),
                                    world.put(forged("NetworkPolicy", "deny-all"))};
     world.put(forged("PersistentVolumeClaim", "data-shop-pg-0"));
     create(kDatabaseOnly);
