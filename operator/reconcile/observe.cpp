@@ -58,6 +58,11 @@ bool isOrphanOf(const kube::Object& object, const kube::Meta& app) {
         return false;
     }
     const auto tree = object.json();
+    // A rollback of `kubectl scalableapp adopt` leaves our marks on a Service that selects other pods.
+    if (meta.kind == "Service" && meta.key == app.key &&
+        base::viewAt(tree, "/spec/selector/scalableapp.dev~1app") != app.key.name) {
+        return false;
+    }
     // The revisions of a StatefulSet inherit its hash.
     return !plan::annotationOf(tree, plan::kHashAnnotation).empty() &&
            (meta.kind != plan::kReleaseStoreKind || plan::tierOf(tree) == plan::kReleaseStoreTier);
@@ -135,6 +140,20 @@ std::vector<kube::ObjectPtr> Observer::orphans(const kube::Meta& app) const {
                     out.push_back(std::move(object));
                 }
             }
+        }
+    }
+    // That rollback also takes back the Ingress, which therefore counts only with its Service. It
+    // comes first, in case the operator stops between the two.
+    const auto named = [&](const char* kind) {
+        return std::ranges::find_if(out, [&](const kube::ObjectPtr& one) {
+            return one->meta().kind == kind && one->meta().key == app.key;
+        });
+    };
+    if (const auto ingress = named("Ingress"); ingress != out.end()) {
+        if (named("Service") == out.end()) {
+            out.erase(ingress);
+        } else {
+            std::iter_swap(out.begin(), ingress);
         }
     }
     return out;

@@ -183,10 +183,19 @@ TEST_F(Restored, AStatefulSetThatNeverComesIsCreated) {
 TEST_F(Restored, AnObjectThatIsNotCachedYetIsNoConflict) {
     world.put(test::app());
     world.sync();
-    world.put(forged("Service", "shop"));
+    world.put(forged("Deployment", "shop-web"));
     world.reconcile();
-    EXPECT_TRUE(isOwned(get("Service", "shop")));
+    EXPECT_TRUE(isOwned(get("Deployment", "shop-web")));
     EXPECT_THAT(rootCause(), Not(HasSubstr("Conflict")));
+}
+
+TEST_F(Restored, AnIngressIsAdoptedUnlessItsOwnerTookItBack) {
+    create(R"({"loadBalancer": {"exposure": "Ingress", "host": "shop.example.com"}})");
+    restore();
+    ASSERT_TRUE(isOwned(get("Ingress", "shop")));
+    edit("Ingress", "shop", "/metadata/ownerReferences", Json::array());
+    settle();
+    EXPECT_FALSE(isOwned(get("Ingress", "shop")));
 }
 
 TEST_F(Restored, AnAbortedReleaseStaysAbortedAlsoAfterAPause) {

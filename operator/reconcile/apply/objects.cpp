@@ -128,7 +128,8 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
                      applied);
     }
     // It was restored after the plan was made. The next plan sees it, and may keep parts of it.
-    if (isOrphanOf(*current, app)) {
+    // An Ingress cannot be judged alone: see Observer::orphans.
+    if (kind != "Ingress" && isOrphanOf(*current, app)) {
         const auto patch = plan::adoptionPatch(current->json(), intent);
         const auto problems = applied.problems.size();
         if (!patchOne(app, patch, context, applied)) {
