@@ -1,0 +1,105 @@
+#include "plan/common/proxy_usage.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "plan/common/annotations.h"
+#include "plan/common/polls.h"
+#include "plan/common/requeue.h"
+
+namespace plan {
+namespace {
+
+std::string proxyUsageDigest(const PodAnswer& answer) {
+    const auto usage = proxyUsageIn(answer.body).value_or(ProxyUsage());
+    return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "");
+}
+
+bool proxyRefusedLately(const Observed& observed, const std::string& key) {
+    const auto counts = observed.countedLately.find(key);
+    return counts != observed.countedLately.end() && counts->second.contains("refused") &&
+           counts->second.at("refused") > 0;
+}
+
+}  // namespace
+
+std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
+    const auto report = base::parseJson(body);
+    if (!report || base::intAt(*report, "/maxConnections").value_or(0) <= 0) {
+        return std::nullopt;
+    }
+    const auto figure = [&](const char* pointer) {
+        constexpr int64_t kLargest = int64_t{1} << 48;  // sums and percentages cannot overflow
+        return std::clamp<int64_t>(base::intAt(*report, pointer).value_or(0), 0, kLargest);
+    };
+    ProxyUsage out{.connections = figure("/connections"),
+                   .maxConnections = figure("/maxConnections"),
+                   .maxStreams = figure("/maxStreams"),
+                   .maxRequests = figure("/maxRequests"),
+                   .refused = figure("/refused"),
+                   .abandoned = figure("/abandoned"),
+                   .shed = figure("/shed")};
+    out.nearlyFull = figure("/crowded") > 0 ||
+                     100 * out.connections >= kProxyNearlyFullPercent * out.maxConnections;
+    return out;
+}
+
+std::vector<PodRequest> proxyUsagePolls(std::vector<const base::Json*> pods,
+                                        const std::string& tier, int64_t port) {
+    std::erase_if(pods, [](const base::Json* pod) {
+        return annotationOf(*pod, kReportsUsageAnnotation).empty();
+    });
+    return pollEach(pods, {.id = tier + kProxyUsagePath,
+                           .port = port,
+                           .path = kProxyUsagePath,
+                           .within = std::chrono::seconds(1),
+                           .expects = "\"maxConnections\"",
+                           .digest = proxyUsageDigest,
+                           .hasCounts = true});
+}
+
+std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
+                                                  const std::string& tier) {
+    std::map<std::string, ProxyUsage> out;
+    for (const auto& [pod, answer] : answersTo(observed, tier + kProxyUsagePath)) {
+        if (const auto usage = proxyUsageIn(answer->body)) {
+            out[pod] = *usage;
+        }
+    }
+    return out;
+}
+
+std::string usageCountsKey(const std::string& pod) {
+    return pod + kProxyUsagePath;
+}
+
+void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out) {
+    std::string finding;
+    ProxyUsage limits;
+    for (const auto& [pod, usage] : proxyUsageByPod(observed, words.tier)) {
+        if (proxyRefusedLately(observed, pod) ||
+            proxyRefusedLately(observed, usageCountsKey(pod))) {
+            finding = pod + " refuses requests, because it has reached";
+            limits = usage;
+            // No answer changes when the refusals are no longer recent.
+            sooner(out.requeueAfter, std::chrono::seconds(10));
+            break;
+        }
+        if (usage.nearlyFull && finding.empty()) {
+            finding = pod + " uses " + std::to_string(kProxyNearlyFullPercent) + " % or more of";
+            limits = usage;
+        }
+    }
+    if (!finding.empty()) {
+        out.warnings.push_back(
+            {.reason = words.reason,
+             .message = "the pod " + finding + " one of its limits (" +
+                        std::to_string(limits.maxConnections) + " connections, " +
+                        std::to_string(limits.maxStreams) + " WebSockets, " +
+                        std::to_string(limits.maxRequests) + " requests in flight): raise `" +
+                        words.tier + ".resources.limits.memory` or `" + words.tier + "." +
+                        words.replicasField + "`, unless slow web pods keep the requests waiting"});
+    }
+}
+
+}  // namespace plan

@@ -1,0 +1,57 @@
+// How full a load balancer or an edge is, as it reports on its admin port.
+//
+//   auto polls = plan::proxyUsagePolls(pods, "cdn", 8405);
+//   plan::warnOfFullProxies(observed, {.tier = "cdn", ...}, state);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "plan/tier.h"
+
+namespace plan {
+
+inline constexpr const char* kProxyUsagePath = "/usage";
+// On the pods that have the report. Those of 0.4 do not.
+inline constexpr const char* kReportsUsageAnnotation = "scalableapp.dev/reports-usage";
+inline constexpr int64_t kProxyNearlyFullPercent = 80;
+
+struct ProxyUsage {
+    int64_t connections = 0;
+    int64_t maxConnections = 0;
+    int64_t maxStreams = 0;
+    int64_t maxRequests = 0;
+    bool nearlyFull = false;  // at any of the three limits
+    // Only load balancers report these counts, which start with the process.
+    int64_t refused = 0;    // requests beyond `maxRequests`
+    int64_t abandoned = 0;  // by visitors after a long wait, while the web pods were overloaded
+    int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
+};
+
+// Empty: the text is not such a report.
+std::optional<ProxyUsage> proxyUsageIn(const std::string& body);
+
+std::vector<PodRequest> proxyUsagePolls(std::vector<const base::Json*> pods,
+                                        const std::string& tier, int64_t port);
+
+std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
+                                                  const std::string& tier);
+
+// The key of the report's counts in Tier::counts. The pod's own name has those of another poll.
+std::string usageCountsKey(const std::string& pod);
+
+struct FullProxyWords {
+    const char* tier;
+    const char* reason;
+    const char* replicasField;
+};
+
+// Warns if a pod is nearly full, or if its count `refused` has grown lately.
+void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out);
+
+}  // namespace plan
