@@ -241,7 +241,9 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
             readResources(
                 from, cdn.resources,
                 "Resource requests and limits of each nginx pod. Requests default to 100m CPU and "
-                "64Mi memory; limits to 2 CPUs and 512Mi, or to the request if that is larger.");
+                "64Mi memory; limits to 2 CPUs and 2Gi (3Gi with an origin other than the web "
+                "tier), or to the request if that is larger. The memory limit decides how many "
+                "clients a pod admits.");
             readOverrides(from, cdn.overrides, "Additional settings for the nginx pods.");
             readPaths(from, cdn.paths);
             from.integer("staleIfErrorSeconds", cdn.staleIfErrorSeconds, 0, kYear,

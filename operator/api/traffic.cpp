@@ -133,6 +133,10 @@ void readBulkhead(Fields& from, Bulkhead& out) {
     from.integer("maxPendingRequests", out.maxPendingRequests, 0, 100000,
                  "Maximum number of requests waiting for a web pod; more are rejected immediately. "
                  "The limit is divided among the HAProxy pods.");
+    from.integer("maxWaitMilliseconds", out.maxWaitMilliseconds, 10, 3600000,
+                 "Longest wait for a web pod, after which a request is rejected. A short one, such "
+                 "as 500, keeps overloaded pods from working for visitors who have left. "
+                 "`timeoutSeconds` applies if it is shorter, or if this is not set.");
     from.oneOf("order", out.fair, {{"Arrival", false}, {"Fair", true}},
                "Which waiting request is served next. `Arrival`: the oldest. `Fair`: clients with "
                "few requests in flight and a cookie or `Authorization` go first, and the others "
@@ -227,10 +231,12 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
             from.integer("replicas", out.replicas, 2, 32, "Number of HAProxy pods.");
             from.boolean("outlierDetection", out.outlierDetection,
                          "Replaces web and HAProxy pods that serve far worse than their peers.");
-            readResources(from, out.resources,
-                          "Resource requests and limits of each HAProxy pod. Requests default to "
-                          "100m CPU and 64Mi memory; limits to 2 CPUs and 512Mi, or to the request "
-                          "if that is larger.");
+            readResources(
+                from, out.resources,
+                "Resource requests and limits of each HAProxy pod. Requests default to "
+                "100m CPU and 64Mi memory; limits to 2 CPUs and 2Gi (4Gi with a `retry` that has a "
+                "backoff), or to the request "
+                "if that is larger. The memory limit decides how many clients a pod admits.");
             readOverrides(from, out.overrides, "Additional settings for the HAProxy pods.");
             readExposure(from, out);
             readForCloudBalancers(from, out);

@@ -22,3 +22,13 @@ add_test(NAME unit.Proxies.OfTheNewestVersionsDoTheSame
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies $<TARGET_FILE:plan_test> --gtest_brief=1
                  --gtest_filter=*Haproxy*:*Edge*:*Nginx*:*Patience*:*Balanc*:*Famil*:*Overhead*:*Disk*)
 set_tests_properties(unit.Proxies.OfTheNewestVersionsDoTheSame PROPERTIES LABELS unit TIMEOUT 1800 RUN_SERIAL TRUE)
+
+set(proxies python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/overload/proxies_test.py $<TARGET_FILE:kubectl-scalableapp>)
+foreach(class Full ShortWait)
+  add_test(NAME unit.ProxyOverload.${class} COMMAND ${proxies} ${class})
+  set_tests_properties(unit.ProxyOverload.${class} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
+foreach(class Full FullTable ShortWait Abandoned Surge)
+  add_test(NAME unit.Proxies.${class} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies ${proxies} ${class})
+  set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+endforeach()

@@ -192,6 +192,55 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "True");
 }
 
+TEST(CdnEpoch, AnEdgeOnALostNodeStartsNoPurge) {
+    auto shop = app(kWeb, kCdn);
+    Simulation cluster(shop);
+    cluster.settle();
+    auto seen = cluster.seen;
+    const auto ready = [&] {
+        const auto planned = plan::planApp(shop, seen);
+        shop.remember(planned.status);
+        return *condition(planned, "CDNReady");
+    };
+    auto& pod = seen.children.emplace_back(edgePod("a", epochIn(cluster.last)));
+    pod["spec"]["nodeName"] = "lost";
+    saysEdge(seen, "a", epochIn(cluster.last));
+    ASSERT_EQ(ready().status, "True");
+    seen.answers.clear();
+    seen.silentSince["cdn/epoch/a"] = seen.now;
+    EXPECT_EQ(ready().status, "True") << "the node's Lease is not overdue yet";
+    seen.now += 40s;
+    seen.overdueNodes = {"lost"};
+    EXPECT_EQ(ready().status, "True");
+
+    shop.cdn->purgeToken = "new";
+    EXPECT_THAT(ready().message, HasSubstr("a is on a lost node")) << "it may still serve";
+    seen.overdueNodes.clear();
+    EXPECT_THAT(ready().message, HasSubstr("reach its port"));
+    seen.overdueNodes = {"lost"};
+    pod["metadata"]["deletionTimestamp"] = base::formatTime(seen.now + 60s);
+    EXPECT_NE(ready().reason, "Purging");
+}
+
+TEST(Cdn, ScratchVolumesKeepNoNodeFromBeingRemoved) {
+    const std::string key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+    Simulation cluster(app(kWeb, kCdn));
+    cluster.settle();
+    auto& pods = (*cluster.find("Deployment", "shop-edge"))["spec"]["template"];
+    EXPECT_EQ(pods["metadata"]["annotations"][key], "cache,tmp");
+    for (const char* name : {"earlier", "overridden"}) {
+        auto& pod = cluster.seen.children.emplace_back(edgePod(name, epochIn(cluster.last)));
+        pod["metadata"]["annotations"]["scalableapp.dev/nginx.conf"] = "of 0.4";
+    }
+    cluster.seen.children.back()["metadata"]["annotations"][key] = "";
+    cluster.step();
+    std::erase_if(cluster.last.annotations,
+                  [&](const auto& note) { return note.annotation != key; });
+    ASSERT_EQ(cluster.last.annotations.size(), 1U);
+    EXPECT_EQ(cluster.last.annotations[0].name, "earlier");
+    EXPECT_EQ(cluster.last.annotations[0].value, "cache,tmp");
+}
+
 TEST(CdnEpoch, ATokenChangesItAtOnceAndNoPodRestarts) {
     Simulation cluster(app(kWeb, kCdn));
     cluster.settle();

@@ -113,6 +113,20 @@ TEST_F(ErrorRate, LastingErrorsAreAConditionUntilTheyEndAndLeaveReadyAlone) {
     EXPECT_THAT(events_, ElementsAre("HighErrorRate", "ErrorRateNormal"));
 }
 
+TEST_F(ErrorRate, AbandonedRequestsAreErrorsOfAnOverload) {
+    seen_.answers["loadBalancer/usage/lb"] = {200, R"({"maxConnections":9,"abandoned":74})"};
+    seen_.countedLately = plan::responseCounts(seen_);
+    EXPECT_EQ(during(45s, 0, 100), "PodsOverloaded");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
+                HasSubstr("74 % of the requests get a 5xx status or are abandoned"));
+}
+
+TEST_F(ErrorRate, AnOverloadIsBlamedOnlyForMostOfTheErrors) {
+    seen_.countedLately["lb/usage"] = {{"shed", 10}};
+    EXPECT_EQ(during(45s, 50, 100), "ServerErrors");
+    EXPECT_EQ(during(5s, 12, 100), "PodsOverloaded");
+}
+
 TEST_F(ErrorRate, EndsWhenNobodyAsksAnyMore) {
     EXPECT_EQ(during(45s, 9, 9), "ServerErrors");
     EXPECT_EQ(during(65s, 0, 0), "");

@@ -324,13 +324,13 @@ TEST(LoadBalancer, ResourcesThatAreNotGivenStandAgainstNoneThatAre) {
         EXPECT_EQ(resourcesFor(given), nlohmann::json::parse(made)) << given;
     };
     expect("{}",
-           R"({"requests":{"cpu":"100m","memory":"64Mi"},"limits":{"cpu":"2","memory":"512Mi"}})");
+           R"({"requests":{"cpu":"100m","memory":"64Mi"},"limits":{"cpu":"2","memory":"2Gi"}})");
     expect(R"({"requests":{"cpu":"1"}})",
-           R"({"requests":{"cpu":"1","memory":"64Mi"},"limits":{"cpu":"2","memory":"512Mi"}})");
-    expect(R"({"requests":{"memory":"1Gi"}})",
-           R"({"requests":{"cpu":"100m","memory":"1Gi"},"limits":{"cpu":"2","memory":"1Gi"}})");
+           R"({"requests":{"cpu":"1","memory":"64Mi"},"limits":{"cpu":"2","memory":"2Gi"}})");
+    expect(R"({"requests":{"memory":"3Gi"}})",
+           R"({"requests":{"cpu":"100m","memory":"3Gi"},"limits":{"cpu":"2","memory":"3Gi"}})");
     expect(R"({"requests":{"cpu":"3"}})",
-           R"({"requests":{"cpu":"3","memory":"64Mi"},"limits":{"cpu":"3","memory":"512Mi"}})");
+           R"({"requests":{"cpu":"3","memory":"64Mi"},"limits":{"cpu":"3","memory":"2Gi"}})");
     expect(R"({"limits":{"memory":"32Mi"}})",
            R"({"requests":{"cpu":"100m"},"limits":{"cpu":"2","memory":"32Mi"}})");
     expect(R"({"limits":{"cpu":"1","memory":"1Gi"}})", R"({"limits":{"cpu":"1","memory":"1Gi"}})");

@@ -128,6 +128,8 @@ TEST_F(Edge, ReachesTheWebOriginWhileDnsDoesNotAnswer) {
     EXPECT_THAT(edge.get("/a%2Fb?c=%20", "", "POST").body, HasSubstr("1 /a%2Fb?c=%20 "));
     EXPECT_THAT(edge.get("/b").body, HasSubstr("2 /b "));
     EXPECT_THAT(edge.get("/static/c").body, HasSubstr("3 /static/c "));
+    origin.headers = {{"Cache-Control", "private"}};
+    EXPECT_THAT(edge.get("/static/d", "Cookie: a=1\r\n").body, HasSubstr("5 /static/d cookie=a=1"));
 }
 
 TEST_F(Edge, GetsItsFallbackAlsoIfDnsDidNotAnswerAtItsStart) {

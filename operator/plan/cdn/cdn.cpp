@@ -12,6 +12,7 @@
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/common/served_bucket.h"
 #include "plan/common/timeouts.h"
@@ -32,7 +33,10 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kNginxContainer = "nginx";
+// Without it, cluster-autoscaler removes no node with a pod that has an emptyDir on disk.
+constexpr const char* kEdgeEvictionAnnotation =
+    "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+constexpr const char* kEdgeScratchVolumes = "cache,tmp";
 constexpr const char* kNginxConfigAnnotation = "scalableapp.dev/nginx.conf";
 constexpr int64_t kNginxUser = 101;  // "nginx" of the image
 
@@ -59,7 +63,8 @@ NginxModel edgeModel(const ScalableApp& app) {
             .marksPriority = app.resilience.bulkhead && app.resilience.bulkhead->fair,
             .bucketPath = servedBucketPath(app),
             .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
-            .cdn = *app.cdn};
+            .cdn = *app.cdn,
+            .limits = edgeLimits(*app.cdn)};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {
@@ -82,12 +87,12 @@ Json edgeContainer(const ScalableApp& app) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
-    return {{"name", kNginxContainer},
+    return {{"name", kEdgeContainer},
             {"image", app.cdn->image},
             {"command", Json::array({"/bin/sh", "-c", nginxStart(webHostOf(app))})},
             {"env", Json::array({edgeKeyVariable(app)})},
             {"ports", Json::array({port(kWebPort, kEdgePort), port("admin", kEdgeAdminPort)})},
-            {"resources", proxyResources(app.cdn->resources)},
+            {"resources", edgeResources(*app.cdn)},
             // An hour without any origin: a restart would not bring one, and its pauses would cost
             // time.
             {"startupProbe", adminProbe("/origins", 5, 1, 3600)},
@@ -130,12 +135,14 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
                          .container = edgeContainer(app),
                          .volumes = volumesOf(app)});
     out["spec"]["securityContext"]["fsGroup"] = kNginxUser;
+    out["metadata"]["annotations"][kEdgeEvictionAnnotation] = kEdgeScratchVolumes;
     if (!zone.empty()) {
         out["spec"]["affinity"] = zoneAffinity({zone});
     }
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = nginxConfig(model);
+        (*done)["metadata"]["annotations"][kReportsUsageAnnotation] = "true";
     }
     return done;
 }
@@ -219,6 +226,18 @@ std::optional<Cause> shadowedPath(const api::Cdn& cdn) {
     return std::nullopt;
 }
 
+// For pods of a template that an earlier operator rendered. A value from `overrides` stays.
+void markEdgesEvictable(const Observed& observed, TierIntents& out) {
+    for (const auto* pod : readyPodsOf(childrenOf(observed, kEdgeTier))) {
+        const auto* annotations = base::at(*pod, "/metadata/annotations");
+        if (annotations != nullptr && annotations->contains(kNginxConfigAnnotation) &&
+            !annotations->contains(kEdgeEvictionAnnotation)) {
+            out.annotations.push_back(
+                annotationPatch(*pod, kEdgeEvictionAnnotation, kEdgeScratchVolumes));
+        }
+    }
+}
+
 TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     out.problem = shadowedPath(*app.cdn);
@@ -256,7 +275,12 @@ TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     }
     // Not by the Deployment's template: that would be a rollout.
     annotatePods(observed, kEdgeTier, kEpochAnnotation, epoch, out);
+    markEdgesEvictable(observed, out);
     return out;
+}
+
+std::map<std::string, double> edgeFullSeries(const Json& status) {
+    return fullProxySeries(status, kEdgeNearlyFull);
 }
 
 bool cdnWanted(const ScalableApp& app) {
@@ -357,6 +381,10 @@ Tier cdnTier() {
         .conditionMetrics = {{kStaleCondition, "scalableapp_serving_stale",
                               "1 while edges of the ScalableApp serve expired cached responses "
                               "because no origin answers, else 0; absent where there is no edge"}},
+        .statusMetrics =
+            {{"scalableapp_cdn_nearly_full",
+              "1 while an edge of the ScalableApp is near one of its limits, else absent", "",
+              edgeFullSeries}},
         .remedies = {
             {"OriginDown", "bring an origin back: the web tier, or one of `cdn.origins`"},
             {"OriginFails", "see why the origin answers with errors: kubectl -n $NS logs -l $WEB"},

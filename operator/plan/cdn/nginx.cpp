@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "plan/cdn/embedded.h"
+#include "plan/cdn/nginx_admission.h"
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
@@ -22,10 +23,14 @@ using nginx::tally;
 constexpr int64_t kYear = 31536000;
 
 std::string headOf(const NginxModel& model) {
+    const int64_t connections =
+        nginx::workerConnections(model.limits, !hasOnlyWebOrigin(model.cdn));
     return "# " + model.app +
            ": rendered by the ScalableApp operator; a change here does not last.\n" +
            filled(withoutComments(kCdnMainConf),
-                  {{"shutdownSeconds", number(shutdownSeconds(model.originSeconds))}});
+                  {{"shutdownSeconds", number(shutdownSeconds(model.originSeconds))},
+                   {"connections", number(connections)},
+                   {"files", number(connections + model.limits.requests)}});
 }
 
 // The longest time after which something may still be given out.
@@ -57,10 +62,10 @@ std::string visitorMaps(bool behindController) {
     return withoutComments(kCdnVisitorForwardedConf);
 }
 
-// By IPv6 as well, where the node has it.
+// By IPv6 as well, where the node has it. `reuseport` gives both workers as many connections.
 std::string listenOn(int64_t port) {
-    return "        listen " + number(port) + " backlog=4096;\n        include /tmp/ipv6-" +
-           number(port) + ".conf;\n";
+    return "        listen " + number(port) +
+           " backlog=4096 reuseport;\n        include /tmp/ipv6-" + number(port) + ".conf;\n";
 }
 
 // Only the web origin has the bucket, and no other origin may get a signed link.
@@ -125,12 +130,8 @@ std::string publicServer(const NginxModel& model) {
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         out += nginx::keptLocation(model, cdn.paths[i], number(static_cast<int64_t>(i)));
     }
-    // By the second one comes what turned out to be one visitor's, or no question for an answer.
-    for (const char* location : {"/", "@whole"}) {
-        out += std::string("        location ") + location + " {\n" + nginx::passed(model) +
-               "        }\n";
-    }
-    return out + "    }\n";
+    return out + "        location / {\n" + nginx::kPassWhole + "        }\n" +
+           nginx::wholeLocations(model) + "    }\n";
 }
 
 // A URI, whatever is in it, as a word of the configuration that nothing in it ends.
@@ -206,7 +207,8 @@ std::string askOrigin(const std::string& location, const std::string& target, co
 
 std::string adminServer(const NginxModel& model) {
     std::string out = "    server {\n" + listenOn(kEdgeAdminPort) +
-                      filled(withoutComments(kCdnAdminConf), {{"epochFolder", kEdgeEpochFolder}});
+                      filled(withoutComments(kCdnAdminConf), {{"epochFolder", kEdgeEpochFolder}}) +
+                      nginx::usageLocations(model.limits);
     const auto& origins = model.cdn.origins;
     for (size_t i = 0; i < origins.size(); ++i) {
         auto asked = askedOf(model, origins[i]);
@@ -262,7 +264,7 @@ std::string nginxConfig(const NginxModel& model) {
     std::string out = headOf(model) + "http {\n" + commonPart(model) +
                       withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
                       visitorMaps(model.behindController) + nginx::keptMaps(cdn) +
-                      nginx::priorityMaps(model);
+                      nginx::priorityMaps(model) + nginx::admissionMaps(model.limits);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }

@@ -9,7 +9,7 @@
 //   one keeps answers; one for each path writes TTL and grace into the answer, which is the only
 //   way to give stale-while-revalidate and stale-if-error an end; one for each step of the order of
 //   origins; one for each origin, with a host name, TLS and DNS look-ups of its own. A hit sees
-//   only the first.
+//   only the first, and so does an uncached request if the web tier is the only origin.
 // - The epoch is a file of a downward API volume, and the key of the cache holds the folder that the
 //   volume's `..data` link leads to ($realpath_root): the kubelet swaps link and file at once, so
 //   that what an edge reports and what it gives out cannot differ, and no epoch that comes back
@@ -30,6 +30,7 @@
 #include "api/cdn.h"
 #include "base/json.h"
 #include "plan/common/limits.h"
+#include "plan/common/proxy_limits.h"
 
 namespace plan {
 
@@ -59,6 +60,7 @@ struct NginxModel {
     std::string bucketPath = {};       // where the load balancer serves the bucket; empty: nowhere
     std::vector<std::string> publicPrefixes = {};  // below `bucketPath`
     api::Cdn cdn = {};
+    ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
 };
 
 std::string nginxConfig(const NginxModel& model);

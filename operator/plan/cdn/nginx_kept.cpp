@@ -3,6 +3,7 @@
 #include <set>
 
 #include "plan/cdn/embedded.h"
+#include "plan/cdn/nginx_admission.h"
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/filled.h"
 
@@ -89,7 +90,7 @@ std::string pathRules(const NginxModel& model, const std::string& index) {
            filled(withoutComments(kCdnCacheFetchConf),
                   {{"originSeconds", number(model.originSeconds)}, {"index", index}}) +
            tally("failed", "edge_failed") + noted(index) +
-           "            proxy_pass http://origins-0;\n";
+           "            proxy_pass http://origins-0$edge_lane;\n";
 }
 
 // One visitor's: the public server is to ask for it anew, with all that the visitor sent.
@@ -238,7 +239,7 @@ std::string keptRules(const NginxModel& model, const api::CdnPath& path, const s
            " always;\n"
            "            add_header X-Cache $edge_cache always;\n"
            "            proxy_pass http://path-" +
-           index + uriOf(path, index) + ";\n";
+           index + "$edge_lane" + uriOf(path, index) + ";\n";
 }
 
 std::string handOver(const std::string& condition) {
@@ -252,7 +253,8 @@ std::string keptCommon(const NginxModel& model) {
     return filled(withoutComments(kCdnCacheConf),
                   {{"epochFolder", kEdgeEpochFolder}, {"mostBytes", number(mostKeptBytes(cdn))}}) +
            asked(model, {}, ambiguousHeaders(cdn.paths)) + requestLog(model) +
-           tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss");
+           tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss") +
+           admitCached(model.limits);
 }
 
 // One visitor's miss is fetched, and the others wait for it as long as an origin may take: it is a
@@ -264,7 +266,7 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index) {
     std::string begin = "        location ~ " + path.pattern() + " {\n";
     if (path.ttlSeconds == 0) {
-        return begin + passed(model) + "        }\n";
+        return begin + kPassWhole + "        }\n";
     }
     return begin + "            error_page 418 = @unkept-" + index +
            ";\n"
@@ -286,7 +288,7 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
 // where there is an old copy, an error is made a broken connection.
 std::string pathServer(const NginxModel& model, const std::string& index) {
     std::string out = upstream("path-" + index, member("path-" + index)) +
-                      "    server {\n        listen " + socketOf("path-" + index) + ";\n" +
+                      serverOn("path-" + index) +
                       // "X_Original_URL" must not get past kLeftOut into an answer for everybody.
                       "        underscores_in_headers off;\n"
                       "        ignore_invalid_headers on;\n";

@@ -1,4 +1,5 @@
 #include "plan/cdn/embedded.h"
+#include "plan/cdn/nginx_admission.h"
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/filled.h"
 
@@ -26,17 +27,34 @@ std::string attemptLocation(int64_t attempt, const std::string& pass) {
     return out + "            proxy_request_buffering on;\n" + pass + "        }\n";
 }
 
-std::string webServer(const std::string& name, const std::string& settings,
-                      const std::string& pass) {
-    std::string out = "    server {\n        listen " + socketOf(name) + ";\n" + settings +
-                      withoutComments(kCdnFirstAttemptConf) + pass + "        }\n";
+std::string attemptLocations(const std::string& pass) {
+    std::string out;
     for (int64_t attempt = 1; attempt <= kConnectAttempts; ++attempt) {
         out += attemptLocation(attempt, pass);
     }
-    return out + "    }\n";
+    return out;
+}
+
+std::string webServer(const std::string& name, const std::string& settings,
+                      const std::string& pass) {
+    return serverOn(name) + settings + withoutComments(kCdnFirstAttemptConf) + pass +
+           "        }\n" + attemptLocations(pass) + "    }\n";
 }
 
 }  // namespace
+
+std::string wholeLocations(const NginxModel& model) {
+    if (!hasOnlyWebOrigin(model.cdn)) {
+        return "        location @whole {\n" + passed(model) + "        }\n";
+    }
+    // With no other origin to try, the origin's own server would only double the cost.
+    const std::string pass = passRules(model) + withoutComments(kCdnOriginHeadersConf) +
+                             "            include /tmp/edge-key.conf;\n"
+                             "            proxy_set_header X-Edge-Withheld \"\";\n"
+                             "            proxy_pass http://$edge_origin:80$request_uri;\n";
+    return filled(kCdnDirectConf, {{"host", model.webHost}}) + pass + "        }\n" +
+           attemptLocations(pass);
+}
 
 // The origins from this one on: each step asks its own and then the next step.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index) {
@@ -62,7 +80,7 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
         std::string(origin.isWeb() ? "            include /tmp/edge-key.conf;\n" : "") +
         "            proxy_set_header Host " +
         (origin.isWeb() ? "$edge_host" : host + (tls || port == "80" ? "" : ":" + port)) + ";\n" +
-        withoutComments(kCdnOriginHeadersConf);
+        withoutComments(kCdnOriginHeadersConf) + admitRelayed(model.limits);
     if (tls) {
         out += filled(withoutComments(kCdnOriginTlsConf), {{"host", host}});
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/cdn/embedded.h"
+#include "plan/cdn/nginx_admission.h"
 #include "plan/common/edge_priority.h"
 #include "plan/common/filled.h"
 #include "plan/release/candidate.h"
@@ -21,7 +22,10 @@ std::string lower(std::string text) {
 }
 
 std::string upstream(const std::string& name, const std::string& servers) {
-    return "    upstream " + name + " {\n" + servers + "    }\n";
+    std::string second = servers;
+    fillIn(second, ".sock", ".b.sock");
+    return "    upstream " + name + " {\n" + servers + "    }\n    upstream " + name + ".b {\n" +
+           second + "    }\n";
 }
 
 std::string socketOf(const std::string& name) {
@@ -32,9 +36,13 @@ std::string member(const std::string& name, const char* more) {
     return "        server " + socketOf(name) + " max_fails=0" + more + ";\n";
 }
 
+std::string serverOn(const std::string& name) {
+    return "    server {\n        listen " + socketOf(name) + " backlog=4096;\n        listen " +
+           socketOf(name + ".b") + " backlog=4096;\n";
+}
+
 std::string inner(const std::string& name, const std::string& body) {
-    return "    server {\n        listen " + socketOf(name) + ";\n        location / {\n" + body +
-           "        }\n    }\n";
+    return serverOn(name) + "        location / {\n" + body + "        }\n    }\n";
 }
 
 std::string tally(const char* name, const char* condition) {
@@ -89,10 +97,18 @@ std::string forwarded(const NginxModel& model) {
     return requestId + withoutComments(kCdnForwardedConf);
 }
 
-std::string passed(const NginxModel& model, const std::string& upstream) {
+std::string passRules(const NginxModel& model) {
     return forwarded(model) + priorityMark(model, "\"\"") + requestLog(model) +
            requestIdHeader(model) + withoutComments(kCdnPassConf) + tally("pass", "") +
-           "            proxy_pass http://" + upstream + "$request_uri;\n";
+           admitPassed(model.limits);
+}
+
+std::string passed(const NginxModel& model, const std::string& upstream) {
+    return passRules(model) +
+           "            proxy_set_header Upgrade $http_upgrade;\n"
+           "            proxy_set_header Connection $edge_connection;\n"
+           "            proxy_pass http://" +
+           upstream + "$edge_lane$request_uri;\n";
 }
 
 }  // namespace plan::nginx

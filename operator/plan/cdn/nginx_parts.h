@@ -18,9 +18,11 @@ std::string lower(std::string text);
 
 // The unix socket of one of this nginx's own servers.
 std::string socketOf(const std::string& name);
+// Two upstreams, one for each `$edge_lane` (maps.conf).
 std::string upstream(const std::string& name, const std::string& servers);
 std::string member(const std::string& name, const char* more = "");
-// A server on the socket of that name.
+// A server on the socket of that name: its beginning, and a whole one with one location.
+std::string serverOn(const std::string& name);
 std::string inner(const std::string& name, const std::string& body);
 
 // Counts the request where `condition` names a variable that is set; empty: always.
@@ -29,6 +31,11 @@ std::string tally(const char* name, const char* condition);
 std::string forwarded(const NginxModel& model);
 // Hands a request and its answer on as they are, and keeps nothing.
 std::string passed(const NginxModel& model, const std::string& upstream = "origins-0");
+// The part of those rules that does not depend on the next hop.
+std::string passRules(const NginxModel& model);
+// The public server's location @whole passes a request on uncached, and this rule leads there.
+inline constexpr const char* kPassWhole = "            return 461;\n";
+std::string wholeLocations(const NginxModel& model);
 
 // With `requestLogs`, else empty. nginx inherits no directive into a block that has one of the same
 // name, so each goes where the others of its name are.

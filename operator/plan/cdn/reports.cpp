@@ -6,6 +6,7 @@
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
 #include "plan/common/polls.h"
+#include "plan/common/proxy_usage.h"
 
 namespace plan {
 namespace {
@@ -21,7 +22,8 @@ std::string originPoll(size_t origin) {
 
 // The other counters grow with ordinary traffic, and go to the metrics without a plan.
 std::string failuresIn(const PodAnswer& tally) {
-    return std::to_string(edgeCountsIn(tally).value_or(Counts())["failed"]);
+    auto counts = edgeCountsIn(tally).value_or(Counts());
+    return std::to_string(counts["failed"] + counts["refused"]);
 }
 
 bool grew(const Observed& observed, const std::string& pod, const char* counter) {
@@ -55,7 +57,7 @@ std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& o
     auto pods = servingEdges(observed);
     auto starting = startingEdges(observed);
     pods.insert(pods.end(), starting.begin(), starting.end());
-    std::vector<PodRequest> out;
+    auto out = proxyUsagePolls(pods, kEdgeTier, kEdgeAdminPort);
     auto add = [&](PodRequest poll) {
         poll.port = kEdgeAdminPort;
         auto more = pollEach(pods, poll);
@@ -88,6 +90,11 @@ std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed)
         }
     }
     return out;
+}
+
+std::optional<base::WallTime> edgeSilentSince(const Observed& observed, const std::string& pod) {
+    const auto since = observed.silentSince.find(kEpochPoll + ("/" + pod));
+    return since == observed.silentSince.end() ? std::nullopt : std::optional(since->second);
 }
 
 std::map<std::string, Counts> edgeCounts(const Observed& observed) {

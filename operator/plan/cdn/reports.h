@@ -31,6 +31,8 @@ std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& o
 // Those that answered, ready or not.
 std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed);
 
+std::optional<base::WallTime> edgeSilentSince(const Observed& observed, const std::string& pod);
+
 // In an answer to GET /tally/. Empty if it is not one.
 std::optional<Counts> edgeCountsIn(const PodAnswer& tally);
 

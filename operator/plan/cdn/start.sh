@@ -23,7 +23,7 @@ for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do
     if [ -r "$bundle" ]; then ln -sf "$bundle" /tmp/ca.crt; fi
 done
 for port in "{{port}}" "{{adminPort}}"; do
-    if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096;"; fi >"/tmp/ipv6-$port.conf"
+    if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
 done
 # DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
 if [ "$address" = "{{webHost}}" ]; then
@@ -41,4 +41,7 @@ while sleep 60; do
     find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
     find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
 done &
+# nginx keeps this limit if it may not have the one that it asks for.
+# shellcheck disable=SC3045  # dash and BusyBox have these options
+ulimit -n "$(ulimit -Hn)" || true
 exec nginx -e stderr -c "{{config}}/nginx.conf" -g 'daemon off;'

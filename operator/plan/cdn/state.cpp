@@ -9,7 +9,9 @@
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
 #include "plan/cdn/reports.h"
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/pod/web_pods.h"
@@ -24,6 +26,8 @@ using namespace std::chrono_literals;
 
 constexpr std::chrono::milliseconds kPollSoon = 500ms;
 constexpr std::chrono::milliseconds kWhileFailing = 5s;
+// A node that is lost has missed a renewal of its Lease by then.
+constexpr auto kEdgeMayBeSilent = 30s;
 
 std::string edgeObjectName(const Json& object) {
     return base::stringAt(object, "/metadata/name").value_or("");
@@ -66,33 +70,64 @@ struct Purge {
     size_t all = 0;
     size_t onEpoch = 0;
     std::string silent;  // one that did not answer; may be empty
+    bool silentOnLostNode = false;
+    std::optional<std::chrono::milliseconds> changesAfter = {};
 
     bool done() const { return epoch.settled && onEpoch == all; }
 };
 
+bool allEdgesWereOn(const ScalableApp& app, const std::string& epoch) {
+    const auto count = base::textAt(app.lastStatus, "/cdn/edgesOnEpoch");
+    const auto slash = count.find('/');
+    return base::viewAt(app.lastStatus, "/cdn/epoch") == epoch && !count.starts_with("0") &&
+           count.substr(0, slash) == count.substr(slash + 1);
+}
+
+// An edge does not leave its epoch by falling silent, so a lost node starts no purge.
+void addSilentEdge(const ScalableApp& app, const Observed& observed, const Json& pod, Purge& out) {
+    const bool lost = observed.overdueNodes.contains(base::textAt(pod, "/spec/nodeName"));
+    if (lost && base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+        return;
+    }
+    ++out.all;
+    const auto since = edgeSilentSince(observed, edgeObjectName(pod));
+    const bool brief = since && observed.now < *since + kEdgeMayBeSilent;
+    if ((lost || brief) && annotationOf(pod, kEpochAnnotation) == out.epoch.value &&
+        allEdgesWereOn(app, out.epoch.value)) {
+        ++out.onEpoch;
+        if (brief) {
+            sooner(out.changesAfter, untilAfter(*since + kEdgeMayBeSilent, observed.now));
+        }
+    } else {
+        out.silent = edgeObjectName(pod);
+        out.silentOnLostNode = lost;
+    }
+}
+
 Purge purgeOf(const ScalableApp& app, const Observed& observed, const std::vector<Edge>& said) {
     Purge out{.epoch = epochOf(app, observed), .silent = ""};
     for (const auto* pod : servingEdges(observed)) {
-        ++out.all;
-        auto report = std::find_if(said.begin(), said.end(), [&](const Edge& edge) {
-            return edge.pod == edgeObjectName(*pod);
-        });
+        const auto report = std::ranges::find(said, edgeObjectName(*pod), &Edge::pod);
         if (report == said.end()) {
-            out.silent = edgeObjectName(*pod);
-        } else if (report->epoch == out.epoch.value) {
-            ++out.onEpoch;
+            addSilentEdge(app, observed, *pod, out);
+        } else {
+            ++out.all;
+            out.onEpoch += report->epoch == out.epoch.value ? 1U : 0U;
         }
     }
     return out;
 }
 
 // Kubernetes still reports the pod as ready.
-std::string silence(const std::string& pod) {
-    return pod.empty()
-               ? ""
-               : ", " + pod + " does not answer: allow the operator's pods to reach its port " +
-                     std::to_string(kEdgeAdminPort) +
-                     " (NetworkPolicy), unless it hangs or its node is down";
+std::string silence(const Purge& purge) {
+    if (purge.silent.empty()) {
+        return "";
+    }
+    if (purge.silentOnLostNode) {
+        return ", " + purge.silent + " is on a lost node, and counts until it is no longer ready";
+    }
+    return ", " + purge.silent + " does not answer: allow the operator's pods to reach its port " +
+           std::to_string(kEdgeAdminPort) + " (NetworkPolicy), unless it hangs or its node is down";
 }
 
 std::string purgeProgress(const Purge& purge) {
@@ -100,7 +135,7 @@ std::string purgeProgress(const Purge& purge) {
         return "the cache is purged when the last web pod of another revision is gone";
     }
     return std::to_string(purge.onEpoch) + " of " + edges(purge.all) + " on epoch " +
-           purge.epoch.value + silence(purge.silent);
+           purge.epoch.value + silence(purge);
 }
 
 // --- origins
@@ -324,6 +359,10 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     if (std::ranges::any_of(said, &Edge::failedLately)) {
         out.requeueAfter = kWhileFailing;
     }
+    warnOfFullProxies(
+        observed,
+        {.tier = kEdgeTier, .reason = kEdgeNearlyFull, .replicasField = "replicasPerZone"}, out);
+    sooner(out.requeueAfter, purge.changesAfter);
     sooner(out.requeueAfter, untilAPodIsOverdue(observed));
     return out;
 }

@@ -8,7 +8,8 @@
 namespace plan {
 namespace {
 
-// A usual number of clients of each kind, and the memory that one of them can take.
+// A usual number of clients of each kind, and the memory that one of them can take. Between two
+// passes, a slow client also fills a Unix socket with 230 KiB.
 struct ProxyBudget {
     int64_t baseMiB = 0;
     int64_t connections = 0;
@@ -21,8 +22,8 @@ struct ProxyBudget {
 
 ProxyLimits limitsWithin(int64_t memoryMiB, const ProxyBudget& budget) {
     constexpr int64_t kFewestRequests = 100;
-    // Beyond this, a proxy runs out of CPU and ports first, and larger tables only cost memory.
-    constexpr int64_t kLargestScale = 8;
+    // Beyond this, a proxy runs out of CPU and ports first, and nginx counts only to 65,535.
+    constexpr int64_t kLargestScale = 6;
     constexpr int64_t kStepMiB = 64;
     const int64_t neededKiB = budget.connections * budget.connectionKiB +
                               budget.streams * budget.streamKiB +
@@ -70,6 +71,10 @@ int64_t patchedProxyMiB(const base::Json& resources, const api::Overrides& overr
     return given;
 }
 
+bool retriesWithBackoff(const api::ScalableApp& app) {
+    return app.resilience.retry && app.resilience.retry->baseMilliseconds > 0;
+}
+
 }  // namespace
 
 ProxyLimits balancerLimits(int64_t memoryMiB, bool twoPasses) {
@@ -80,7 +85,7 @@ ProxyLimits balancerLimits(int64_t memoryMiB, bool twoPasses) {
                                     .streams = connections,
                                     .streamKiB = twoPasses ? 26 : 13,
                                     .requests = 9'000,
-                                    .requestKiB = twoPasses ? 196 : 108});
+                                    .requestKiB = twoPasses ? 400 : 108});
 }
 
 ProxyLimits edgeLimits(int64_t memoryMiB, bool twoPasses) {
@@ -94,11 +99,9 @@ ProxyLimits edgeLimits(int64_t memoryMiB, bool twoPasses) {
 }
 
 ProxyLimits balancerLimits(const api::ScalableApp& app) {
-    const auto& spec = app.loadBalancer;
-    const auto& retry = app.resilience.retry;
     return balancerLimits(
-        patchedProxyMiB(balancerResources(spec), spec.overrides, kBalancerContainer),
-        retry && retry->baseMilliseconds > 0);
+        patchedProxyMiB(balancerResources(app), app.loadBalancer.overrides, kBalancerContainer),
+        retriesWithBackoff(app));
 }
 
 ProxyLimits edgeLimits(const api::Cdn& cdn) {
@@ -106,8 +109,9 @@ ProxyLimits edgeLimits(const api::Cdn& cdn) {
                       !hasOnlyWebOrigin(cdn));
 }
 
-base::Json balancerResources(const api::LoadBalancer& spec) {
-    return withDefaultProxyMemory(spec.resources, kDefaultProxyMiB);
+base::Json balancerResources(const api::ScalableApp& app) {
+    return withDefaultProxyMemory(app.loadBalancer.resources,
+                                  kDefaultProxyMiB * (retriesWithBackoff(app) ? 2 : 1));
 }
 
 base::Json edgeResources(const api::Cdn& cdn) {

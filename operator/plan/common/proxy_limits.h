@@ -36,7 +36,7 @@ ProxyLimits edgeLimits(int64_t memoryMiB, bool twoPasses);
 ProxyLimits balancerLimits(const api::ScalableApp& app);
 ProxyLimits edgeLimits(const api::Cdn& cdn);
 
-base::Json balancerResources(const api::LoadBalancer& spec);
+base::Json balancerResources(const api::ScalableApp& app);
 base::Json edgeResources(const api::Cdn& cdn);
 
 bool hasOnlyWebOrigin(const api::Cdn& cdn);

@@ -102,4 +102,14 @@ void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, Ti
     }
 }
 
+std::map<std::string, double> fullProxySeries(const base::Json& status, const char* reason) {
+    std::map<std::string, double> out;
+    for (const auto& warning : base::arrayAt(status, "/warnings")) {
+        if (base::viewAt(warning, "/reason") == reason) {
+            out[""] = 1;
+        }
+    }
+    return out;
+}
+
 }  // namespace plan

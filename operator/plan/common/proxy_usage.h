@@ -19,6 +19,8 @@ namespace plan {
 inline constexpr const char* kProxyUsagePath = "/usage";
 // On the pods that have the report. Those of 0.4 do not.
 inline constexpr const char* kReportsUsageAnnotation = "scalableapp.dev/reports-usage";
+inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
+inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
 inline constexpr int64_t kProxyNearlyFullPercent = 80;
 
 struct ProxyUsage {
@@ -53,5 +55,8 @@ struct FullProxyWords {
 
 // Warns if a pod is nearly full, or if its count `refused` has grown lately.
 void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out);
+
+// For a StatusMetric: 1 while the status has that warning, otherwise no series.
+std::map<std::string, double> fullProxySeries(const base::Json& status, const char* reason);
 
 }  // namespace plan

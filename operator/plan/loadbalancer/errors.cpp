@@ -8,6 +8,7 @@
 #include "plan/common/children.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/polls.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/haproxy/config.h"
@@ -68,7 +69,8 @@ int64_t webResponsesIn(const Counts& counts) {
 }
 
 int64_t webErrorsIn(const Counts& counts) {
-    return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors"));
+    return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors")) +
+           counterIn(counts, "abandoned");
 }
 
 int64_t errorPercentOf(const Counts& counts) {
@@ -79,10 +81,12 @@ int64_t errorPercentOf(const Counts& counts) {
 Counts countedByBalancers(const Observed& observed) {
     Counts out;
     for (const auto& answer : answersTo(observed, kResponsesPoll)) {
-        if (const auto found = observed.countedLately.find(answer.first);
-            found != observed.countedLately.end()) {
-            for (const auto& [name, count] : found->second) {
-                out[name] += count;
+        for (const auto& key : {answer.first, usageCountsKey(answer.first)}) {
+            if (const auto found = observed.countedLately.find(key);
+                found != observed.countedLately.end()) {
+                for (const auto& [name, count] : found->second) {
+                    out[name] += count;
+                }
             }
         }
     }
@@ -137,12 +141,16 @@ bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
 
 ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observed,
                              const api::RememberedErrors& errors) {
-    ExtraCondition out{.type = kErrorRateCondition,
-                       .value = true,
-                       .reason = "ServerErrors",
-                       .message = std::to_string(errors.percent) +
-                                  " % of the responses have a 5xx status, since " +
-                                  base::formatTime(errors.since)};
+    const auto lately = countedByBalancers(observed);
+    const int64_t abandoned = counterIn(lately, "abandoned");
+    ExtraCondition out{
+        .type = kErrorRateCondition,
+        .value = true,
+        .reason = "ServerErrors",
+        .message = std::to_string(errors.percent) +
+                   (abandoned > 0 ? " % of the requests get a 5xx status or are abandoned, since "
+                                  : " % of the responses have a 5xx status, since ") +
+                   base::formatTime(errors.since)};
     const auto* release = releaseBefore(app, errors.since);
     const auto* dependency = troubledDependency(app);
     if (const auto outlier = outlierCausingErrors(observed); !outlier.empty()) {
@@ -157,6 +165,9 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
         out.message += "; release " + std::to_string(base::intAt(*release, "/number").value_or(0)) +
                        " (" + base::textAt(*release, "/image") + ") began just before, at " +
                        base::textAt(*release, "/startedAt");
+    } else if (2 * (abandoned + counterIn(lately, "shed")) > webErrorsIn(lately)) {
+        out.reason = "PodsOverloaded";
+        out.message += "; the web pods are overloaded: requests queue, or health checks are slow";
     }
     return out;
 }
@@ -181,6 +192,10 @@ std::map<std::string, Counts> responseCounts(const Observed& observed) {
     std::map<std::string, Counts> out;
     for (const auto& [pod, answer] : answersTo(observed, kResponsesPoll)) {
         out[pod] = responsesIn(answer->body);
+    }
+    for (const auto& [pod, usage] : proxyUsageByPod(observed, kBalancerTier)) {
+        out[usageCountsKey(pod)] = {
+            {"refused", usage.refused}, {"abandoned", usage.abandoned}, {"shed", usage.shed}};
     }
     return out;
 }

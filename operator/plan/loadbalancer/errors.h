@@ -4,6 +4,7 @@
 //   plan::reportErrors(app, observed, state);
 //
 // The counts come from HAProxy's own exporter, so balancers of earlier releases have them too.
+// Requests that were abandoned during an overload (common/proxy_usage.h) count as errors.
 // Thread safety: pure functions.
 #pragma once
 

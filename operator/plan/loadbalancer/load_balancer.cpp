@@ -11,6 +11,7 @@
 #include "plan/common/limits.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/common/timeouts.h"
 #include "plan/common/web_groups.h"
@@ -42,7 +43,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kContainer = "haproxy";
 constexpr const char* kBalancerConfigAnnotation = "scalableapp.dev/haproxy.cfg";
 constexpr const char* kScriptAnnotation = "scalableapp.dev/web-pods.lua";
 constexpr const char* kRetryAnnotation = "scalableapp.dev/retry.lua";
@@ -171,7 +171,8 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .reportsLoad = app.scalesByRequests(),
                        .outlierDetection = app.loadBalancer.outlierDetection,
                        .hasDatabase = app.database.has_value(),
-                       .hasExternalDatabase = app.externalDatabase.has_value()};
+                       .hasExternalDatabase = app.externalDatabase.has_value(),
+                       .memoryMiB = balancerLimits(app).memoryMiB};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,
@@ -201,11 +202,11 @@ Json containerOf(const ScalableApp& app) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
     Json out{
-        {"name", kContainer},
+        {"name", kBalancerContainer},
         {"image", app.loadBalancer.image},
         {"command", Json::array({"/bin/sh", "-c", haproxyStart()})},
         {"ports", Json::array({port(kWebPort, kBalancerPort), port("admin", kBalancerAdminPort)})},
-        {"resources", proxyResources(app.loadBalancer.resources)},
+        {"resources", balancerResources(app)},
         {"startupProbe", adminProbe("/healthz", 2, 1, 30)},
         {"readinessProbe", proxyReadiness(app, "/readyz")},
         {"livenessProbe", proxyLiveness()},
@@ -267,6 +268,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] = haproxyConfig(model);
+        (*done)["metadata"]["annotations"][kReportsUsageAnnotation] = "true";
         if (!routes.empty()) {
             (*done)["metadata"]["annotations"][kRoutesAnnotation] = routesText(routes);
         }
@@ -389,8 +391,15 @@ bool balancersServe(const ScalableApp& app, const Observed& observed) {
 std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& observed) {
     auto out = circuitPolls(app, observed);
     std::ranges::move(errorPolls(observed, hasOwnBucket(app)), std::back_inserter(out));
+    std::ranges::move(proxyUsagePolls(readyPodsOf(childrenOf(observed, kBalancerTier)),
+                                      kBalancerTier, kBalancerAdminPort),
+                      std::back_inserter(out));
     std::ranges::move(outlierPolls(app, observed), std::back_inserter(out));
     return out;
+}
+
+std::map<std::string, double> balancerFullSeries(const Json& status) {
+    return fullProxySeries(status, kBalancerNearlyFull);
 }
 
 bool wanted(const ScalableApp& app) {
@@ -461,11 +470,24 @@ Tier loadBalancerTier() {
         .polls = balancerPolls,
         .counts = responseCounts,
         .countsAreAlarming = hasHighErrorRate,
+        .countMetrics = {{.name = "scalableapp_abandoned_requests_total",
+                          .help = "Requests that visitors abandoned after a long wait, while the "
+                                  "web pods of the ScalableApp were overloaded",
+                          .label = "",
+                          .series = {{"", "abandoned"}}}},
         .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
                               "1 while a circuit breaker of the ScalableApp is open or "
                               "half-open, else 0; absent where there is none or its state is "
                               "not known"}},
+        .statusMetrics =
+            {{"scalableapp_load_balancer_nearly_full",
+              "1 while a load balancer of the ScalableApp is near one of its limits, else absent",
+              "", balancerFullSeries}},
         .remedies = {
+            {"PodsOverloaded",
+             "add web pods (`web.replicas` or `web.autoscaling.maxReplicas`), and set "
+             "`resilience.bulkhead` with `maxWaitMilliseconds`: kubectl scalableapp advise $APP -n "
+             "$NS"},
             {"ErrorsAfterRelease", "go back: kubectl scalableapp release rollback $APP -n $NS"},
             {"ErrorsFromPod",
              "read the log of the pod in the message, then replace it: kubectl -n $NS delete pod "

@@ -2,6 +2,7 @@
 
 #include "api/condition.h"
 #include "plan/common/children.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/circuits.h"
 #include "plan/loadbalancer/errors.h"
@@ -116,6 +117,9 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     }
     reportErrors(app, observed, out);
     reportOutliers(app, observed, out);
+    warnOfFullProxies(
+        observed,
+        {.tier = kBalancerTier, .reason = kBalancerNearlyFull, .replicasField = "replicas"}, out);
     if (workload.deployment != nullptr && restartPending(*workload.deployment)) {
         out.warnings.push_back({.reason = "BalancerConfigOutdated",
                                 .message = "the load balancers run the configuration of an earlier "

@@ -9,6 +9,7 @@
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
+#include "plan/loadbalancer/haproxy/admission.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
 #include "plan/loadbalancer/haproxy/bucket.h"
 #include "plan/loadbalancer/haproxy/canary.h"
@@ -25,9 +26,11 @@ namespace plan {
 namespace {
 
 // The relaxed parser of 2.6 would pass "Content-Length : 5" on, and a pod might then disagree with HAProxy
-// on where the request ends.
+// on where the request ends. 3.4 drops such a header itself.
 constexpr const char* kStrictHeaderNames =
-    "    http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }\n";
+    ".if !version_atleast(3.4)\n"
+    "    http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }\n"
+    ".endif\n";
 
 std::string number(int64_t value) {
     return std::to_string(value);
@@ -66,7 +69,7 @@ std::string globalSection(const HaproxyModel& model) {
                {{"headerBytes", number(kHeaderRoom)},
                 {"shutdownSeconds", number(shutdownSeconds(answerSeconds(model.resilience)))},
                 {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
-        outlierMode(model) +
+        admissionGlobals(model) + outlierMode(model) +
         ".if feature(LUA)\n"
         // 3.1 and later ask which it shall be, before the first script.
         ".if version_atleast(3.1)\n"
@@ -272,6 +275,8 @@ std::string entryRules(const HaproxyModel& model) {
         model.maintenanceRetryAfter
             ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
             : "",
+        admissionRules(model),
+        withoutComments(kLoadbalancerHaproxyOverloadCfg),
         // Requests that are not for this region's web pods leave here.
         model.forwarding ? forwardingRules(*model.forwarding) : "",
         model.bucket ? bucketRequestRules(*model.bucket) : "",
@@ -339,12 +344,27 @@ std::string balanceOf(api::Algorithm algorithm) {
     return "    balance roundrobin\n";
 }
 
+// Bounds the wait in the queue, and keeps the circuit breaker from blaming the pods for it.
+std::string queueTimeoutRules(const HaproxyModel& model, const std::string& backend) {
+    const auto& given = model.resilience.bulkhead->maxWaitMilliseconds;
+    const int64_t longest = requestSeconds(model) * 1000;
+    const int64_t wait = std::min(given.value_or(longest), longest);
+    // HAProxy's timers and its wall clock may differ by a little.
+    const int64_t margin = std::min<int64_t>(100, wait / 2);
+    const auto rules = filled(withoutComments(kLoadbalancerHaproxyQueueTimeoutCfg),
+                              {{"backend", backend}, {"wait", number(wait - margin)}});
+    if (given) {
+        return "    timeout queue " + number(wait) + "ms\n" + rules;
+    }
+    return ordersFairly(model.resilience) ? rules : "";
+}
+
 std::string bulkheadRules(const HaproxyModel& model, const std::string& backend) {
     int64_t parts = model.balancers * (zonesHaveWeights(model) ? std::ssize(model.pools) : 1);
     const int64_t pending = shareOf(model.resilience.bulkhead->maxPendingRequests, parts, 0);
-    const std::string order = ordersFairly(model.resilience)
-                                  ? fairQueueRules(backend, pending, requestSeconds(model))
-                                  : "";
+    const std::string order =
+        queueTimeoutRules(model, backend) +
+        (ordersFairly(model.resilience) ? fairQueueRules(backend, pending) : "");
     std::string full = " if { be_conn_free(" + backend + ") eq 0 } { queue(" + backend + ") ge " +
                        number(pending) + " }\n";
     // It says nothing of the pods: not for the breaker to judge.
@@ -443,7 +463,7 @@ std::string adminSection(const HaproxyModel& model) {
         }
         out += loadReportRules(model, backends);
     }
-    return out + "    http-request return status 404\n";
+    return out + usageReportRules(model) + "    http-request return status 404\n";
 }
 
 }  // namespace
@@ -474,7 +494,7 @@ std::string haproxyConfig(const HaproxyModel& model) {
     if (model.reportsLoad) {
         out += loadTable();
     }
-    return out + adminSection(model);
+    return out + admissionTable() + adminSection(model);
 }
 
 }  // namespace plan

@@ -27,6 +27,7 @@
 
 #include "api/traffic.h"
 #include "plan/common/limits.h"
+#include "plan/common/proxy_limits.h"
 #include "plan/loadbalancer/haproxy/regions.h"
 
 namespace plan {
@@ -94,6 +95,7 @@ struct HaproxyModel {
     bool hasDatabase = false;  // of the operator, which reports full connection slots
     bool hasExternalDatabase = false;
     std::vector<HaproxyRoute> routes = {};
+    int64_t memoryMiB = kDefaultProxyMiB;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

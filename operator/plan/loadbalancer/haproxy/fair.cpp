@@ -11,8 +11,6 @@ namespace {
 
 // The requests in flight that a light client may have; a browser opens six connections.
 constexpr int64_t kLightRank = 8;
-// HAProxy's timers and its wall clock may differ by a little.
-constexpr int64_t kClockMarginMilliseconds = 100;
 
 }  // namespace
 
@@ -48,7 +46,7 @@ std::string fairRankRules(const HaproxyModel& model) {
     return model.canary ? out + withoutComments(kLoadbalancerHaproxyFairCanaryCfg) : out;
 }
 
-std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t queueSeconds) {
+std::string fairQueueRules(const std::string& backend, int64_t pending) {
     return filled(withoutComments(kLoadbalancerHaproxyFairQueueCfg),
                   {{"backend", backend},
                    {"light", std::to_string(kLightRank)},
@@ -56,7 +54,6 @@ std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t 
                    {"half", std::to_string(pending / 2)},
                    {"most", std::to_string(pending * 3 / 4)},
                    {"all", std::to_string(pending)},
-                   {"wait", std::to_string(queueSeconds * 1000 - kClockMarginMilliseconds)},
                    {"degraded", kDegradedHeader}});
 }
 

@@ -20,7 +20,7 @@ std::string fairEdgeRules(AddressFrom from);
 // For the public frontend, before the rules of the breaker and of the canary.
 std::string fairRankRules(const HaproxyModel& model);
 // For a backend with pods, whose queue takes `pending` requests.
-std::string fairQueueRules(const std::string& backend, int64_t pending, int64_t queueSeconds);
+std::string fairQueueRules(const std::string& backend, int64_t pending);
 // A section of its own.
 std::string fairClientTable();
 

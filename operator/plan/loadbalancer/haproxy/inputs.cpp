@@ -23,6 +23,9 @@ Json resilienceAsInput(const api::Resilience& resilience) {
     if (const auto& bulkhead = resilience.bulkhead) {
         out["bulkhead"] = Json::array(
             {bulkhead->maxConcurrentRequests, bulkhead->maxPendingRequests, bulkhead->fair});
+        if (bulkhead->maxWaitMilliseconds) {
+            out["maxWait"] = *bulkhead->maxWaitMilliseconds;
+        }
     }
     if (const auto& retry = resilience.retry) {
         out["retry"] = Json::array({retry->attempts, retry->baseMilliseconds,

@@ -148,7 +148,8 @@ std::string newcomerServers(const std::string& pool, int64_t slots) {
 std::string podsScript() {
     return filled(kLoadbalancerHaproxyPodsLua,
                   {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
-           std::string(kLoadbalancerHaproxyOutliersLua);
+           std::string(kLoadbalancerHaproxyOutliersLua) +
+           std::string(kLoadbalancerHaproxyOverloadLua);
 }
 
 }  // namespace plan

@@ -13,9 +13,6 @@ constexpr int64_t kWholeToken = 100;
 constexpr int64_t kNoToken = 1'000'000'000;
 // Retries that may come at once before the budget is felt.
 constexpr int64_t kFullOfTokens = kNoToken + 10 * kWholeToken;
-// Every client has two connections to the process, each with two ends: a fourth of its files, less
-// a few for checks and the admin port. With all of them taken by clients, nothing could pass.
-constexpr int kMostClients = 9900;
 
 }  // namespace
 
@@ -49,9 +46,7 @@ std::string budgetRules(const api::Retry& retry) {
 }
 
 std::string hopRules() {
-    return "    maxconn " + std::to_string(kMostClients) +
-           "\n"
-           "    option forwardfor\n"
+    return "    option forwardfor\n"
            "    use_backend retry unless { stopping }\n";
 }
 

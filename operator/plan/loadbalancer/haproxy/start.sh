@@ -11,4 +11,14 @@ while read -r word address _; do
     fi
 done </etc/resolv.conf
 if [ -e /proc/net/if_inet6 ]; then export WITH_IPV6=1; fi
+# Clients must leave files for the probes and the health checks.
+while read -r word name value; do
+    case $word in
+        presetenv) export "$name=$value" ;;
+        defaults) break ;;
+    esac
+done <"{{config}}"
+# shellcheck disable=SC3045  # dash and BusyBox have these options
+room=$((($(ulimit -Hn) - ${RESERVED_FILES:-0}) / ${FILES_PER_CLIENT:-1}))
+if [ "$room" -gt 0 ] && [ "$room" -lt "${MAX_CLIENTS:-0}" ]; then MAX_CLIENTS=$room; fi
 exec haproxy -db -f "{{config}}"

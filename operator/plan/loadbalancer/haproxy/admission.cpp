@@ -1,0 +1,84 @@
+#include "plan/loadbalancer/haproxy/admission.h"
+
+#include "plan/common/filled.h"
+#include "plan/common/proxy_usage.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
+#include "plan/loadbalancer/haproxy/fair.h"
+#include "plan/loadbalancer/haproxy/retry.h"
+
+namespace plan {
+namespace {
+
+// HAProxy has three sticky counters, and before 2.8 it cannot be given more.
+constexpr int kExtraStickyCounter = 3;
+
+ProxyLimits admissionLimits(const HaproxyModel& model) {
+    return balancerLimits(model.memoryMiB, waitsToRetry(model.resilience));
+}
+
+int freeStickyCounter(const HaproxyModel& model) {
+    if (!ordersFairly(model.resilience)) {
+        return 2;
+    }
+    if (!model.canary) {
+        return 1;
+    }
+    return model.reportsLoad ? kExtraStickyCounter : 0;
+}
+
+std::string withExtraStickyCounter(const std::string& lines) {
+    return ".if version_atleast(2.8)\n" + lines + ".endif\n";
+}
+
+// HAProxy sets one file aside for the check of each slot and of each server for newcomers.
+int64_t reservedBalancerFiles(const HaproxyModel& model) {
+    constexpr int64_t kForAdminAndProcess = 200;
+    int64_t slots = model.canary ? model.canary->pool.slots : 0;
+    for (const auto& pool : model.pools) {
+        slots += pool.slots;
+    }
+    return kForAdminAndProcess + 2 * slots;
+}
+
+}  // namespace
+
+std::string admissionGlobals(const HaproxyModel& model) {
+    const int64_t connections = admissionLimits(model).connections;
+    const int64_t perClient = waitsToRetry(model.resilience) ? 4 : 2;
+    const int64_t reserved = reservedBalancerFiles(model);
+    // Up to half of the clients take the hop for a canary's files.
+    const int64_t files = connections * (perClient + (model.canary ? 1 : 0)) + reserved;
+    return filled(withoutComments(kLoadbalancerHaproxyAdmissionGlobalCfg),
+                  {{"files", std::to_string(files)},
+                   {"connections", std::to_string(connections)},
+                   {"filesPerClient", std::to_string(perClient)},
+                   {"reservedFiles", std::to_string(reserved)}}) +
+           (freeStickyCounter(model) == kExtraStickyCounter
+                ? withExtraStickyCounter("    tune.stick-counters 4\n")
+                : "");
+}
+
+std::string admissionRules(const HaproxyModel& model) {
+    const int counter = freeStickyCounter(model);
+    // Not the static response: its status may be 200, and the request may be an upload.
+    const auto rules = filled(withoutComments(kLoadbalancerHaproxyAdmissionCfg),
+                              {{"counter", std::to_string(counter)},
+                               {"requests", std::to_string(admissionLimits(model).requests)},
+                               {"refuse", degradedAnswer(std::nullopt, 1)}});
+    return "    maxconn \"$MAX_CLIENTS\"\n" +
+           (counter == kExtraStickyCounter ? withExtraStickyCounter(rules) : rules);
+}
+
+std::string admissionTable() {
+    return "backend admitted.requests\n    stick-table type integer size 16 store conn_cur\n\n";
+}
+
+std::string usageReportRules(const HaproxyModel& model) {
+    const int64_t requests = admissionLimits(model).requests;
+    return filled(kLoadbalancerHaproxyUsageCfg,
+                  {{"requests", std::to_string(requests)},
+                   {"crowded", std::to_string(requests * kProxyNearlyFullPercent / 100)}});
+}
+
+}  // namespace plan
