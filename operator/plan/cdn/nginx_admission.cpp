@@ -15,7 +15,7 @@ int64_t mostPassed(const ProxyLimits& limits) {
     return limits.requests * 9 / 10;
 }
 
-// Requests in the inner servers, where a cache miss counts twice. For a slow client, each of them
+// Requests in the inner servers, of which a cache miss passes two. For a slow client, each of them
 // fills its buffers and a Unix socket.
 int64_t mostRelayed(const ProxyLimits& limits) {
     constexpr int64_t kBaseMiB = 32;
@@ -44,17 +44,20 @@ int64_t workerConnections(const ProxyLimits& limits, bool twoPasses) {
 
 std::string admissionMaps(const ProxyLimits& limits) {
     return filled(withoutComments(kCdnAdmissionConf),
-                  {{"tooMany", numbersAbove(limits.connections)}});
+                  {{"tooMany", numbersAbove(limits.connections)},
+                   {"fetches", number(mostRelayed(limits) / 2)}});
 }
 
 std::string usageLocations(const ProxyLimits& limits) {
     const auto crowded = [](int64_t most) { return number(most * kProxyNearlyFullPercent / 100); };
-    return filled(withoutComments(kCdnUsageConf), {{"crowdedStreams", crowded(limits.streams)},
-                                                   {"crowdedRequests", crowded(mostPassed(limits))},
-                                                   {"crowdedRelayed", crowded(mostRelayed(limits))},
-                                                   {"connections", number(limits.connections)},
-                                                   {"streams", number(limits.streams)},
-                                                   {"requests", number(limits.requests)}});
+    return filled(withoutComments(kCdnUsageConf),
+                  {{"crowdedStreams", crowded(limits.streams)},
+                   {"crowdedRequests", crowded(mostPassed(limits))},
+                   {"crowdedRelayed", crowded(mostRelayed(limits))},
+                   {"crowdedFetches", crowded(mostRelayed(limits) / 2)},
+                   {"connections", number(limits.connections)},
+                   {"streams", number(limits.streams)},
+                   {"requests", number(limits.requests)}});
 }
 
 std::string admitCached(const ProxyLimits& limits) {

@@ -89,7 +89,7 @@ std::string pathRules(const NginxModel& model, const std::string& index) {
     return sharedRequestMark(model) +
            filled(withoutComments(kCdnCacheFetchConf),
                   {{"originSeconds", number(model.originSeconds)}, {"index", index}}) +
-           tally("failed", "edge_failed") + noted(index) +
+           tally("failed", "edge_failed") + tally("refused", "edge_refused") + noted(index) +
            "            proxy_pass http://origins-0$edge_lane;\n";
 }
 

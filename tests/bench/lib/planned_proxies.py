@@ -24,6 +24,7 @@ NGINX = os.environ.get("SCALABLEAPP_NGINX", "/usr/sbin/nginx")
 FILES = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
 UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n"
 resource.setrlimit(resource.RLIMIT_NOFILE, (FILES, FILES))
+signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the proxies are stopped
 
 
 def wait_for(what, holds, seconds=60):

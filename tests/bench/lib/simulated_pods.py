@@ -54,6 +54,8 @@ def answer(port: int, path: str, pod: dict[str, str]) -> str:
         return f'rabbitmq_detailed_queue_messages{{vhost="/",queue="{QUEUE}"}} {tick % 3}\n' if leads else ""
     if port == BROKER_MANAGEMENT:
         return json.dumps(MANAGEMENT.get(path.partition("?")[0], []))
+    if path == "/usage":
+        return json.dumps({"connections": tick % 100, "maxConnections": 32768})
     if path == "/tally/":
         counts = {"hit": tick, "miss": tick, "pass": tick, "fetched": tick, "stale": 0, "failed": 0}
         return json.dumps([{"name": name, "size": size} for name, size in counts.items()])

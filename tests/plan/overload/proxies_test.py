@@ -49,7 +49,7 @@ class Scene(unittest.TestCase):
             send(clients, path)
             wait_for("each request waits or is refused", lambda: self.stalled() + answered(clients) == len(clients))
             admitted = self.stalled()
-            self.assertTrue(0 < admitted <= limit, admitted)
+            self.assertTrue(limit // 10 < admitted <= limit, admitted)
             self.assert_healthy(proxy, spec)
             self.assertTrue(proxy.usage()["crowded"])
             self.assertTrue(echoes(chat[0], 100))
@@ -173,7 +173,7 @@ class FullTable(Scene):
 class ShortWait(Scene):
     def test_waiting_requests_are_rejected_and_the_breaker_stays_closed(self):
         for order, more in (("Arrival", {}), ("Fair", {}), ("Arrival", {"retry": {}})):
-            resilience = {"timeoutSeconds": 600, "circuitBreaker": {"minimumRequests": 5}, **more,
+            resilience = {"timeoutSeconds": 600, "circuitBreaker": {"minimumRequests": 5, "halfOpenRequests": 1}, **more,
                           "bulkhead": {"maxConcurrentRequests": 2, "maxWaitMilliseconds": 200, "order": order}}
             with self.subTest(resilience), self.running(balancer_spec(resilience=resilience)) as proxy:
                 first = proxy.connect(1)
@@ -263,5 +263,4 @@ class Surge(unittest.TestCase):
 if not (Path(HAPROXY).exists() and Path(NGINX).exists()) or FILES < (20000 if "FullTable" in sys.argv else 1024):
     print("skipped: it needs haproxy and nginx (tests/setup/install test), and for FullTable 20,000 open files")
     sys.exit(77)
-signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the proxies are stopped
 unittest.main()
