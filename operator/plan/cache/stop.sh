@@ -7,6 +7,10 @@ early() { [ "$(date +%s)" -lt "$end" ]; }
 
 state=$(own info replication)
 [ "$(echo "$state" | field role)" = master ] && echo "$state" | grep -q state=online || exit 0
+# A ping advances the offset even in a pause. A replica that gets one more than the new primary has to copy all data, and writes
+# are refused meanwhile.
+ping_period=$(own config get repl-ping-replica-period | tail -n 1)
+own config set repl-ping-replica-period 3600 >/dev/null
 own client pause 60000 write >/dev/null # longer than this may take: writes after its end would be lost
 
 # The sentinel of this pod ends already.
@@ -30,4 +34,5 @@ while early && own info replication | grep -q state=online; do
         sleep 0.2
     done
 done
+own config set repl-ping-replica-period "${ping_period:-10}" >/dev/null
 own client unpause >/dev/null

@@ -128,6 +128,14 @@ TEST_F(CacheMembers, PrimaryThatIsToldToGoHandsOver) {
     EXPECT_EQ(members_->keys(leader()), kKeys);
 }
 
+// With a ping each second, nearly every handover would leave one replica ahead of the new primary.
+TEST_F(CacheMembers, AHandoverNeedsNoFullCopy) {
+    ASSERT_NO_FATAL_FAILURE(begin({.environment = {"PARAMETERS=repl-ping-replica-period 1"}}));
+    members_->stop(leader());
+    ASSERT_TRUE(members_->settled(1));
+    EXPECT_NE(members_->ask(leader(), {"info", "stats"}).find("sync_full:0"), std::string::npos);
+}
+
 TEST_F(CacheMembers, WithAppendOnlyAllCanDie) {
     ASSERT_NO_FATAL_FAILURE(begin({.appendOnly = true}));
     for (size_t i = 0; i < 3; ++i) {
