@@ -64,7 +64,7 @@ class Poolers(TwoPoolers):
     def assert_no_alarm(self) -> None:
         deadline = time.monotonic() + LONGER_THAN_ANY_VERDICT_SECONDS
         while time.monotonic() < deadline:
-            self.assertEqual([(passes(pod), findings(pod) - {"full"}) for pod in PODS], [(True, set())] * 2)
+            self.assertEqual([(passes(pod), findings(pod) - {"full", "nearlyFull"}) for pod in PODS], [(True, set())] * 2)
             time.sleep(0.3)
 
 
@@ -136,7 +136,15 @@ class FalseAlarms(Poolers):
         self.assertIn("max_client_conn", self.primary.run("psql", URL, "-c", "SELECT").stderr)
         self.assertTrue(self.poolers[1].evaluate("from scalableapp.pooler import pgbouncer\nresult = pgbouncer.admin('PAUSE app', 60)"))
         self.assert_no_alarm()
-        self.assertEqual([findings(pod) for pod in PODS], [{"full"}, set()])
+        self.assertEqual([findings(pod) for pod in PODS], [{"full", "nearlyFull"}, set()])
+
+    def test_client_slots_are_reported_before_they_run_out(self) -> None:
+        for _ in range(85):
+            self.enterContext(socket.create_connection((FIRST, 5432))).send(b"\0")
+        eventually("it is reported", lambda: findings(FIRST) == {"nearlyFull"})
+        self.assertTrue(self.works())
+        meter = (pathlib.Path(__file__).parents[2] / "operator/cli/load/pgbouncer.py").read_text(encoding="utf-8")
+        self.assertIn("max_connections:100\n", self.poolers[0].run(self.python, "-I", "-c", meter, "1", "0", "").stdout)
 
     def test_a_pool_is_reported_as_full_once_a_client_waits(self) -> None:
         for _ in range(5):

@@ -13,6 +13,9 @@ CHUNK_BYTES = 128 << 10
 SEGMENT_BYTES = 7000
 LINGER_SECONDS = 5  # of silence, after one side has stopped sending
 KEEPALIVE_SECONDS = 15
+SPARE_FILES = 64  # for the status port
+NEARLY_FULL, REPORT_SECONDS = 0.8, 60
+SLOW_DOWN = b"HTTP/1.1 503 "  # the gateway's answer beyond --max-requests
 
 
 class Side:
@@ -50,6 +53,7 @@ class Link:
 
     def __init__(self, client: socket.socket, gateway: socket.socket) -> None:
         self.client, self.gateway = Side(client), Side(gateway)
+        self.was_refused = False
         self.active_at = time.monotonic()
 
     def advance(self, side: Side, events: int) -> None:
@@ -59,7 +63,9 @@ class Link:
         if events & selectors.EVENT_WRITE:
             side.send(side.unsent)
         if events & selectors.EVENT_READ and not other.unsent:
-            other.send(side.receive())
+            data = side.receive()
+            self.was_refused |= side is self.gateway and data.startswith(SLOW_DOWN)
+            other.send(data)
             if side is self.gateway and side.ended:
                 # Closing with a part of a refused upload unread could destroy the response.
                 with contextlib.suppress(OSError):
@@ -94,15 +100,20 @@ def connect(address: tuple[str, int]) -> socket.socket:
 
 
 class Relay:
-    def __init__(self, port: int, gateway: tuple[str, int]) -> None:
+    def __init__(self, port: int, gateway: tuple[str, int], most_links: int) -> None:
         _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
         resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
         self.gateway = gateway
+        self.most_links = min(most_links, (most_files - SPARE_FILES) // 2)
+        self.warn_until = 0.0
         self.links: set[Link] = set()
         self.swept_at = time.monotonic()
         self.listener = listen(port)
         self.selector = selectors.DefaultSelector()
         self.selector.register(self.listener, selectors.EVENT_READ)
+
+    def was_nearly_full(self) -> bool:
+        return time.monotonic() < self.warn_until
 
     def stop_listening(self) -> None:
         self.selector.unregister(self.listener)
@@ -111,12 +122,18 @@ class Relay:
     def accept(self) -> None:
         # An error means that no client waits, or that descriptors have run out for now.
         with contextlib.suppress(OSError):
-            link = Link(self.listener.accept()[0], connect(self.gateway))
+            client = self.listener.accept()[0]
+            if len(self.links) >= self.most_links:
+                client.close()  # waiting clients would fill the backlog, and the readiness probe would fail
+                return
+            link = Link(client, connect(self.gateway))
             self.links.add(link)
             self.watch(link)
 
     def watch(self, link: Link) -> None:
         """A side is read only when the other one has taken all earlier data."""
+        if link.was_refused or len(self.links) >= NEARLY_FULL * self.most_links:
+            link.was_refused, self.warn_until = False, time.monotonic() + REPORT_SECONDS
         is_over = link.is_over()
         for side, other in ((link.client, link.gateway), (link.gateway, link.client)):
             wanted = (0 if side.ended or other.unsent else selectors.EVENT_READ) | (selectors.EVENT_WRITE if side.unsent else 0)

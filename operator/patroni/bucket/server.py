@@ -1,6 +1,6 @@
 """The program of the bucket's pod: prepares the volume and the application's key, runs versitygw, and answers GET /status.
 
-    python3 -I -m scalableapp.bucket.server VOLUME NAME GATEWAY --port :PORT [OPTION...]
+    python3 -I -m scalableapp.bucket.server VOLUME NAME GATEWAY --port :PORT --max-requests N [OPTION...]
 
 The relay listens on PORT, and versitygw on loopback. The variable PUBLIC_PREFIXES may have a JSON list."""
 import errno
@@ -20,6 +20,8 @@ from . import policy, relay
 from . import volume as volumes
 
 RETRY_SECONDS = 5
+# --max-requests follows the memory limit, and this leaves 32 KiB for each connection.
+CONNECTIONS_PER_REQUEST = 64
 GATEWAY_ADDRESS = ("127.0.0.1", 7071)
 
 
@@ -63,15 +65,19 @@ def gateway_listens() -> bool:
         return probe.connect_ex(GATEWAY_ADDRESS) == 0
 
 
-def serve(port: int, gateway: subprocess.Popen[bytes]) -> None:
+def serve(port: int, most_requests: int, gateway: subprocess.Popen[bytes], report: dict[str, Any]) -> None:
     """The port is open only while the gateway's is: the readiness probe and the balancers' retries rely on that."""
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     while gateway.poll() is None and not stop.is_set() and not gateway_listens():
         time.sleep(0.05)
-    front = relay.Relay(port, GATEWAY_ADDRESS)
+    front = relay.Relay(port, GATEWAY_ADDRESS, most_requests * CONNECTIONS_PER_REQUEST)
     while gateway.poll() is None and not stop.is_set():
         front.step()
+        if front.was_nearly_full():
+            report["nearlyFull"] = True
+        else:
+            report.pop("nearlyFull", None)
     front.stop_listening()
     gateway.terminate()
     while gateway.poll() is None:
@@ -93,7 +99,7 @@ def main(volume: str, name: str, *command: str) -> int:
     words, at = list(command), command.index("--port") + 1
     words[at] = "%s:%d" % GATEWAY_ADDRESS
     gateway = start_gateway(words, volume, key_id, key)
-    serve(int(command[at].rpartition(":")[2]), gateway)
+    serve(int(command[at].rpartition(":")[2]), int(command[command.index("--max-requests") + 1]), gateway, report)
     code = gateway.wait()
     return code if code >= 0 else 128 - code
 

@@ -1,11 +1,13 @@
 #include "plan/bucket/pods.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "plan/bucket/address.h"
 #include "plan/bucket/backup.h"
 #include "plan/bucket/binding.h"
 #include "plan/bucket/restore.h"
+#include "plan/common/memory_limit.h"
 #include "plan/common/names.h"
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
@@ -20,13 +22,6 @@ using base::Json;
 constexpr int64_t kBucketUser = 999;
 constexpr int64_t kBucketGraceSeconds = 20;  // versitygw gives running requests ten
 
-Json gatewayCommand(const api::ScalableApp& app) {
-    return Json::array({kBundlePython, "-I", "-m", "scalableapp.bucket.server", kBucketVolumePath,
-                        app.bucket->bucketName(), "/bucket/bin/versitygw", "--port",
-                        ":" + std::to_string(kBucketPort), "--region", kBucketRegion, "--health",
-                        kBucketHealthPath, "--max-requests", std::to_string(kBucketMostRequests)});
-}
-
 // Each request may hold a buffer of 1 MiB.
 Json gatewayResources(api::Resources given) {
     if (!given.limits.contains("memory") && !given.requests.contains("memory")) {
@@ -34,6 +29,20 @@ Json gatewayResources(api::Resources given) {
         given.limits["memory"] = "1Gi";
     }
     return proxyResources(given);
+}
+
+// Never fewer than the load balancers may send.
+int64_t gatewayRequests(const api::Resources& given) {
+    return std::max(kBucketMostRequests,
+                    resourcesMemoryMiB(gatewayResources(given)).value_or(0) / 2);
+}
+
+Json gatewayCommand(const api::ScalableApp& app) {
+    return Json::array({kBundlePython, "-I", "-m", "scalableapp.bucket.server", kBucketVolumePath,
+                        app.bucket->bucketName(), "/bucket/bin/versitygw", "--port",
+                        ":" + std::to_string(kBucketPort), "--region", kBucketRegion, "--health",
+                        kBucketHealthPath, "--max-requests",
+                        std::to_string(gatewayRequests(app.bucket->resources))});
 }
 
 // No liveness probe: a slow disk would restart it, and it exits when versitygw does.

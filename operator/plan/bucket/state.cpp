@@ -181,6 +181,16 @@ void reportMissingFiles(const api::ScalableApp& app, const Json& report, TierSta
     }
 }
 
+void reportBucketClients(const Json& report, TierState& out) {
+    if (base::boolAt(report, "/nearlyFull").value_or(false)) {
+        out.warnings.push_back(
+            {.reason = "BucketClientsNearLimit",
+             .message = "in the last minute, the bucket refused requests or had 80 % of the "
+                        "connections that it admits: raise `bucket.resources.limits.memory` above "
+                        "1Gi, or use `bucket.external`"});
+    }
+}
+
 TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) {
     const auto set = bucketSet(app);
     const auto view = observeSet(set, observed);
@@ -199,6 +209,7 @@ TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) 
     const Json report = volumeReport(app, observed);
     reportUsage(app, report, out);
     reportFileSystem(app, report, out);
+    reportBucketClients(report, out);
     reportMissingFiles(app, report, out);
     if (auto stuck = growthProblem(set, view, observed); stuck && (ready == 1 || !out.cause)) {
         out.cause = std::move(stuck);

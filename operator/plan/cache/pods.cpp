@@ -5,6 +5,7 @@
 #include <map>
 
 #include "base/quantity.h"
+#include "plan/cache/clients.h"
 #include "plan/cache/embedded.h"
 #include "plan/common/exporter.h"
 #include "plan/common/names.h"
@@ -166,9 +167,10 @@ Json redis(const ScalableApp& app, const CacheSet& set, const Json& env) {
         out["lifecycle"] = {{"preStop", {{"exec", {{"command", runs("stop.sh")}}}}}};
     } else {
         // Not with the application's password, which a rotation changes under the container.
+        // A full Redis refuses the probe, but still serves its clients.
         const char* ping =
             "REDISCLI_AUTH=${ADMIN_PASSWORD:-$REDISCLI_AUTH} redis-cli "
-            "${ADMIN_PASSWORD:+--user admin} ping | grep -q PONG";
+            "${ADMIN_PASSWORD:+--user admin} ping 2>&1 | grep -qE 'PONG|max number of clients'";
         ready["exec"] = {{"command", {"/bin/sh", "-c", ping}}};
         // Each exec probe costs the container runtime tens of milliseconds of CPU time.
         ready.update({{"periodSeconds", 5}, {"timeoutSeconds", 5}, {"failureThreshold", 2}});
@@ -207,7 +209,7 @@ Json proxy(const ScalableApp& app, const CacheSet& set, const Json& env, bool se
     out["command"] = {"haproxy", "-db", "-f", std::string(kScripts) + "/haproxy.cfg"};
     out["ports"] = Json::array({port("primary", kPrimaryPort), port("replica", kReplicaPort),
                                 port("members", kMembersPort)});
-    out["resources"] = resources("50m", "1", 32, 256);  // two buffers for each of `maxconn` clients
+    out["resources"] = resources("50m", "1", 32, redisProxyMiB(set.memoryMiB));
     out["lifecycle"] = {{"preStop", {{"sleep", {{"seconds", 3}}}}}};
     return out;
 }
@@ -247,6 +249,7 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
     }
     auto done = withOverrides(std::move(out), app.cache->overrides, labels);
     if (done) {
+        setRedisClientLimits(set, *done);
         for (const auto& file : files) {
             (*done)["metadata"]["annotations"][annotationOfFile(file)] = file.text;
         }

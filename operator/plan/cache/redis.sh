@@ -2,6 +2,7 @@
 # Starts Redis. Where there are other members it listens at a port that neither clients nor sentinels know, until join.sh has
 # seen to its data.
 #   MEMORY_MIB, EVICTION, APPEND_ONLY   of the container, as in redis.conf, yes or no
+#   MAX_CLIENTS                         more than all proxies together pass on
 #   PARAMETERS                          lines for redis.conf, from `cache.parameters`
 . "$(dirname "$0")/common.sh"
 umask 077
@@ -33,6 +34,7 @@ dir $PWD
 unixsocket $PWD/socket
 maxmemory $((MEMORY_MIB * 60 / 100))mb
 maxmemory-policy $EVICTION
+maxclients ${MAX_CLIENTS:-15000}
 maxmemory-clients $clients
 client-query-buffer-limit $clients
 client-output-buffer-limit normal $clients 0 0
@@ -42,6 +44,7 @@ busy-reply-threshold $((failover_seconds > 5 ? failover_seconds * 1000 : 5000))
 appendonly $APPEND_ONLY"
     if [ "$count" -gt 1 ]; then
         # The lower the priority, the sooner a sentinel elects it: the newest data first.
+        # Replicas have no soft limit: the full copy of a large set outlasts any, and would start over forever.
         echo "port $joining_port
 replica-announce-ip $me
 replica-announce-port $port
@@ -49,7 +52,7 @@ replica-priority $((2147483647 - $(rank)))
 min-replicas-to-write 1
 min-replicas-max-lag 3
 repl-backlog-size $((MEMORY_MIB / 20 + 1))mb
-client-output-buffer-limit replica $((MEMORY_MIB / 8 + 1))mb $((MEMORY_MIB / 16 + 1))mb 30"
+client-output-buffer-limit replica $((MEMORY_MIB / 8 + 1))mb 0 0"
     else
         echo "port $port"
     fi

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "plan/cache/clients.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
 
@@ -10,18 +11,6 @@ namespace {
 
 constexpr const char* kCacheFull = "CacheFull";
 constexpr int64_t kFullPercent = 95;
-
-std::string writePollOf(const CacheSet& set) {
-    return "cache/writes/" + set.type;
-}
-
-int64_t infoNumber(const std::string& info, const std::string& label) {
-    int64_t out = 0;
-    if (const size_t at = info.find("\n" + label); at != std::string::npos) {
-        std::from_chars(info.data() + at + 1 + label.size(), info.data() + info.size(), out);
-    }
-    return out;
-}
 
 // At the limit, freed buffers let a few small writes through while most still fail.
 bool staysFull(const std::string& info) {
@@ -34,6 +23,18 @@ bool staysFull(const std::string& info) {
 }
 
 }  // namespace
+
+std::string writePollOf(const CacheSet& set) {
+    return "cache/writes/" + set.type;
+}
+
+int64_t infoNumber(const std::string& info, const std::string& label) {
+    int64_t out = 0;
+    if (const size_t at = info.find("\n" + label); at != std::string::npos) {
+        std::from_chars(info.data() + at + 1 + label.size(), info.data() + info.size(), out);
+    }
+    return out;
+}
 
 std::string writeRefusalIn(const PodAnswer& answer) {
     if (answer.body.starts_with("-MISCONF")) {
@@ -50,13 +51,17 @@ std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& 
     std::erase_if(pods, [&](const base::Json* pod) {
         return base::textAt(*pod, "/metadata/name") != primary;
     });
+    const auto digest = [memoryMiB = set.memoryMiB](const PodAnswer& answer) {
+        return writeRefusalIn(answer) +
+               (redisIsNearClientLimit(answer, memoryMiB) ? " clients" : "");
+    };
     return pollEach(pods, {.id = writePollOf(set),
                            .port = kRedisPort,
                            .path = "",
                            .method = "REDIS",
                            .body = kWriteCheck,
                            .login = operatorLogin(set, observed),
-                           .digest = writeRefusalIn});
+                           .digest = digest});
 }
 
 std::optional<Cause> refusedWrites(const CacheSet& set, const Observed& observed) {

@@ -17,7 +17,12 @@ namespace plan {
 
 // Redis checks memory and disk before it runs SET, and XX then leaves the missing key missing.
 inline constexpr const char* kWriteCheck =
-    "SET scalableapp:write-check 1 XX\r\nINFO memory\r\nINFO errorstats\r\n";
+    "SET scalableapp:write-check 1 XX\r\nINFO memory\r\nINFO errorstats\r\nINFO clients\r\n";
+
+std::string writePollOf(const CacheSet& set);
+
+// The number that follows `label` at the start of a line of INFO, or 0.
+int64_t infoNumber(const std::string& info, const std::string& label);
 
 // The reason for the replies to kWriteCheck; empty: it accepts writes.
 std::string writeRefusalIn(const PodAnswer& answer);

@@ -48,6 +48,16 @@ void addPoolerFaults(const Observed& observed, std::vector<Warning>& out) {
     }
 }
 
+void addPoolerClients(const Observed& observed, std::vector<Warning>& out) {
+    if (const auto pods = poolersReporting("/nearlyFull", observed); !pods.empty()) {
+        out.push_back({.reason = "PoolerClientsNearLimit",
+                       .message = "80 % or more of the client connections of " +
+                                  pods.substr(0, pods.find(',')) +
+                                  " were in use in the last minute: raise "
+                                  "`database.pooler.maxClientConnections`"});
+    }
+}
+
 void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
                            std::vector<Warning>& out) {
     // Shards need transaction pooling.
@@ -138,6 +148,7 @@ bool poolerIsFull(const Observed& observed) {
 
 void addPoolerFindings(const api::ScalableApp& app, const Observed& observed, TierState& state) {
     addPoolerFaults(observed, state.warnings);
+    addPoolerClients(observed, state.warnings);
     addPooledSessionState(app, observed, state.warnings);
     addStatementProtection(app, observed, state);
     warnOfSilentPods(readyPodsOf(childrenOf(observed, kPoolerTier)), kPoolerFindingsPoll, observed,

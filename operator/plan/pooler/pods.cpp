@@ -7,6 +7,7 @@
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
+#include "plan/pooler/capacity.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -114,7 +115,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
                                .container = "pgbouncer",
                                .module = "pooler.main",
                                .settings = contract::toJson(settings),
-                               .resources = proxyResources(pooler.resources),
+                               .resources = poolerResources(pooler),
                                .secrets = secrets,
                                .containerFields = containerFields(),
                                .podFields = std::move(podFields),

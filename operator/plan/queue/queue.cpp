@@ -9,6 +9,7 @@
 #include "plan/queue/alarms.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/changes.h"
+#include "plan/queue/connections.h"
 #include "plan/queue/objects.h"
 #include "plan/queue/placement.h"
 #include "plan/queue/pods.h"
@@ -106,6 +107,7 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     constexpr std::chrono::seconds kBacklogEvery{10};  // workers that scale by it poll more often
     auto out = topologyPolls(app, observed);
     append(alarmPolls(app, observed), out);
+    append(brokerConnectionPolls(app, observed), out);
     append(versionPolls(app, observed), out);
     append(backlogPolls(observed, kBacklogEvery, backlogDigest(app)), out);
     return out;

@@ -4,6 +4,7 @@
 #include "plan/common/rollout.h"
 #include "plan/queue/alarms.h"
 #include "plan/queue/backlog.h"
+#include "plan/queue/connections.h"
 #include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/settings.h"
@@ -143,6 +144,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
         out.requeueAfter =
             kBrokerTurn;  // the broker that is polled now may answer only with errors
     }
+    warnOfBrokerClients(app, observed, out.warnings);
     warnOfSilentPods(readyBrokers(observed), kBacklogPoll, observed, out);
     return out;
 }

@@ -4,6 +4,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <array>
+#include <list>
+
+#include "plan/cache/clients.h"
 #include "plan/cache/fixture.h"
 #include "plan/cache/limits.h"
 #include "plan/cache/writes.h"
@@ -27,6 +31,33 @@ std::string times(int count, const std::string& text) {
     }
     return out;
 }
+
+class KeptClient {
+  public:
+    KeptClient(const std::string& address, uint16_t port) {
+        const timeval patience{.tv_sec = 30, .tv_usec = 0};
+        setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+        sockaddr_in to{};
+        to.sin_family = AF_INET;
+        to.sin_port = htons(port);
+        inet_pton(AF_INET, address.c_str(), &to.sin_addr);
+        EXPECT_EQ(connect(socket_, reinterpret_cast<sockaddr*>(&to), sizeof to), 0);
+    }
+    ~KeptClient() { close(socket_); }
+    KeptClient(const KeptClient&) = delete;
+    KeptClient& operator=(const KeptClient&) = delete;
+
+    std::string ask(const std::string& text) const {
+        send(socket_, text.data(), text.size(), MSG_NOSIGNAL);
+        std::array<char, 1024> reply{};
+        const auto size = recv(socket_, reply.data(), reply.size(), 0);
+        return {reply.data(), static_cast<size_t>(std::max<ssize_t>(size, 0))};
+    }
+    bool logsIn() const { return ask(std::string("AUTH ") + kPassword + "\r\n") == "+OK\r\n"; }
+
+  private:
+    int socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+};
 
 class CacheClients : public CacheMembers {
   protected:
@@ -206,6 +237,48 @@ TEST_F(CacheClients, SlowScriptIsAnsweredWithEnoughPatience) {
     EXPECT_EQ(result.out, "OK\n") << result.err;
     EXPECT_TRUE(eventually([&] { return allHave(kKeys + 2); }));
     EXPECT_EQ(leader(), primary);
+}
+
+TEST_F(CacheClients, AFullProxyAndAFullRedisKeepTheirClients) {
+    ASSERT_NO_FATAL_FAILURE(begin({.environment = {"FAILOVER_SECONDS=30", "CHECK_TIMEOUT=10000ms",
+                                                   "PROXY_CLIENTS=20", "PROXY_CONNECTIONS=25"}}));
+    ASSERT_EQ(leader(), 0U);
+    EXPECT_THAT(members_->admin(0, {"config", "get", "client-output-buffer-limit"}),
+                HasSubstr(" 0 0 pubsub"))
+        << "replicas have no soft limit";
+    const auto address = members_->address(0);
+    members_->startProxy(0);
+    ASSERT_TRUE(eventually([&] {
+        return members_->log(0).find("starting/nothing is DOWN") != std::string::npos &&
+               members_->ask(0, {"-p", "6381", "role"}).starts_with("slave") &&
+               members_->ask(0, {"-p", "6380", "set", "before", "1"}) == "OK\n";
+    }));
+    const auto report = [&](const std::string& path) {
+        return KeptClient(address, 6382).ask("GET " + path + " HTTP/1.0\r\n\r\n");
+    };
+    EXPECT_THAT(report("/members"), HasSubstr(R"("nearlyFull":0)"));
+    std::list<KeptClient> admitted;
+    std::list<KeptClient> waiting;
+    while (admitted.size() < 20) {
+        ASSERT_TRUE(admitted.emplace_back(address, 6380).logsIn());
+    }
+    while (waiting.size() < 10) {
+        waiting.emplace_back(address, 6380);
+    }
+    EXPECT_THAT(report("/members"), HasSubstr(R"("nearlyFull":1)"));
+
+    const auto operatorWarns = [&](int64_t memoryMiB) {
+        const auto answer = operatorSends(plan::kWriteCheck).value_or(reconcile::Answer());
+        return plan::redisIsNearClientLimit({answer.status, answer.body}, memoryMiB);
+    };
+    EXPECT_FALSE(operatorWarns(kMemoryMiB));
+    EXPECT_TRUE(operatorWarns(4));
+    // As if direct clients had filled it. Three failed checks would take two seconds.
+    ASSERT_EQ(members_->admin(0, {"config", "set", "maxclients", "20"}), "OK\n");
+    std::this_thread::sleep_for(std::chrono::seconds(4));
+    EXPECT_TRUE(eventually([&] { return operatorWarns(kMemoryMiB); }));
+    EXPECT_THAT(report("/ready"), HasSubstr(" 200 "));
+    EXPECT_TRUE(std::ranges::all_of(admitted, &KeptClient::logsIn));
 }
 
 }  // namespace

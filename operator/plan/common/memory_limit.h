@@ -1,0 +1,33 @@
+// Reads memory limits. The result is empty if there is none.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "base/json.h"
+#include "base/quantity.h"
+
+namespace plan {
+
+inline std::optional<int64_t> resourcesMemoryMiB(const base::Json& resources) {
+    const auto limit = base::Quantity::parse(base::textAt(resources, "/limits/memory"));
+    if (!limit) {
+        return std::nullopt;
+    }
+    return static_cast<int64_t>((limit->nanos() / 1'000'000'000) >> 20);
+}
+
+// `pod` may be a pod template.
+inline std::optional<int64_t> containerMemoryMiB(const base::Json& pod, std::string_view name) {
+    for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
+        if (base::viewAt(container, "/name") == name && container.contains("resources")) {
+            return resourcesMemoryMiB(container["resources"]);
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace plan

@@ -1,0 +1,79 @@
+#include "plan/queue/connections.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+
+#include "plan/queue/backlog.h"
+#include "plan/queue/settings.h"
+#include "plan/queue/topology.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kConnectionsPoll = "queue/connections";
+
+// With more, the connections alone raise the memory alarm, which blocks the publishers.
+int64_t connectionsBelowAlarm(const api::Queue& queue) {
+    constexpr int64_t kPerMiB = 4;
+    return brokerMemoryMiB(queue.resources) * kPerMiB;
+}
+
+int64_t roomOfAllBrokers(const api::Queue& queue) {
+    return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
+}
+
+bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
+    const auto overview = base::parseJson(answer.body);
+    return overview && base::intAt(*overview, "/object_totals/connections") >= room - room / 5;
+}
+
+}  // namespace
+
+// An idle connection with one channel takes 67 KiB in RabbitMQ 4.3, so the limit is just below the
+// number at which the broker would be killed.
+int64_t brokerConnectionLimit(const api::Queue& queue) {
+    for (const auto& parameter : queue.parameters) {
+        if (parameter.name == "connection_max") {
+            return std::strtoll(parameter.value.c_str(), nullptr, 10);
+        }
+    }
+    constexpr int64_t kBaseMiB = 128;
+    constexpr int64_t kPerMiB = 15;
+    constexpr int64_t kFewest = 2200;
+    constexpr int64_t kMost = 65'000;  // start.sh allows 65,536 open files
+    return std::clamp((brokerMemoryMiB(queue.resources) - kBaseMiB) * kPerMiB, kFewest, kMost);
+}
+
+std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,
+                                              const Observed& observed) {
+    const auto* broker = brokerToAsk(observed);
+    if (broker == nullptr || !app.queue || !wasDeclared(app)) {
+        return {};
+    }
+    auto poll = managementRequest(*broker, kConnectionsPoll, "/api/overview?columns=object_totals");
+    poll.digest = [room = roomOfAllBrokers(*app.queue)](const PodAnswer& answer) {
+        return std::string(brokersAreNearLimit(answer, room) ? "near" : "");
+    };
+    return managementPolls({std::move(poll)}, true);
+}
+
+void warnOfBrokerClients(const api::ScalableApp& app, const Observed& observed,
+                         std::vector<Warning>& out) {
+    const auto answer = observed.answers.find(kConnectionsPoll);
+    if (!app.queue || answer == observed.answers.end()) {
+        return;
+    }
+    const auto& queue = *app.queue;
+    if (const int64_t room = roomOfAllBrokers(queue); brokersAreNearLimit(answer->second, room)) {
+        out.push_back(
+            {.reason = "BrokerClientsNearLimit",
+             .message = "the brokers have 80 % or more of the " + std::to_string(room) +
+                        " connections that they have room for: share connections, or raise " +
+                        (brokerConnectionLimit(queue) < connectionsBelowAlarm(queue)
+                             ? "`connection_max` in `queue.parameters`"
+                             : "`queue.resources.limits.memory`")});
+    }
+}
+
+}  // namespace plan
