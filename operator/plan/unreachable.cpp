@@ -30,6 +30,7 @@ struct Probe {
     std::string group;  // pods that stand in for each other
     int64_t port = 0;
     bool suspect = false;
+    bool runsApplication = false;
 };
 
 std::string pollId(const Json& pod) {
@@ -102,6 +103,7 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
                 continue;
             }
             Probe probe{pod, groupOf(tier, *pod), portNamed(*pod, tier.probePort)};
+            probe.runsApplication = tier.pods && tier.pods->role == PodRole::Program;
             const bool overdue = onOverdueNode(*pod, observed);
             if (probe.port == 0 || !(isReadyPod(*pod) || (isMarked(*pod) && !overdue))) {
                 continue;
@@ -119,6 +121,10 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
             out.push_back(std::move(probe));
         }
     }
+    // Patches are sent one at a time. A lost proxy gets a large share of all connections, and must
+    // not wait behind hundreds of web pods.
+    std::stable_partition(out.begin(), out.end(),
+                          [](const Probe& probe) { return !probe.runsApplication; });
     return out;
 }
 

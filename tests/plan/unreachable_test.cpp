@@ -138,4 +138,10 @@ TEST_F(Unreachable, APausedApplicationIsNotTouched) {
     EXPECT_THAT(notReadyAfter({"n2"}, {"lb-2"}), IsEmpty());
 }
 
+TEST_F(Unreachable, ProxiesAreMarkedBeforeWebPods) {
+    notReadyAfter({"n2"}, {"lb-2", "web-2"});
+    ASSERT_EQ(patches_.size(), 2U);
+    EXPECT_EQ(patches_[0].name, "lb-2");
+}
+
 }  // namespace
