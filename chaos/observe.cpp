@@ -4,7 +4,10 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "chaos/faults/fault.h"
 #include "chaos/kinds.h"
+#include "chaos/pod_reader.h"
+#include "chaos/predict/predict.h"
 #include "chaos/run/exclusion.h"
 
 namespace chaos {
@@ -70,10 +73,22 @@ ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
     return {};
 }
 
+bool wouldKillIntruders(const run::Run& run, const run::Seen& seen) {
+    const auto* fault = predict::faultOf(run);
+    const auto& targets = run.status.targets;
+    return run.status.phase == run::Phase::Observing && fault != nullptr &&
+           std::ranges::any_of(fault->intruders({run, seen}), [&](const topology::Pod& pod) {
+               return std::ranges::find(targets, pod.uid, &run::Target::uid) == targets.end();
+           });
+}
+
 }  // namespace
 
 Observer::Observer(kube::Client& client, const base::Clock& clock, run::Site site)
-    : client_(client), clock_(clock), site_(std::move(site)) {}
+    : client_(client),
+      clock_(clock),
+      site_(std::move(site)),
+      pods_(std::make_shared<PodReader>(client, clock)) {}
 
 ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs,
                                     const std::stop_token& stop) {
@@ -100,6 +115,13 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
             continue;
         }
         if (auto done = (this->*part)(run, seen, stop); !done) {
+            return base::failWith(done.error());
+        }
+    }
+    // A watch may not show the last kill yet, which would then be repeated and counted twice.
+    if (seen.app && wouldKillIntruders(run, seen) && pods_->forget(run)) {
+        seen.pods.clear();
+        if (auto done = lookAtPods(run, seen, stop); !done) {
             return base::failWith(done.error());
         }
     }
@@ -149,17 +171,15 @@ ApiResult<void> Observer::lookAtApp(const run::Run& run, run::Seen& seen,
 
 ApiResult<void> Observer::lookAtPods(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop) {
-    auto list = client_.list(
-        kPods, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
+    auto list = pods_->read(run, stop);
     if (!list) {
         return base::failWith(list.error());
     }
-    for (const auto& item : list->items) {
-        const auto& labels = item->meta().labels;
+    for (auto& [object, pod] : *list) {
+        const auto& labels = object->meta().labels;
         if (labels.find(probes::kRunLabel) != labels.end()) {
             continue;  // a run's own, which is let into the application's data
         }
-        auto pod = topology::parsePod(item->json(), {});
         auto zone = zoneOf(pod.node, stop);
         if (!zone) {
             return base::failWith(zone.error());
@@ -181,14 +201,13 @@ ApiResult<void> Observer::lookAtCpu(const run::Run& run, run::Seen& seen,
     if (!metrics) {
         return {};
     }
-    auto pods = client_.list(
-        kPods, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
+    auto pods = pods_->read(run, stop);
     if (!pods) {
         return base::failWith(pods.error());
     }
     seen.cpu.emplace();
-    for (const auto& pod : pods->items) {
-        if (auto use = topology::cpuUseOf(pod->json(), *metrics)) {
+    for (const auto& pod : *pods) {
+        if (auto use = topology::cpuUseOf(pod.object->json(), *metrics)) {
             seen.cpu->push_back(std::move(*use));
         }
     }

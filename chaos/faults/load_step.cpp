@@ -1,14 +1,48 @@
 // LoadStep: more visitors, all at once. A second load pod adds spec.fault.requestsPerSecond for
 // spec.fault.durationSeconds and ends by itself; what is watched is the autoscaler (run/scaling.h).
+#include <chrono>
+#include <cmath>
+
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/probes/pod.h"
+#include "chaos/probes/window.h"
 
 namespace chaos::faults {
 namespace {
 
 // Of the requests asked for: less is no such step.
 constexpr int64_t kLeastPercent = 80;
+
+double servedPerSecondIn(const probes::Window& window) {
+    return window.perSecond() * (1 - window.errorPercent() / 100);
+}
+
+std::optional<run::LoadStepMeasure> measureLoadStep(const probe::Series& steady,
+                                                    const probe::Series& step,
+                                                    base::WallTime observedUntil) {
+    constexpr std::chrono::seconds kSecond{1};
+    if (!step.header || step.seconds.empty()) {
+        return std::nullopt;
+    }
+    const auto begin = step.header->startedAt;
+    const auto end = step.startOf(step.seconds.back()) + kSecond;
+    const auto added = probes::over(step, begin, end);
+    const auto usual = probes::over(steady, begin, end);
+    const auto after = probes::over(steady, end - kSecond, observedUntil);
+    if (added.seconds == 0 || usual.seconds == 0 || after.seconds < probes::kPeak.count()) {
+        return std::nullopt;
+    }
+    run::LoadStepMeasure out{
+        .sentPerSecond = std::lround(added.perSecond() + usual.perSecond()),
+        .servedPerSecond = std::lround(servedPerSecondIn(added) + servedPerSecondIn(usual))};
+    if (const auto last = after.lastError.value_or(end); last > end) {
+        out.errorsAfterMilliseconds =
+            std::chrono::ceil<std::chrono::milliseconds>(last - end).count();
+        out.errorsEnded = last + probes::kPeak <= observedUntil;
+    }
+    return out;
+}
 
 class LoadStep final : public Fault {
   public:
@@ -45,6 +79,14 @@ class LoadStep final : public Fault {
                                      std::to_string(scene.seen.scaler->maximum)
                                : ", no autoscaler");
         return plan;
+    }
+
+    void conclude(const Scene& scene, run::Status& status) const override {
+        const auto& seen = scene.seen;
+        if (status.measurements && status.observedUntil && seen.series && seen.stepSeries) {
+            status.measurements->loadStep =
+                measureLoadStep(*seen.series, *seen.stepSeries, *status.observedUntil);
+        }
     }
 
     std::string unproved(const run::Run& run, const probe::Series& step) const override {

@@ -347,6 +347,14 @@ void fields(IO& io, ErrorMeasure& x) {
 }
 
 template <class IO>
+void fields(IO& io, LoadStepMeasure& x) {
+    io.number("sentPerSecond", x.sentPerSecond);
+    io.number("servedPerSecond", x.servedPerSecond);
+    io.number("errorsAfterMilliseconds", x.errorsAfterMilliseconds);
+    io.boolean("errorsEnded", x.errorsEnded);
+}
+
+template <class IO>
 void fields(IO& io, Undecided& x) {
     io.number("requests", x.requests);
     io.number("failed", x.failed);
@@ -369,6 +377,7 @@ void fields(IO& io, Measurements& x) {
     io.number("reportedMilliseconds", x.reportedMilliseconds);
     io.number("firstGoodMilliseconds", x.firstGoodMilliseconds);
     io.object("errors", x.errors);
+    io.object("loadStep", x.loadStep);
     io.object("undecided", x.undecided);
     io.list("bounds", x.bounds);
     io.list("zones", x.zones);

@@ -117,7 +117,7 @@ rules:
     verbs: [get]
   - apiGroups: [""]
     resources: [pods]  # made: the probe; deleted: the probe and the targets
-    verbs: [get, list, create, delete]
+    verbs: [get, list, create, delete, watch]
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]

@@ -21,7 +21,7 @@ add_dependencies(chaos_stopwatch scalableapp-probe)
 sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deletion_test.cpp farewell_test.cpp outage_test.cpp
         schedule_reconciler_test.cpp safety_test.cpp neighbours_test.cpp series_test.cpp
         report_test.cpp history_test.cpp hindrance_test.cpp chaos_cli_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp
-        gray_test.cpp support/injectors.cpp
+        gray_test.cpp load_step_test.cpp pod_reader_test.cpp support/injectors.cpp
         LINK sa_cli sa_test_apiserver PROPERTIES TIMEOUT 600)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")

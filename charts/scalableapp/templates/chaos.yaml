@@ -120,7 +120,7 @@ subjects:
   verbs: [get]
 - apiGroups: [""]
   resources: [pods]  # made: the probe; deleted: the probe and the targets
-  verbs: [get, list, create, delete{{ if .Values.chaos.containerKill }}, patch{{ end }}]
+  verbs: [get, list, create, delete, watch{{ if .Values.chaos.containerKill }}, patch{{ end }}]
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
