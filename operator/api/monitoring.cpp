@@ -1,6 +1,7 @@
 #include "api/monitoring.h"
 
 #include "api/fields.h"
+#include "api/pattern.h"
 
 namespace api {
 
@@ -12,6 +13,13 @@ void readMonitoring(Fields& spec, Monitoring& out) {
         from.boolean("requestLogs", out.requestLogs,
                      "Edges and load balancers give each request the header `X-Request-Id`, and "
                      "log one line of JSON for it. A change rolls out their pods.");
+        from.text("availabilityTarget", out.availabilityTarget, {2, 7},
+                  "Percentage of the requests that should succeed, as a string such as \"99.9\". "
+                  "The chart's rules derive the error budget of 30 days and its alerts from it, "
+                  "which needs a load balancer. A change restarts no pod.");
+        requirePattern(from, "availabilityTarget", out.availabilityTarget,
+                       "^9[0-9]([.][0-9]{1,4})?$",
+                       "must be a percentage from 90 to 99.9999, without the percent sign");
     });
 }
 

@@ -1,14 +1,15 @@
 # Alerts about the servers of an application. Each waits longer than a rollout or a switchover disturbs its figure.
 - alert: ScalableAppErrorRateHigh
   expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m]))
+    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m])
+      or rate(scalableapp_abandoned_requests_total[2m]))
     / (sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 1) > 0.05
     unless on (namespace, name) scalableapp_maintenance
   for: 5m
   labels: {severity: critical}
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} answers more than 5 % of its requests with an error"
-    description: "The load balancers return 5xx for {{ $value | humanizePercentage }} of the requests."
+    description: "{{ $value | humanizePercentage }} of the requests get a 5xx, or are abandoned at overloaded web pods."
 - alert: ScalableAppReplicationLagHigh
   expr: max by (namespace, name, pod) (pg_replication_lag_seconds{tier=~"database|sharding"}) > 30
   for: 5m
@@ -64,3 +65,25 @@
   annotations:
     summary: "The PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full"
     description: "Its server stops accepting writes when the volume is full."
+- alert: ScalableAppClientsNearLimit
+  expr: max by (namespace, name, reason) (scalableapp_warning{reason=~"(Edge|Balancer)NearlyFull|.+ClientsNearLimit"})
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "A server of {{ $labels.namespace }}/{{ $labels.name }} has little room for further clients"
+    description: "The warning {{ $labels.reason }} in its status names the field to raise."
+# nginx has two workers, and the others have one thread. Throttling shows a CPU limit below that.
+- alert: ScalableAppProxyCPUHigh
+  expr: >-
+    max by (namespace, name, pod) (label_replace(
+      rate(container_cpu_usage_seconds_total{container=~"haproxy|pgbouncer|proxy"}[5m]) > 0.8
+      or rate(container_cpu_usage_seconds_total{container="nginx"}[5m]) / 2 > 0.8
+      or rate(container_cpu_cfs_throttled_periods_total{container=~"haproxy|pgbouncer|proxy|nginx"}[5m])
+      / rate(container_cpu_cfs_periods_total{container=~"haproxy|pgbouncer|proxy|nginx"}[5m]) > 0.5,
+      "name", "$1", "pod", "(.+)-(edge|lb|pooler|redis|sessions)-.+"))
+    and on (namespace, name) scalableapp_ready
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "The proxy in {{ $labels.namespace }}/{{ $labels.pod }} is short of CPU"
+    description: "Proxies have no autoscaler, and everything that passes through a saturated one is slow."

@@ -119,9 +119,14 @@ spec:
             summary: No operator is running as leader
             description: "Applications keep running, but they are not repaired and spec changes are not applied."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
-    - name: scalableapp-tiers
+    {{- range $group, $file := dict "tiers" "files/tier-alerts.yaml" "availability" "files/availability-rules.yaml" }}
+    - name: scalableapp-{{ $group }}
       rules:
-        {{- range .Files.Get "files/tier-alerts.yaml" | fromYamlArray }}
+        {{- range $.Files.Get $file | fromYamlArray }}
+        {{- if .record }}
+        - record: {{ .record }}
+          expr: {{ quote .expr }}
+        {{- else }}
         - alert: {{ .alert }}
           expr: {{ quote .expr }}
           for: {{ .for }}
@@ -130,4 +135,6 @@ spec:
             {{- toYaml .annotations | nindent 12 }}
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" .alert) | nindent 12 }}
         {{- end }}
+        {{- end }}
+    {{- end }}
 {{- end }}

@@ -1,7 +1,7 @@
 {{- if (.Values.podMonitor).enabled }}
-{{- /* Port names are unique only within a tier, so each endpoint names its tiers. */}}
+{{- /* Port names are unique only within a tier, so each endpoint names its tiers. `no-maint` leaves out the server slots without a pod. */}}
 {{- $endpoints := list
-      (dict "tiers" "loadBalancer" "port" "admin")
+      (dict "tiers" "loadBalancer" "port" "admin" "params" (dict "no-maint" (list "empty")))
       (dict "tiers" "web|canary|workers" "port" "metrics")
       (dict "tiers" "database|sharding" "port" "patroni")
       (dict "tiers" "database|sharding|pooler|cache" "port" "exporter")

@@ -16,7 +16,8 @@ inline constexpr const char* kAllTiers = R"(
   queue: {replicas: 1, queues: [{name: orders}]}
   workers: [{name: orders, queue: orders, args: [worker], replicas: 1, health: {minReadySeconds: 1}}]
 )";
-inline constexpr const char* kMonitoring = R"({"exporters": true, "requestLogs": true})";
+inline constexpr const char* kMonitoring =
+    R"({"exporters": true, "requestLogs": true, "availabilityTarget": "90"})";
 
 class AllTiersTest : public VisitedTest {
   protected:
