@@ -328,5 +328,15 @@ TEST(SuiteOfHttpWorkers, EachIsKilledUnderALoadThatReachesIt) {
     EXPECT_TRUE(derived(app, "worker-admin-pod").skip);
 }
 
+TEST(SuiteSurge, ComesLastAndOnlyOnRequest) {
+    const auto app = appWithTiers("cache: {}");
+    EXPECT_THAT(outlineOf(app), testing::Not(testing::Contains("surge")));
+    const auto subject = *subjectOf(app, {});
+    const auto surge = derive(subject, {.surgeRequestsPerSecond = 300}).back();
+    EXPECT_EQ(surge.name, "surge");
+    EXPECT_EQ(base::intAt(surge.spec, "/fault/requestsPerSecond"), 250);
+    expectAccepted(app, subject.app, surge);
+}
+
 }  // namespace
 }  // namespace cli::suite

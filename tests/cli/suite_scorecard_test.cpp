@@ -186,5 +186,20 @@ TEST(SuiteScorecard, TextFromTheClusterStaysText) {
     EXPECT_EQ(askXml(xml, "root.find('.//i')"), "None");
 }
 
+TEST(SuiteSurge, ReportsWhatWasServedAndItsShareOfTheErrorBudget) {
+    const auto run = *base::parseJson(R"({"spec": {"load": {"requestsPerSecond": 50}},
+        "status": {"verdict": "Failed", "measurements": {
+            "during": {"failed": 1000}, "after": {"failed": 296},
+            "loadStep": {"sentPerSecond": 250, "servedPerSecond": 60,
+                         "errorsAfterMilliseconds": 30000, "errorsEnded": false}}}})");
+    auto card = cardWith({rowOfRun({.name = "surge", .action = "", .spec = {}}, run)});
+    chargeErrorBudget(Json::object(), card);
+    EXPECT_THAT(scorecardAs(card, "text"), ContainsRegex("60 of 250 requests .* at least 30.0 s"));
+    EXPECT_THAT(scorecardAs(card, "text"), Not(HasSubstr("budget")));
+    chargeErrorBudget({{"spec", {{"monitoring", {{"availabilityTarget", "99.99"}}}}}}, card);
+    EXPECT_THAT(scorecardAs(card, "text"), HasSubstr("it cost 10 % of the error budget"));
+    EXPECT_THAT(scorecardAs(card, "json"), ContainsRegex("errorBudgetPercent.: ?10"));
+}
+
 }  // namespace
 }  // namespace cli::suite

@@ -46,6 +46,11 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
         ->check(CLI::Range(suite::kMinRate, suite::kMaxRate).description(""))
         ->type_name("N")
         ->capture_default_str();
+    command
+        ->add_option("--surge", flags->options.load.surgeRequestsPerSecond,
+                     "enable surge, which overloads the application with N requests per second")
+        ->check(CLI::Range(suite::kMinRate, suite::kMaxSurgeRate).description(""))
+        ->type_name("N");
     auto* body = command
                      ->add_option("--burst-body", flags->options.load.burstBody,
                                   "enable queue-burst with this message, which the application's "

@@ -161,4 +161,22 @@ TEST_F(PodKill, ASuiteDerivesItsExperimentsAndPrintsAScorecard) {
     EXPECT_TRUE(eventually(30s, "the target is gone", [&] { return gone("pod", target); }));
 }
 
+class Surge : public FaultTest {};
+
+// Within the shop's capacity: an overload would disturb the tests that share the cluster.
+TEST_F(Surge, IsMeasuredAndChargedToTheErrorBudget) {
+    apply(appYaml("shop", "replicas: 2", kAllowed) +
+          "  monitoring: {availabilityTarget: '99.9'}\n");
+    ASSERT_TRUE(becomesReady("shop"));
+    const auto suite = plugin({"chaos", "suite", "shop", "--only", "surge", "--rate", "20",
+                               "--surge", "100", "-o", "json"},
+                              400s);
+    SCOPED_TRACE(suite.out + suite.err);
+    const auto card = base::parseJson(suite.out).valueOr({});
+    EXPECT_EQ(suite.exitCode, 0);
+    EXPECT_GE(base::intAt(card, "/experiments/0/loadStep/servedPerSecond").value_or(0), 80);
+    EXPECT_EQ(base::boolAt(card, "/experiments/0/loadStep/errorsEnded"), true);
+    EXPECT_NE(base::at(card, "/experiments/0/errorBudgetPercent"), nullptr);
+}
+
 }  // namespace

@@ -80,6 +80,12 @@ int command(const Globals& globals, const Flags& flags) {
                         "special characters, and use at most " +
                         std::to_string(kMaxPathLength) + " characters");
     }
+    const auto& load = flags.options.load;
+    if (load.surgeRequestsPerSecond > 0 && load.surgeRequestsPerSecond <= load.requestsPerSecond) {
+        return complain("--surge " + std::to_string(load.surgeRequestsPerSecond) +
+                        " adds no load: choose more than --rate, which is " +
+                        std::to_string(load.requestsPerSecond));
+    }
     return withApp(globals, flags.name,
                    [&](const NamedApp& app) { return suiteOfApp(app, flags); });
 }

@@ -342,6 +342,25 @@ Experiment loadStepExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
+// Requests may fail during a surge. What counts is that errors end with it.
+Experiment surgeExperiment(const Subject& subject, const Load& load) {
+    constexpr int64_t kSurgeSeconds = 20;
+    constexpr int64_t kErrorsAfterSeconds = 5;
+    constexpr int64_t kWatchedSeconds = 30;
+    auto spec =
+        commonSpec(subject, load, {{"tier", "Web"}},
+                   {{"type", "LoadStep"},
+                    {"requestsPerSecond", load.surgeRequestsPerSecond - load.requestsPerSecond},
+                    {"durationSeconds", kSurgeSeconds}},
+                   kSurgeSeconds + kScaleDownSeconds);
+    spec["steadyState"]["holdSeconds"] = kWatchedSeconds;
+    spec["expectations"]["maxErrorSeconds"] = kSurgeSeconds + kErrorsAfterSeconds;
+    return {.name = "surge",
+            .action = "send " + std::to_string(load.surgeRequestsPerSecond) +
+                      " requests a second for " + std::to_string(kSurgeSeconds) + " s",
+            .spec = std::move(spec)};
+}
+
 std::vector<std::string> queuesWithWorkers(const Subject& subject) {
     std::vector<std::string> names;
     for (const auto& worker : subject.app.workers) {
@@ -434,6 +453,9 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
         out.push_back(queueBurstExperiment(subject, load, queues));
     }
     addFreezes(subject, load, out);
+    if (load.surgeRequestsPerSecond > 0) {
+        out.push_back(surgeExperiment(subject, load));
+    }
     for (size_t position = 0; position < out.size(); ++position) {
         out[position].position = position;
     }

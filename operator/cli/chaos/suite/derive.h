@@ -24,6 +24,8 @@ inline constexpr const char* kSinglePointOfFailure = "SinglePointOfFailure";
 // A run needs 50 requests in its first ten seconds, and a load step adds at most 10,000 a second.
 inline constexpr int64_t kMinRate = 10;
 inline constexpr int64_t kMaxRate = 2500;
+// The memory of a probe holds the requests of this rate while none is answered.
+inline constexpr int64_t kMaxSurgeRate = 9000;
 
 struct Load {
     std::string path = "/";
@@ -32,6 +34,7 @@ struct Load {
     std::string burstBody = {};
     std::string burstQueue = {};  // empty: the only queue that has workers
     int64_t burstMessages = 100;
+    int64_t surgeRequestsPerSecond = 0;  // 0: no surge, because it fails real visitors' requests
 };
 
 struct Skip {
@@ -47,7 +50,8 @@ struct Experiment {
     size_t position = 0;  // in the whole suite, also after a selection
 };
 
-// Pods first, then primaries, a node, a zone, the load step, the queue burst and the freezes.
+// Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes and the
+// surge.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
 
 // Fails if the burst options do not fit the application.

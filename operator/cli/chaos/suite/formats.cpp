@@ -141,6 +141,12 @@ base::Json rowDocument(const Row& row) {
     putMilliseconds("writeGapMilliseconds", row.writeGapMilliseconds, out);
     putLoss("lostWrites", row.lostWrites, out);
     putLoss("lostMessages", row.lostMessages, out);
+    if (row.errorBudgetPercent) {
+        out["errorBudgetPercent"] = *row.errorBudgetPercent;
+    }
+    if (!row.loadStep.is_null()) {
+        out["loadStep"] = row.loadStep;
+    }
     return out;
 }
 

@@ -135,6 +135,7 @@ Scorecard runSuite(const ChaosCluster& cluster, const base::Json& app,
         card.rows.push_back(std::move(row));
         card.stopped = std::move(stop);
     }
+    chargeErrorBudget(app, card);
     return card;
 }
 

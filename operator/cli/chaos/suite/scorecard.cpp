@@ -2,9 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <cstdlib>
 #include <string_view>
 
 #include "chaos/report/report.h"
+#include "chaos/verdict/expectations.h"
+#include "cli/load/load.h"
 
 namespace cli::suite {
 namespace {
@@ -54,6 +58,30 @@ void addLoss(const Loss& loss, Loss& total) {
     }
 }
 
+std::optional<double> failedSecondsOf(const base::Json& run) {
+    const auto during = base::intAt(run, "/status/measurements/during/failed");
+    const auto after = base::intAt(run, "/status/measurements/after/failed").value_or(0);
+    const auto rate = base::intAt(run, "/spec/load/requestsPerSecond").value_or(0);
+    if (!during || rate <= 0) {
+        return std::nullopt;
+    }
+    return static_cast<double>(*during + after) / static_cast<double>(rate);
+}
+
+std::string loadStepText(const base::Json& step) {
+    const auto number = [&](const char* field) { return base::intAt(step, field).value_or(0); };
+    const auto served = std::to_string(number("/servedPerSecond")) + " of " +
+                        std::to_string(number("/sentPerSecond")) +
+                        " requests a second were served under the added load, and ";
+    const auto after = number("/errorsAfterMilliseconds");
+    if (after == 0) {
+        return served + "none failed after it";
+    }
+    return served + "errors outlasted it by " +
+           (base::boolAt(step, "/errorsEnded") == true ? "" : "at least ") +
+           chaos::verdict::seconds(after);
+}
+
 }  // namespace
 
 const char* nameOf(Outcome outcome) {
@@ -83,7 +111,8 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
             base::intAt(run, "/status/measurements/writes/longestGapMilliseconds"),
         .lostWrites = lossOf(run, "writes", "writesPerSecond"),
         .lostMessages = lossOf(run, "messages", "messagesPerSecond"),
-        .warning = chaos::report::warningOf(run)};
+        .warning = chaos::report::warningOf(run),
+        .failedSeconds = failedSecondsOf(run)};
     for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
         if (reason.is_string()) {
             row.details.push_back(reason.get<std::string>());
@@ -92,9 +121,14 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
     for (const auto& target : base::arrayAt(run, "/status/targets")) {
         row.targets.push_back(base::textAt(target, "/name"));
     }
+    if (const auto* step = base::at(run, "/status/measurements/loadStep")) {
+        row.loadStep = *step;
+        row.details.push_back(loadStepText(*step));
+    }
     const auto before = base::intAt(run, "/status/scaling/before");
     const auto peak = base::intAt(run, "/status/scaling/peak");
-    if (before && peak) {
+    // A surge is too short for an autoscaler, and needs none.
+    if (before && peak && (*peak > *before || experiment.name != "surge")) {
         row.details.push_back(*peak > *before
                                   ? "the autoscaler went from " + std::to_string(*before) + " to " +
                                         std::to_string(*peak) + " web pods"
@@ -102,6 +136,27 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
                                     "choose a --path that takes more CPU");
     }
     return row;
+}
+
+void chargeErrorBudget(const base::Json& app, Scorecard& card) {
+    constexpr double kMonthSeconds = 30.0 * 24 * 3600;
+    const auto target = base::textAt(app, "/spec/monitoring/availabilityTarget");
+    const double budgetSeconds = kMonthSeconds * (1 - std::strtod(target.c_str(), nullptr) / 100);
+    if (target.empty() || budgetSeconds <= 0) {
+        return;
+    }
+    for (auto& row : card.rows) {
+        // An inconclusive run may have missed its fault or the errors.
+        if (!row.failedSeconds || row.outcome == Outcome::Inconclusive) {
+            continue;
+        }
+        const double share = *row.failedSeconds / budgetSeconds;
+        row.errorBudgetPercent = std::round(share * 1e6) / 1e4;
+        row.details.push_back(
+            "it cost " +
+            (share > 0 && share < 0.001 ? "less than 0.1 %" : load::percentText(share)) +
+            " of the error budget of 30 days at " + target + " %");
+    }
 }
 
 Totals totalsOf(const Scorecard& card) {

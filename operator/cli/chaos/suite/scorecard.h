@@ -40,6 +40,9 @@ struct Row {
     Loss lostWrites = {};
     Loss lostMessages = {};
     std::string warning = {};  // that the run's observer was starved; empty if it was not
+    std::optional<double> failedSeconds = {};  // the failed requests, in seconds of the steady load
+    std::optional<double> errorBudgetPercent = {};
+    base::Json loadStep = nullptr;  // as in the run's measurements
 };
 
 struct Scorecard {
@@ -63,6 +66,9 @@ struct Totals {
 Row skippedRow(const Experiment& experiment, const Skip& skip);
 // `run`: the finished ChaosRun.
 Row rowOfRun(const Experiment& experiment, const base::Json& run);
+
+// Adds to each row its share of the error budget of 30 days, if the ScalableApp has a target.
+void chargeErrorBudget(const base::Json& app, Scorecard& card);
 
 Totals totalsOf(const Scorecard& card);
 

@@ -51,6 +51,11 @@ int scorecardCommand(const Globals& globals, const ScorecardFlags& flags) {
             return complain(added.error().message, kFailed);
         }
     }
+    // Runs outlive their application.
+    if (const auto app =
+            session->client->get(chaos::kScalableApps, {card.namespace_, card.app}, {})) {
+        chargeErrorBudget((*app)->json(), card);
+    }
     std::cout << scorecardAs(card, flags.format);
     return verdictOf(card) == Outcome::Resilient ? kOk : kFailed;
 }
