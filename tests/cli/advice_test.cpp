@@ -130,6 +130,48 @@ TEST_F(Advise, DoesNotTakeThePoolersEmptyTransactionsForReads) {
     EXPECT_THAT(text(), HasSubstr("writes are 75 % of 800 transactions"));
 }
 
+TEST_F(Advise, AddsProxiesThatAreShortOfCpuOrConnections) {
+    spec(
+        "{loadBalancer: {algorithm: RoundRobin}, database: {pooler: {}}, cache: {}, cdn: {paths: "
+        "[{match: /a, ttlSeconds: 1}]}}");
+    const auto dueFor = [&](const char* tier, double cpu, double connections) {
+        load_.pods.clear();
+        auto& proxy = pod(tier, 0.1);
+        proxy.set = tier;
+        proxy.proxyCpuShare = cpu;
+        proxy.counters.last = {{kConnections, connections}, {kMaxConnections, 100}};
+        return fields();
+    };
+    EXPECT_THAT(dueFor("loadBalancer", 0.7, 70), IsEmpty());
+    EXPECT_THAT(dueFor("loadBalancer", 0.9, 90), ElementsAre("loadBalancer.replicas: 4"));
+    EXPECT_THAT(dueFor("cdn", 0.1, 90), ElementsAre("cdn.replicasPerZone: 2"));
+    EXPECT_THAT(dueFor("pooler", 0.9, 10),
+                ElementsAre("database.pooler.replicas: 4", "database.pooler.poolSize: 10"));
+    EXPECT_THAT(dueFor("pooler", 0.1, 90),
+                ElementsAre("database.pooler.maxClientConnections: 2000"));
+    EXPECT_THAT(dueFor("cache", 0.9, 90), ElementsAre("cache.memoryMiB: 512"));
+    EXPECT_THAT(text(), HasSubstr("RedisProxyCPU"));
+}
+
+TEST_F(Advise, SuggestsABulkheadWhichIsDueInAnOverload) {
+    spec("loadBalancer: {algorithm: RoundRobin, replicas: 3}");
+    pod("web", 0.1);
+    auto& counters = pod("loadBalancer", 0.1).counters;
+    counters.perSecond[kWebRequests] = 40;
+    counters.mean[kWebSeconds] = 0.25;
+    EXPECT_THAT(fields(), IsEmpty());
+    EXPECT_THAT(text(),
+                AllOf(HasSubstr("Suggested: Bulkhead"), HasSubstr("maxConcurrentRequests: 21"),
+                      HasSubstr("maxWaitMilliseconds: 500"), HasSubstr("WebSockets"),
+                      HasSubstr("switchover")));
+    counters.perSecond[kAbandoned] = 20;
+    EXPECT_THAT(text(), AllOf(HasSubstr("Next bottleneck: Bulkhead"),
+                              HasSubstr("maxConcurrentRequests: 9")));
+    spec("resilience: {bulkhead: {maxConcurrentRequests: 30}}");
+    EXPECT_THAT(advice().due.at(0).fields,
+                ElementsAre("resilience.bulkhead.maxWaitMilliseconds: 500"));
+}
+
 TEST_F(Advise, GrowsAPrimaryThatWritesBeforeItShardsIt) {
     spec("database: {}");
     primary(0.9, 800, 600);

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "cli/page/figures.h"
+
 namespace load_test {
 namespace {
 
@@ -88,6 +90,40 @@ TEST(PodCpu, IsShortAtItsLimitOrOnAFullNode) {
     pod["spec"]["containers"][0]["resources"]["limits"]["cpu"] = "800m";
     EXPECT_EQ(share(), 0.5);
     EXPECT_EQ(podLoadOf(Json::object(), pod, usage).memory, 1 << 20);
+}
+
+TEST(PodCpu, OfAProxyIsMeasuredAgainstItsThreads) {
+    const auto pod = *base::parseJson(R"({
+        "metadata": {"name": "p", "labels": {"scalableapp.dev/tier": "cache"}},
+        "spec": {"containers": [{"name": "redis"},
+                                {"name": "proxy", "resources": {"limits": {"cpu": "2"}}}]}})");
+    const auto used =
+        *base::parseJson(R"({"containers": [{"name": "proxy", "usage": {"cpu": "750m"}}]})");
+    EXPECT_EQ(podLoadOf(Json::object(), pod, {.ofPod = {{"p", used}}}).proxyCpuShare, 0.75);
+}
+
+TEST(PageFigures, CountAbandonedRequestsAndShowAFullProxy) {
+    PodLoad pod{.name = "lb", .tier = "loadBalancer", .ready = true, .proxyCpuShare = 0.5};
+    pod.counters.perSecond = {{kRequests, 100}, {kErrors, 4}, {kAbandoned, 70}};
+    pod.counters.last = parseProxyUsage(R"({"connections": 900, "maxConnections": 1000})");
+    EXPECT_THAT(base::dumpJson(cli::page::tierFigures(Json::object(), {}, pod.tier, {&pod})),
+                testing::AllOf(testing::HasSubstr(R"("74 %","label":"errors")"),
+                               testing::HasSubstr(R"("900","label":"clients","bad":true)"),
+                               testing::HasSubstr(R"("50 %","label":"proxy CPU")")));
+}
+
+TEST(PageFigures, LeaveOutThePoolersEmptyTransactions) {
+    auto app = *base::parseJson(R"({"status": {
+        "pooler": {"bound": true, "statementProtection": "Enabled"},
+        "sharding": {"shards": [{"transactionsPerSecond": 200}]}}})");
+    PodLoad pod{.name = "pg", .tier = "database"};
+    pod.counters.perSecond[kTransactions] = 200;
+    EXPECT_EQ(cli::page::tierFigures(app, {}, pod.tier, {&pod})[0]["value"], "100");
+    EXPECT_EQ(cli::page::podFigures(app, pod)[0]["value"], "100");
+    pod.tier = "pooler";
+    EXPECT_EQ(cli::page::podFigures(app, pod)[0]["value"], "200");
+    correctShardRates(app["status"]);
+    EXPECT_EQ(base::intAt(app, "/status/sharding/shards/0/transactionsPerSecond"), 100);
 }
 
 }  // namespace

@@ -99,6 +99,38 @@ TEST(ProductionChecks, WarnOfAClaimThatWebPodsWriteTo) {
     EXPECT_THAT(done.out, AllOf(HasSubstr("PersistentVolumeClaim uploads"), HasSubstr("fsGroup")));
 }
 
+TEST(ProductionChecks, SuggestABulkheadAndMoreMemoryWithoutFailing) {
+    const auto done = checked(R"({"web": {"image": "shop:1"}, "loadBalancer":
+        {"algorithm": "RoundRobin", "resources": {"limits": {"memory": "128Mi"}}},
+        "bucket": {"resources": {"limits": {"memory": "128Mi"}}}})",
+                              {"Ready"});
+    EXPECT_EQ(done.exitCode, 0);
+    EXPECT_THAT(done.out, AllOf(HasSubstr("`resilience.bulkhead`"), HasSubstr("switchover"),
+                                HasSubstr("`loadBalancer.resources.limits.memory`"),
+                                HasSubstr("`bucket.resources.limits.memory`")));
+}
+
+TEST(PlanWarnings, NameTheCeilingsThatASpecIsPast) {
+    const auto warnings = [](const std::string& tiers) {
+        const auto done = StubCluster().run(
+            {"plan", "-f", "-"},
+            "apiVersion: scalableapp.dev/v1alpha1\nkind: ScalableApp\nmetadata: {name: shop}\n"
+            "spec: {web: {image: a, replicas: 1000}, loadBalancer: {algorithm: RoundRobin}, " +
+                tiers + "}");
+        EXPECT_EQ(done.exitCode, 0) << done.err;
+        return done.err;
+    };
+    EXPECT_THAT(warnings("cache: {}, database: {pooler: {resources: {limits: {memory: 64Mi}}}}, "
+                         "resilience: {bulkhead: {maxConcurrentRequests: 1000}}"),
+                AllOf(HasSubstr("`zones`"), HasSubstr("`cache.memoryMiB`"),
+                      HasSubstr("`loadBalancer.replicas`"),
+                      HasSubstr("`database.pooler.maxClientConnections`"),
+                      HasSubstr("`database.pooler.resources.limits.memory`")));
+    EXPECT_EQ(warnings("zones: [{name: a}, {name: b}, {name: c}], cache: {memoryMiB: 1024}, "
+                       "database: {pooler: {maxClientConnections: 50000}}"),
+              "");
+}
+
 TEST(PlanWarnings, APublicEndpointNeedsALoadBalancerWithAName) {
     const auto warnings = [](const std::string& balancer) {
         return StubCluster()

@@ -176,6 +176,21 @@ base::Json checkJson(const Check& check) {
     return {{"id", check.id}, {"pressure", check.pressure}, {"evidence", check.evidence}};
 }
 
+base::Json adviceStepJson(const Step& step) {
+    auto entry = checkJson(step.check);
+    entry["step"] = step.check.step;
+    entry["fields"] = step.fields;
+    if (step.refusal.empty()) {
+        entry["patch"] = step.patch;
+        entry["cost"] = {{"pods", step.cost.pods},
+                         {"cpu", load::cpuText(step.cost.cpu)},
+                         {"memoryBytes", static_cast<int64_t>(step.cost.memory)}};
+    } else {
+        entry["refusal"] = step.refusal;
+    }
+    return entry;
+}
+
 // Shards bring a pooler too.
 void warnBeforePooling(const api::ScalableApp& app, const load::Statements& statements,
                        Check& check) {
@@ -200,10 +215,11 @@ void warnBeforePooling(const api::ScalableApp& app, const load::Statements& stat
 
 base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
                                load::Statements statements) {
-    const auto app = api::parseScalableApp(status.app, api::UnknownFields::Ignore);
+    auto app = api::parseScalableApp(status.app, api::UnknownFields::Ignore);
     if (!app) {
         return base::fail(app.error().message);
     }
+    load::correctShardRates(app->lastStatus);
     auto checks = checksOf(*app, load);
     std::ranges::stable_sort(checks, std::greater(), &Check::pressure);
     Advice out{.view = status.view, .notMeasured = load.notMeasured};
@@ -211,7 +227,9 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
     std::set<std::string> steps;
     for (auto& check : checks) {
         warnBeforePooling(*app, statements, check);
-        if (check.pressure < kDue) {
+        if (check.pressure < kDue && check.isPrecaution) {
+            out.suggestions.push_back(stepOf(status.app, std::move(check)));
+        } else if (check.pressure < kDue) {
             out.others.push_back(std::move(check));
         } else if (steps.insert(check.id == "Backlog" ? check.evidence : check.step).second) {
             out.due.push_back(stepOf(status.app, std::move(check)));
@@ -250,6 +268,9 @@ std::string text(const Advice& advice) {
         out += advice.notMeasured.empty() ? "\nNo step is due.\n"
                                           : "\nNo step is due in what could be measured.\n";
     }
+    for (const auto& step : advice.suggestions) {
+        out += "\nSuggested: " + stepText(step, view);
+    }
     const auto list = [&out](const char* title, const auto& items, const auto& line) {
         out += items.empty() ? "" : std::string("\n") + title + "\n";
         for (const auto& item : items) {
@@ -275,6 +296,7 @@ base::Json json(const Advice& advice) {
                    {"ready", advice.view.ready},
                    {"tooLittleTraffic", advice.tooLittleTraffic},
                    {"steps", base::Json::array()},
+                   {"suggestions", base::Json::array()},
                    {"withinLimits", base::Json::array()},
                    {"notMeasured", advice.notMeasured},
                    {"singlePointsOfFailure", advice.view.singlePointsOfFailure}};
@@ -282,18 +304,10 @@ base::Json json(const Advice& advice) {
         out["errors"] = {{"message", advice.view.errors}, {"whatToDo", advice.view.errorsRemedy}};
     }
     for (const auto& step : advice.due) {
-        auto entry = checkJson(step.check);
-        entry["step"] = step.check.step;
-        entry["fields"] = step.fields;
-        if (step.refusal.empty()) {
-            entry["patch"] = step.patch;
-            entry["cost"] = {{"pods", step.cost.pods},
-                             {"cpu", load::cpuText(step.cost.cpu)},
-                             {"memoryBytes", static_cast<int64_t>(step.cost.memory)}};
-        } else {
-            entry["refusal"] = step.refusal;
-        }
-        out["steps"].push_back(std::move(entry));
+        out["steps"].push_back(adviceStepJson(step));
+    }
+    for (const auto& step : advice.suggestions) {
+        out["suggestions"].push_back(adviceStepJson(step));
     }
     for (const auto& check : advice.others) {
         out["withinLimits"].push_back(checkJson(check));

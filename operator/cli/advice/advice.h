@@ -35,6 +35,7 @@ struct Step {
 struct Advice {
     AppView view;
     std::vector<Step> due = {};
+    std::vector<Step> suggestions = {};  // precautions that are not due
     std::vector<Check> others = {};
     bool tooLittleTraffic = false;
     std::map<std::string, std::string> notMeasured = {};

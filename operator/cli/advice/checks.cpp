@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "cli/advice/bulkhead.h"
 #include "plan/cache/sets.h"
 #include "plan/common/names.h"
 #include "plan/pod/web_pods.h"
@@ -168,6 +169,8 @@ std::vector<Check> checksOf(const api::ScalableApp& app, const load::Load& load)
     checkWeb(app, load, out);
     checkStaticTraffic(app, load, out);
     checkDatabase(app, load, out);
+    checkProxies(app, load, out);
+    checkBulkhead(app, load, out);
     if (app.cache) {
         for (const auto& set : plan::cacheSets(app)) {
             checkRedis(set, load.select(plan::kCacheTier, set.type), out);

@@ -28,6 +28,7 @@ struct Check {
     std::string evidence;
     std::string step = {};
     std::vector<Change> changes = {};  // empty if the step is not one in the manifest
+    bool isPrecaution = false;         // the step is suggested even while it is not due
 };
 
 // Leaves out what was not measured.
@@ -35,6 +36,7 @@ std::vector<Check> checksOf(const api::ScalableApp& app, const load::Load& load)
 
 // For the files of this folder.
 void checkDatabase(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);
+void checkProxies(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);
 // "95 % of the CPU limit of 200m"
 std::string cpuEvidence(const load::Pods& pods);
 

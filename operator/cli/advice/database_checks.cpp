@@ -63,18 +63,9 @@ void adviseCache(const Cluster& cluster, Check& check) {
     check.changes = {{"/cache/purpose", cluster.app.cache ? "CacheAndSession" : "Cache"}};
 }
 
-// The pooler's statement protection follows each transaction with an empty one, which PostgreSQL
-// counts too. Those would look like reads.
-std::optional<double> applicationRate(const Cluster& cluster, const load::Pods& members) {
-    const auto& status = cluster.app.lastStatus;
-    const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
-                         base::textAt(status, "/pooler/statementProtection") == "Enabled";
-    const auto counted = load::perSecond(members, load::kTransactions);
-    return counted && doubled ? std::optional(*counted / 2) : counted;
-}
-
 void adviseReads(const Cluster& cluster, double reads, Check& check) {
-    const auto onStandbys = applicationRate(cluster, load::standbysOf(cluster.members));
+    const auto onStandbys =
+        load::transactionRate(cluster.app.lastStatus, load::standbysOf(cluster.members));
     if (cluster.standbyCount() == 0) {
         check.step =
             "add standbys, have the application read from DATABASE_RO_URL, and restart its pods";
@@ -94,7 +85,7 @@ void adviseReads(const Cluster& cluster, double reads, Check& check) {
 
 void checkPrimary(const Cluster& cluster, std::vector<Check>& out) {
     const auto& primary = cluster.primary;
-    const auto rate = applicationRate(cluster, {&primary});
+    const auto rate = load::transactionRate(cluster.app.lastStatus, {&primary});
     const auto reads = load::readShare(primary, rate);
     if (!primary.cpuShare || !rate || !reads) {
         return;
@@ -113,7 +104,7 @@ void checkPrimary(const Cluster& cluster, std::vector<Check>& out) {
 void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     const auto standbys = load::standbysOf(cluster.members);
     const auto share = load::average(standbys, &load::PodLoad::cpuShare);
-    const auto rate = applicationRate(cluster, standbys);
+    const auto rate = load::transactionRate(cluster.app.lastStatus, standbys);
     // A standby that is busy without queries replays the primary's writes.
     if (!share || !rate || *rate < 1) {
         return;

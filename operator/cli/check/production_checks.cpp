@@ -3,6 +3,10 @@
 #include <string>
 #include <utility>
 
+#include "cli/advice/bulkhead.h"
+#include "cli/plan/ceilings.h"
+#include "plan/common/proxy_limits.h"
+
 namespace cli {
 namespace {
 
@@ -15,6 +19,7 @@ class Checklist {
     std::vector<Check> all() && {
         checkStatus();
         checkWeb();
+        checkCapacity();
         if (app_.database) {
             checkDatabase(*app_.database);
         }
@@ -83,6 +88,27 @@ class Checklist {
             item(app_.loadBalancer.servesHttps(), "visitors get HTTPS", "no certificate is set",
                  "set `loadBalancer.tlsSecretName` with "
                  "`exposure` Ingress or Gateway, or `externalTLS` if the platform has one");
+        }
+    }
+
+    void checkCapacity() {
+        if (app_.hasLoadBalancerTier()) {
+            item(!advice::lacksBulkheadWait(app_), "a bulkhead limits how long requests wait",
+                 "an overload of the web pods can outlast its cause",
+                 "consider `resilience.bulkhead` with `maxWaitMilliseconds`, for which `" +
+                     command("advise") + "` proposes figures at a busy time. " +
+                     advice::kBulkheadPrice);
+        } else if (!app_.monitoring.availabilityTarget.empty()) {
+            checks_.push_back(
+                {Verdict::Warning,
+                 "no load balancer counts requests for `monitoring.availabilityTarget`",
+                 "set `loadBalancer.algorithm`"});
+        }
+        for (const auto& risk : plan::proxyMemoryRisks(app_)) {
+            checks_.push_back({Verdict::Warning, risk.what, risk.remedy});
+        }
+        for (const auto& ceiling : passedCeilings(app_)) {
+            checks_.push_back({Verdict::Warning, ceiling.what, ceiling.remedy});
         }
     }
 

@@ -8,6 +8,11 @@
 #include "api/labels.h"
 #include "base/quantity.h"
 #include "cli/common/pod_state.h"
+#include "plan/cache/sets.h"
+#include "plan/cdn/groups.h"
+#include "plan/common/names.h"
+#include "plan/common/proxy_limits.h"
+#include "plan/pooler/binding.h"
 
 namespace cli::load {
 namespace {
@@ -43,6 +48,46 @@ std::optional<double> cpuShareOf(const PodLoad& pod, std::optional<double> ofNod
         return std::nullopt;
     }
     return std::min(*ofNode, *pod.cpu / std::max(pod.cpuRequest.value_or(0), kLeastBusyCpus));
+}
+
+std::optional<double> containerQuantity(const base::Json& containers, const char* name,
+                                        const char* pointer) {
+    for (const auto& container : containers) {
+        if (base::viewAt(container, "/name") == name) {
+            return quantityAt(container, pointer);
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json& pod,
+                                      const base::Json& metrics) {
+    struct Proxy {
+        const char* tier;
+        const char* container;
+        double threads;
+    };
+    for (const auto& proxy :
+         {Proxy{plan::kEdgeTier, plan::kEdgeContainer, 2},
+          Proxy{plan::kBalancerTier, plan::kBalancerContainer, 1},
+          Proxy{plan::kPoolerTier, "pgbouncer", 1}, Proxy{plan::kCacheTier, "proxy", 1}}) {
+        if (tier == proxy.tier) {
+            const auto limit = containerQuantity(base::arrayAt(pod, "/spec/containers"),
+                                                 proxy.container, "/resources/limits/cpu");
+            return shareOf(containerQuantity(base::arrayAt(metrics, "/containers"), proxy.container,
+                                             "/usage/cpu"),
+                           std::min(proxy.threads, limit.value_or(proxy.threads)));
+        }
+    }
+    return std::nullopt;
+}
+
+// The pooler's statement protection follows each transaction with an empty one, which PostgreSQL
+// counts too.
+int countsPerTransaction(const base::Json& status) {
+    const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
+                         base::viewAt(status, "/pooler/statementProtection") == "Enabled";
+    return doubled ? 2 : 1;
 }
 
 }  // namespace
@@ -90,6 +135,7 @@ PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usa
         out.primary = out.primary || base::textAt(set, "/primary") == out.name;
     }
     if (const auto found = usage.ofPod.find(out.name); found != usage.ofPod.end()) {
+        out.proxyCpuShare = proxyCpuShareOf(out.tier, pod, found->second);
         for (const auto& container : base::arrayAt(found->second, "/containers")) {
             if (base::textAt(container, "/name") == base::textAt(pod, "/spec/containers/0/name")) {
                 out.cpu = quantityAt(container, "/usage/cpu");
@@ -136,6 +182,30 @@ std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*
         }
     }
     return shareOf(sum, count);
+}
+
+std::optional<double> transactionRate(const base::Json& status, const Pods& members) {
+    return shareOf(perSecond(members, kTransactions), countsPerTransaction(status));
+}
+
+void correctShardRates(base::Json& status) {
+    if (base::at(status, "/sharding/shards") == nullptr) {
+        return;
+    }
+    for (auto& shard : status["sharding"]["shards"]) {
+        if (const auto counted = base::intAt(shard, "/transactionsPerSecond")) {
+            shard["transactionsPerSecond"] = *counted / countsPerTransaction(status);
+        }
+    }
+}
+
+std::optional<double> connectionShare(const Pods& pods) {
+    std::optional<double> out;
+    for (const auto* pod : pods) {
+        out = std::max(out,
+                       shareOf(lastValue({pod}, kConnections), lastValue({pod}, kMaxConnections)));
+    }
+    return out;
 }
 
 std::optional<double> hitRate(const Pods& pods) {

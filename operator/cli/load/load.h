@@ -33,6 +33,9 @@ struct PodLoad {
     std::optional<double> memory = {};  // bytes
     bool hasCounters = false;
     Summary counters = {};
+    // Of an edge, a load balancer, a pooler or the proxy beside Redis. 1: its threads are always
+    // busy, or it is at a lower CPU limit.
+    std::optional<double> proxyCpuShare = {};
 };
 
 using Pods = std::vector<const PodLoad*>;
@@ -75,6 +78,13 @@ std::optional<double> meanValue(const Pods& pods, const std::string& name);
 // The mean over the ready pods that have the figure.
 std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*figure);
 
+// The transactions a second of database members, without those that the pooler adds. `status` is
+// that of the ScalableApp.
+std::optional<double> transactionRate(const base::Json& status, const Pods& members);
+// The same correction for the rates in `status.sharding.shards`.
+void correctShardRates(base::Json& status);
+// The share of its connection limit that the fullest pod uses.
+std::optional<double> connectionShare(const Pods& pods);
 // Hits among lookups. Empty without lookups.
 std::optional<double> hitRate(const Pods& pods);
 // The share of a primary's transactions that only read. Empty without transactions.

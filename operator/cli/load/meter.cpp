@@ -8,6 +8,7 @@
 #include "cli/common/tunnel.h"
 #include "kube/encoding.h"
 #include "kube/transport.h"
+#include "plan/common/proxy_usage.h"
 
 namespace cli::load {
 namespace {
@@ -64,13 +65,21 @@ void Meter::readEndpoint(const std::stop_token& stop) {
     }
     const auto transport =
         kube::makeBeastTransport({.server = "http://127.0.0.1:" + std::to_string(tunnel->port())});
+    const auto get = [&](const std::string& path) {
+        return transport->send(
+            {.target = path, .accept = "*/*", .timeout = std::chrono::seconds(5)}, stop);
+    };
     while (tunnel->isOpen()) {
-        const auto answer = transport->send(
-            {.target = source_.path, .accept = "*/*", .timeout = std::chrono::seconds(5)}, stop);
+        Values usage;
+        if (source_.reportsUsage) {
+            const auto report = get(plan::kProxyUsagePath);
+            usage = parseProxyUsage(report ? report->body : "");
+        }
+        const auto answer = get(source_.path);
         if (!answer) {
             return fail(answer.error().message);
         }
-        answer->status == 200 ? record(answer->body)
+        answer->status == 200 ? record(answer->body, std::move(usage))
                               : fail(source_.path + ": HTTP " + std::to_string(answer->status));
         if (!pauseFor(std::chrono::seconds(kSecondsBetweenReadings), stop)) {
             return;
@@ -102,11 +111,12 @@ void Meter::readCommand(const std::stop_token& stop) {
     }
 }
 
-void Meter::record(std::string_view text) {
+void Meter::record(std::string_view text, Values more) {
     auto values = source_.parse(text);
     if (values.empty()) {
         return fail(text);
     }
+    values.merge(more);
     const std::lock_guard lock(mutex_);
     history_.add(std::chrono::steady_clock::now(), std::move(values));
     problem_.clear();

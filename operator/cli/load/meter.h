@@ -27,7 +27,7 @@ class Meter {
     void run(const std::stop_token& stop);
     void readEndpoint(const std::stop_token& stop);
     void readCommand(const std::stop_token& stop);
-    void record(std::string_view text);
+    void record(std::string_view text, Values more = {});
     void fail(std::string_view why);
 
     const Kubectl kubectl_;

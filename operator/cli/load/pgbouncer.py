@@ -19,7 +19,10 @@ def reading() -> dict[str, int]:
             rows = [dict(zip((column[0] for column in cursor.description or ()), row)) for row in cursor]
             return sum(int(row[column]) for row in rows if row["database"] != "pgbouncer" for column in columns)
 
+        settings = connection.cursor()
+        settings.execute("SHOW CONFIG")
         return {"transactions_total": total("SHOW STATS", "total_xact_count"),
+                "max_connections": next(int(row[1]) for row in settings if row[0] == "max_client_conn"),
                 "connections": total("SHOW POOLS", "cl_active", "cl_waiting"), "waiting": total("SHOW POOLS", "cl_waiting")}
 
 

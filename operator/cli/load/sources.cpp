@@ -9,11 +9,14 @@
 #include "cli/common/redis_login.h"
 #include "cli/load/embedded.h"
 #include "kube/encoding.h"
+#include "plan/cache/clients.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
 #include "plan/cdn/reports.h"
+#include "plan/common/annotations.h"
 #include "plan/common/names.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/database/bundle.h"
 #include "plan/database/names.h"
 #include "plan/loadbalancer/haproxy/config.h"
@@ -60,11 +63,15 @@ Values parseRedis(std::string_view text) {
     if (!info.contains("keyspace_hits")) {
         return {};
     }
+    constexpr double kDataBytesPerMiB = 0.6 * 1024 * 1024;  // as in redis.sh
+    const auto room = plan::redisClientRoom(std::lround(info["maxmemory"] / kDataBytesPerMiB));
     // Redis does not count replication and AOF buffers against `maxmemory`.
     return {{kHits, info["keyspace_hits"]},
             {kMisses, info["keyspace_misses"]},
             {kEvictions, info["evicted_keys"]},
             {kMemoryUsed, info["used_memory"] - info["mem_not_counted_for_evict"]},
+            {kConnections, info["connected_clients"]},
+            {kMaxConnections, std::min(info["maxclients"], static_cast<double>(room))},
             {kMemoryAllowed, info["maxmemory"]}};
 }
 
@@ -91,6 +98,9 @@ Values parseHaproxy(std::string_view text) {
         } else if (series.starts_with("haproxy_backend_http_responses_total{")) {
             out[kWebRequests] += value;
             out[kWebErrors] += errors;
+        } else if (series.starts_with("haproxy_backend_current_sessions{") &&
+                   (has("proxy=\"web") || has("proxy=\"zone-"))) {
+            out[kWebInFlight] += value;
         } else if (series.starts_with("haproxy_backend_response_time_average_seconds{") &&
                    value > 0) {
             auto& mean = out[kWebSeconds];
@@ -151,15 +161,31 @@ std::string backlogName(const std::string& queue) {
     return "backlog{" + queue + "}";
 }
 
+Values parseProxyUsage(const std::string& text) {
+    const auto usage = plan::proxyUsageIn(text);
+    if (!usage) {
+        return {};
+    }
+    return {{kConnections, static_cast<double>(usage->connections)},
+            {kMaxConnections, static_cast<double>(usage->maxConnections)},
+            {kNearlyFull, usage->nearlyFull ? 1 : 0},
+            {kAbandoned, static_cast<double>(usage->abandoned)}};
+}
+
 std::optional<Source> sourceOf(const base::Json& pod) {
+    const bool reportsUsage = !plan::annotationOf(pod, plan::kReportsUsageAnnotation).empty();
     const auto tier = labelOf(pod, api::kTierLabel);
     if (tier == plan::kEdgeTier) {
-        return Source{.port = plan::kEdgeAdminPort, .path = "/tally/", .parse = parseEdge};
+        return Source{.port = plan::kEdgeAdminPort,
+                      .path = "/tally/",
+                      .parse = parseEdge,
+                      .reportsUsage = reportsUsage};
     }
     if (tier == plan::kBalancerTier) {
         return Source{.port = plan::kBalancerAdminPort,
                       .path = "/metrics?scope=frontend&scope=backend",
-                      .parse = parseHaproxy};
+                      .parse = parseHaproxy,
+                      .reportsUsage = reportsUsage};
     }
     if (tier == plan::kQueueTier) {
         return Source{

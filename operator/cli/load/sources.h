@@ -23,14 +23,21 @@ inline constexpr int kSecondsBetweenReadings = 2;
 // Ends each reading in the output of a command.
 inline constexpr std::string_view kEndOfReading = "end of reading\n";
 
+// Every server but RabbitMQ.
+inline constexpr const char* kConnections = "connections";
+inline constexpr const char* kMaxConnections = "max_connections";
 // Edges and load balancers.
 inline constexpr const char* kRequests = "requests_total";
 inline constexpr const char* kErrors = "errors_total";
 inline constexpr const char* kBytesSent = "bytes_total";
+inline constexpr const char* kNearlyFull = "nearly_full";  // 1 at 80 % of any of their limits
 // Load balancers, about the web pods behind them.
 inline constexpr const char* kWebRequests = "web_requests_total";
 inline constexpr const char* kWebErrors = "web_errors_total";
 inline constexpr const char* kWebSeconds = "web_seconds";
+inline constexpr const char* kWebInFlight = "web_in_flight";
+// Requests that visitors gave up while the web pods were overloaded. They are not among the errors.
+inline constexpr const char* kAbandoned = "abandoned_total";
 // Edges and Redis.
 inline constexpr const char* kHits = "hits_total";
 inline constexpr const char* kMisses = "misses_total";
@@ -40,8 +47,6 @@ inline constexpr const char* kMemoryAllowed = "memory_allowed";
 // PostgreSQL and PgBouncer.
 inline constexpr const char* kTransactions = "transactions_total";
 inline constexpr const char* kWrites = "writes_total";
-inline constexpr const char* kConnections = "connections";
-inline constexpr const char* kMaxConnections = "max_connections";
 inline constexpr const char* kWaiting = "waiting";
 inline constexpr const char* kLagSeconds = "lag_seconds";
 inline constexpr const char* kDiskUsed = "disk_used";
@@ -59,7 +64,11 @@ struct Source {
     std::vector<std::string> command = {};
     // Empty if the text is not a reading.
     Values (*parse)(std::string_view text) = nullptr;
+    bool reportsUsage = false;  // at plan::kProxyUsagePath of the same port
 };
+
+// Of that report. Empty if the text is not one.
+Values parseProxyUsage(const std::string& text);
 
 // Empty for pods without counters, such as web pods.
 std::optional<Source> sourceOf(const base::Json& pod);

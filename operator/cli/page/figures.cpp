@@ -41,7 +41,9 @@ struct Figures {
         const auto rate = load::perSecond(pods, all);
         number(rate, "requests/s");
         if (rate && *rate > 0) {
-            share(load::perSecond(pods, failed).value_or(0) / *rate, "errors", kNotableErrorShare);
+            const double errors = load::perSecond(pods, failed).value_or(0) +
+                                  load::perSecond(pods, load::kAbandoned).value_or(0);
+            share(std::min(errors / *rate, 1.0), "errors", kNotableErrorShare);
         }
     }
 };
@@ -67,8 +69,20 @@ void addWebFigures(const Pods& balancers, Figures& out) {
     }
 }
 
-void addDatabaseFigures(const Pods& members, Figures& out) {
-    const auto rate = load::perSecond(members, load::kTransactions);
+Figure transactionsOfMembers(const base::Json& app, const Pods& members) {
+    const auto* status = base::at(app, "/status");
+    return status == nullptr ? load::perSecond(members, load::kTransactions)
+                             : load::transactionRate(*status, members);
+}
+
+void addClientFigure(const Pods& pods, Figures& out) {
+    out.number(load::lastValue(pods, load::kConnections), "clients",
+               load::connectionShare(pods) >= advice::kDue ||
+                   load::lastValue(pods, load::kNearlyFull) > 0.0);
+}
+
+void addDatabaseFigures(const base::Json& app, const Pods& members, Figures& out) {
+    const auto rate = transactionsOfMembers(app, members);
     out.number(rate, "transactions/s");
     // PostgreSQL publishes its count of transactions up to ten seconds later than their IDs.
     out.number(std::min(rate, load::perSecond(members, load::kWrites)), "writes/s");
@@ -128,21 +142,24 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
         if (const auto failed = load::perSecond(pods, load::kErrors); failed > 0.0) {
             out.number(failed, "failed fetches/s", true);
         }
+        addClientFigure(pods, out);
     } else if (tier == plan::kBalancerTier) {
         out.requests(pods, load::kRequests, load::kErrors);
+        addClientFigure(pods, out);
     } else if (tier == plan::kWebTier) {
         addWebFigures(load.select(plan::kBalancerTier), out);
     } else if (tier == plan::kCanaryTier) {
         addCanaryFigures(app, out);
     } else if (tier == plan::kCacheTier) {
         addRedisFigures(pods, out);
+        addClientFigure(pods, out);
     } else if (tier == plan::kPoolerTier) {
         out.number(load::perSecond(pods, load::kTransactions), "transactions/s");
-        out.number(load::lastValue(pods, load::kConnections), "clients");
+        addClientFigure(pods, out);
         const auto waiting = load::lastValue(pods, load::kWaiting);
         out.number(waiting, "waiting", waiting > 0.0);
     } else if (tier == plan::kDatabaseTier || tier == plan::kShardingTier) {
-        addDatabaseFigures(pods, out);
+        addDatabaseFigures(app, pods, out);
     } else if (tier == plan::kQueueTier) {
         addQueueFigures(app, pods, out);
     }
@@ -150,13 +167,17 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
         out.add(load::cpuText(*cpu), "CPU/pod",
                 load::average(pods, &load::PodLoad::cpuShare) >= advice::kDue);
     }
+    out.share(load::average(pods, &load::PodLoad::proxyCpuShare), "proxy CPU", advice::kDue);
     return out.list;
 }
 
-base::Json podFigures(const load::PodLoad& pod) {
+base::Json podFigures(const base::Json& app, const load::PodLoad& pod) {
     Figures out;
     out.number(load::perSecond({&pod}, load::kRequests), "requests/s");
-    out.number(load::perSecond({&pod}, load::kTransactions), "transactions/s");
+    out.number(pod.tier == plan::kPoolerTier ? load::perSecond({&pod}, load::kTransactions)
+                                             : transactionsOfMembers(app, {&pod}),
+               "transactions/s");
+    out.share(load::connectionShare({&pod}), "of its connections", advice::kDue);
     out.number(load::lastValue({&pod}, load::kLagSeconds), "s lag");
     if (pod.cpu) {
         out.add(load::cpuText(*pod.cpu) + (pod.cpuLimit ? "/" + load::cpuText(*pod.cpuLimit) : ""),

@@ -13,6 +13,6 @@ namespace cli::page {
 // Both return a list of {value, label, bad}, without what was not measured.
 base::Json tierFigures(const base::Json& app, const load::Load& load, const std::string& tier,
                        const load::Pods& pods);
-base::Json podFigures(const load::PodLoad& pod);
+base::Json podFigures(const base::Json& app, const load::PodLoad& pod);
 
 }  // namespace cli::page

@@ -116,7 +116,8 @@ Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
             {"primary", name == primary},
             {"state", !shown.ready && shown.state == "Running" ? "Not ready" : shown.state},
             {"restarts", shown.restarts},
-            {"figures", measured == load.pods.end() ? Json::array() : podFigures(*measured)},
+            {"figures",
+             measured == load.pods.end() ? Json::array() : podFigures(status.app, *measured)},
             {"remedy", shown.ready ? "" : remedy},
             {"command", "kubectl describe pod " + name + " -n " + view.namespace_}};
 }

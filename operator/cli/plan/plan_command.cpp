@@ -10,6 +10,7 @@
 #include "cli/common/manifest.h"
 #include "cli/database/shards_view.h"
 #include "cli/plan/as_applied.h"
+#include "cli/plan/ceilings.h"
 #include "cli/plan/changes.h"
 #include "cli/plan/steps.h"
 #include "plan/adoption.h"
@@ -355,6 +356,15 @@ void warnOfWiring(const std::vector<Manifest>& apps) {
     }
 }
 
+void warnOfCeilings(const std::vector<Manifest>& apps) {
+    for (const auto& manifest : apps) {
+        for (const auto& ceiling : passedCeilings(manifest.app)) {
+            std::cerr << "warning: " << manifest.app.name << ": " << ceiling.what << ": "
+                      << ceiling.remedy << "\n";
+        }
+    }
+}
+
 }  // namespace
 
 int planCommand(const Globals& globals, const PlanFlags& flags) {
@@ -377,6 +387,7 @@ int planCommand(const Globals& globals, const PlanFlags& flags) {
     tellOfObserve(manifests.apps);
     tellOfTinyMemory(manifests.apps);
     warnOfWiring(manifests.apps);
+    warnOfCeilings(manifests.apps);
     if (flags.diff) {
         return printDifferences(globals, manifests.apps);
     }

@@ -1,0 +1,22 @@
+// Proposes a bulkhead with a short wait. Without one, overloaded web pods go on working for visitors
+// who have left, and errors outlast the surge that caused them.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <vector>
+
+#include "cli/advice/checks.h"
+
+namespace cli::advice {
+
+inline constexpr const char* kBulkheadPrice =
+    "WebSockets occupy its slots unless an HTTP worker takes them, and a short wait fails requests "
+    "that would have outlasted a switchover";
+
+// False without a load balancer, because a bulkhead would add one.
+bool lacksBulkheadWait(const api::ScalableApp& app);
+
+void checkBulkhead(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);
+
+}  // namespace cli::advice
