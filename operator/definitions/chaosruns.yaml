@@ -325,6 +325,14 @@ spec:
                         lastedMilliseconds: {<<: *count, description: "Time from the first failed request to the last."}
                         peakRequests: {<<: *count, description: "Number of requests in the worst five seconds."}
                         peakFailed: {<<: *count, description: "Number of those requests that failed."}
+                    loadStep:
+                      description: "What was served during a `LoadStep`, and how long errors outlasted it."
+                      type: object
+                      properties:
+                        sentPerSecond: {<<: *count, description: "Requests a second during the step, including the steady load."}
+                        servedPerSecond: {<<: *count, description: "Successful responses a second during the step."}
+                        errorsAfterMilliseconds: {<<: *count, description: "Time from the end of the step to the last failed request."}
+                        errorsEnded: {description: "False if requests still failed in the last five seconds of the run.", type: boolean}
                     undecided:
                       description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                       type: object

@@ -19,6 +19,7 @@ using Error = boost::system::error_code;
 
 constexpr int kOk = 200;
 constexpr int kWrongPassword = 401;
+constexpr int kTooManyClients = 503;
 constexpr std::string_view kOkReply = "+OK\r\n";
 
 // QUIT makes the server close the connection after the last reply, so replies need no parser.
@@ -72,6 +73,11 @@ class RedisExchange : public std::enable_shared_from_this<RedisExchange> {
     }
 
     void finish(Error failed) {
+        // Redis has not read the request then, so the connection may end with a reset.
+        if (replies_.starts_with("-ERR max number of clients")) {
+            done_({.answer = Answer{.status = kTooManyClients, .body = ""}, .timedOut = false});
+            return;
+        }
         done_({.answer = failed == asio::error::eof ? answerOf(replies_) : std::nullopt,
                .timedOut = failed == boost::beast::error::timeout});
     }

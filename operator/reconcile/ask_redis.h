@@ -5,6 +5,7 @@
 //                                      .body = "CONFIG GET maxmemory\r\n", .password = password}}, stop);
 //
 // The answer has status 200 and the raw replies, or status 401 if the login was refused.
+// It has status 503 if Redis has reached `maxclients`.
 // Thread safety: as for the io_context.
 #pragma once
 

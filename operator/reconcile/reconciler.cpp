@@ -11,6 +11,7 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/tier.h"
+#include "reconcile/app_gauges.h"
 #include "reconcile/chaos_runs.h"
 #include "reconcile/environment.h"
 #include "reconcile/resources.h"
@@ -101,6 +102,7 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       counts_(metrics),
       podEvents_(client),
       nodeLeases_(clock) {
+    defineAppGauges(metrics_);
     metrics_.define("scalableapp_ready", "gauge",
                     "1 when the ScalableApp's Ready condition is True, else 0");
     metrics_.define("scalableapp_stalled", "gauge",
@@ -177,6 +179,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     }
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
+    measureAvailabilityTarget(metrics_, key, app->monitoring.availabilityTarget);
     plan::Plan plan = plan::planApp(*app, seen);
     if (pods_ != nullptr) {
         pods_->keepPolling(key, plan.pollEvery);
@@ -354,6 +357,7 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
     };
     metrics_.set(key, {"scalableapp_ready"}, value("Ready"));
     metrics_.set(key, {"scalableapp_stalled"}, value("Stalled"));
+    measureWarnings(metrics_, key, status);
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
             const auto* condition = api::findCondition(conditions, metric.condition);
@@ -383,6 +387,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     unchanged_.forget(key);
     metrics_.remove(key, {"scalableapp_ready"});
     metrics_.remove(key, {"scalableapp_stalled"});
+    forgetAppGauges(metrics_, key);
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
             metrics_.remove(key, {metric.name});

@@ -48,6 +48,23 @@ TEST(Operator, TurnsAnAppIntoObjectsAndKeepsThem) {
     }));
 }
 
+TEST(Operator, ExportsTheAvailabilityTargetAndTheWarnings) {
+    auto server = std::make_shared<test::ApiServer>();
+    Running running(server);
+    Json app = test::autoscaled();
+    app["spec"]["monitoring"]["availabilityTarget"] = "99.5";
+    app["spec"]["bucket"]["publicEndpoint"] = true;
+    server->put(reconcile::scalableApps(), app);
+    const auto exports = [&](const char* text) {
+        return running.manager.metrics().text().find(text) != std::string::npos;
+    };
+    const char* target = R"(availability_target_percent{name="shop",namespace="ns"} 99.5)";
+    const char* warning = R"(reason="BucketNotServed")";
+    EXPECT_TRUE(server->waitFor([&] { return exports(target) && exports(warning); }));
+    server->drop(reconcile::scalableApps(), {"ns", "shop"});
+    EXPECT_TRUE(server->waitFor([&] { return !exports(target) && !exports(warning); }));
+}
+
 TEST(Operator, WatchesOnlyTheNamespacesItIsGiven) {
     auto server = std::make_shared<test::ApiServer>();
     Running running(server, {"one", "two"});

@@ -69,6 +69,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"database.backup.rehearsal.query",
          {"SELECT pg_size_pretty(pg_database_size(current_database()))", "SELECT 1"}},
         {"database.backup.s3.region", {"us-east-1", "b"}},
+        {"monitoring.availabilityTarget", {"99.9", "99.99"}},
         {"database.locale", {"C.UTF-8", "de-DE"}},
         {"database.restore.from", {Json{{"application", "a"}}, Json{{"application", "b"}}}},
         {"database.restore.from.s3.region", {"us-east-1", "b"}},
@@ -406,6 +407,8 @@ bool countsWithAnswersOnly(const SpecField& field) {
         }
     }
     return field.path.starts_with("queue.queues") || field.path == "queue" ||
+           // It only becomes a metric: tests/reconcile/operator_test.cpp.
+           field.path == "monitoring.availabilityTarget" ||
            // They count while a release is tested: tests/plan/release.
            field.path.starts_with("web.canary.") ||
            // They count once the database has its PVC: tests/plan/copy.

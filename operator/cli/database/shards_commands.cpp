@@ -8,6 +8,7 @@
 #include "cli/common/lookup.h"
 #include "cli/common/target.h"
 #include "cli/database/shards_view.h"
+#include "cli/load/load.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
 
@@ -102,6 +103,7 @@ int shardsCommand(const Globals& globals, const ShardsFlags& flags) {
         if (flags.key) {
             return printKey(globals, *app, flags);
         }
+        load::correctShardRates(app->lastStatus);
         base::Json out{{"name", app->name}, {"shards", app->lastStatus["sharding"]["shards"]}};
         if (auto hot = hotShard(*app); !hot.empty()) {
             out["hot"] = hot;
