@@ -179,7 +179,8 @@ TEST(CacheTier, OverridesAndPatienceReachThePods) {
     const auto pod = cluster.podTemplate();
     EXPECT_EQ(base::textAt(pod, "/spec/imagePullSecrets/0/name"), "pull");
     EXPECT_EQ(base::textAt(pod, "/spec/containers/2/resources/limits/cpu"), "3");
-    EXPECT_EQ(pod["spec"]["containers"][2]["env"].back()["value"], "5000ms");
+    EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][2]["env"]),
+                HasSubstr(R"("CHECK_TIMEOUT","value":"5000ms")"));
     for (const char* key : {R"("key":"admin")", R"("key":"sentinel")"}) {
         EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][1]), HasSubstr(key));
         EXPECT_THAT(base::dumpJson(pod["spec"]["containers"][2]), Not(HasSubstr(key)));
