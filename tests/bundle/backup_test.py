@@ -49,6 +49,11 @@ class Backups(Lab):
             repository=self.repository, retention_days=14, members="pg", data_directory=self.primary.data, sockets=self.primary.folder,
             volume_path=self.backup.path("repository"), tls_names=("backup",))))
 
+    def restart_backup_pod(self, **changes: Any) -> None:
+        self.end(self.backup_process)
+        settings = replace(contract.load(contract.BackupSettings, self.backup.path("settings.json")), **changes)
+        self.backup_process = self.backup.start(*self.backup.module("backup.repository", settings))
+
     def await_first_backup(self) -> dict[str, Any]:
         eventually("the repository is writable", lambda: get("backup", "/status")["writable"])
         self.tell_primary(archive=self.repository)
@@ -259,7 +264,7 @@ class PodIdentityAgent(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
-class InABucket(Backups):
+class BucketBackups(Backups):
     bucket = contract.Bucket(endpoint="https://s3:9000", bucket="backups", region="us-east-1", path="ns/shop/uid", secret_name="keys")
     repository = contract.Repository(id="bucket", s3=bucket, encryption_secret_name="passphrase")
     source = contract.RestoreSource(s3=replace(bucket, path="ns/shop"), encryption_secret_name="passphrase")
@@ -281,6 +286,51 @@ class InABucket(Backups):
         os.mkdir(self.store.path("buckets"))
         self.start_store()
 
+
+class Rebuilt(BucketBackups):
+    def start_again(self, uid: str, passphrase: dict[str, Any], keep_data: bool = False) -> Any:
+        """The application gets another UID. Returns the other repositories, as reported with its first backup."""
+        self.end(self.backup_process)
+        self.tell_primary()
+        if not keep_data:
+            self.primary.stop_postgres()
+            shutil.rmtree(self.primary.data)
+            self.primary.create_database(*self.archiving)
+        self.repository = replace(self.repository, id=uid, s3=replace(self.bucket, path="ns/shop/" + uid))
+        for pod in (self.primary, self.backup):
+            pod.mount("encryption", passphrase)
+        self.restart_backup_pod(repository=self.repository)
+        self.await_first_backup()
+        return {one.pop("name"): one for one in get("backup", "/status")["otherRepositories"]}
+
+    def test_a_new_database_reports_the_earlier_backups_and_leaves_them(self) -> None:
+        self.secrets = {"s3": {"AWS_ACCESS_KEY_ID": "test-id", "AWS_SECRET_ACCESS_KEY": "test-key", "ca.crt": self.certificate},
+                        "encryption": PASSPHRASE}
+        os.mkdir(self.store.path("buckets/backups"))
+        self.start_primary()
+        self.start_backup_pod()
+        first = self.await_first_backup()
+        self.assertEqual(get("backup", "/status")["otherRepositories"], [])
+        self.insert(2)
+        self.assertEqual(self.start_again("moved", PASSPHRASE, keep_data=True)["uid"]["database"], "Same")
+        self.assertEqual(self.start_again("empty", PASSPHRASE)["uid"],
+                         {"database": "Earlier", "lastBackupAt": first["finishedAt"], "databaseBytes": first["databaseBytes"]})
+        self.assertEqual([one["name"] for one in self.ask("list")["otherRepositories"]], ["moved", "uid"])
+        self.assertEqual(self.ask("discard"), {"discarded": 0})
+
+        search = ("from scalableapp.backup import neighbors, pgbackrest\n"
+                  "search = neighbors.Search(pgbackrest.Configuration('repository'), values[0])\nsearch.refresh(values[1])\n"
+                  "result = [one['database'] for one in search.report()['otherRepositories']]")
+        self.assertEqual(self.backup.evaluate(search, "ns/shop/uid", False), ["Other", "Same"], "the older application is not warned")
+        self.assertEqual(self.backup.evaluate(search, "ns/shop/empty", True), ["Other", "Other"], "nor is a restored one")
+
+        locked = self.start_again("rekeyed", {"passphrase": "a new one"})["uid"]
+        self.assertEqual((locked["database"], sorted(locked)), ("Earlier", ["database", "lastBackupAt"]))
+        self.assertRegex(self.restore(), rf"rekeyed \(.*another passphrase\), empty .* uid \(last backup {first['finishedAt']}, \d+ MiB")
+        self.assertEqual(self.restore(s3=self.bucket), "1,2")
+
+
+class InABucket(BucketBackups):
     def test_a_pod_identity_replaces_the_keys(self) -> None:
         agent = http.server.ThreadingHTTPServer(("127.0.0.1", 0), PodIdentityAgent)
         threading.Thread(target=agent.serve_forever, daemon=True).start()
@@ -326,7 +376,7 @@ class InABucket(Backups):
         self.assertRegex(self.restore(secrets={"restore-s3": {"AWS_ACCESS_KEY_ID": ""}}), 'Secret "keys".*`AWS_ACCESS_KEY_ID`')
         self.assertRegex(self.restore(s3=replace(self.bucket, path="ns/other")), 'nothing below "ns/other"')
         shutil.copytree(self.store.path("buckets/backups/ns/shop/uid"), self.store.path("buckets/backups/ns/shop/second"))
-        self.assertRegex(self.restore(), "append one of second, uid")
+        self.assertRegex(self.restore(), r"append one of these to `from.s3.path`: second \(last backup 20.*, uid \(last backup 20")
         self.assertEqual(self.restore(before_drop, own_uid="second"), "1,2")
         self.assertEqual(self.rehearse("SELECT sum(n) FROM orders"), "12")
 

@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "cli/check/production_checks.h"
 #include "cli/database/backup_commands.h"
 #include "cli/database/restore_command.h"
 
@@ -123,6 +124,53 @@ TEST(BackupList, ShowsTheCopiesOfTheFiles) {
         "files": 3, "bytes": 2048, "storedBytes": 1024, "earlier": true}]})")),
                 testing::ContainsRegex("1a2b +A +3 +2.0 KiB +1.0 KiB +earlier"));
     EXPECT_THAT(cli::fileListText({{"error", "no pod"}}), HasSubstr("cannot be listed: no pod"));
+}
+
+Json rebuiltApp() {
+    Json object = *base::parseJson(kBackedUpApp);
+    object["status"].merge_patch(*base::parseJson(R"({"warnings": [{"reason": "EarlierRepository"}],
+        "backup": {"decisionNeeded": true, "otherRepositories": [
+            {"name": "lost", "lastBackupAt": "T", "databaseBytes": 2048, "database": "Earlier"}]}})"));
+    return object;
+}
+
+TEST(Restore, DoesNotChooseAnEmptyDatabaseBesideEarlierBackups) {
+    Json object = rebuiltApp();
+    const auto pathOf = [&](const char* uid, const char* time = "") {
+        const auto app = cli::withChosenRepository(
+            *api::parseScalableApp(object, api::UnknownFields::Ignore), uid);
+        if (!app) {
+            return app.error().message;
+        }
+        const auto manifest = cli::restoreManifest(
+            object, *app, {.name = "shop", .file = "", .time = time, .newName = ""});
+        return manifest ? base::textAt(*manifest, "/spec/database/restore/from/s3/path")
+                        : manifest.error().message;
+    };
+    const auto hasTable = testing::ContainsRegex("lost +T +2.0 KiB +earlier");
+    EXPECT_THAT(cli::backupListText(object["status"]["backup"]), hasTable);
+    EXPECT_THAT(pathOf(""), hasTable);
+    EXPECT_THAT(pathOf("typo"), HasSubstr("no repository typo"));
+    EXPECT_EQ(pathOf("lost", "2026-12-31T00:00:00Z"), "p/ns/shop/lost");
+    EXPECT_EQ(pathOf("u"), "p/ns/shop/u");
+    object["status"]["backup"].erase("decisionNeeded");
+    EXPECT_EQ(pathOf(""), "p/ns/shop/u");
+    object["status"]["backup"] = {{"location", "s3://b"}};
+    EXPECT_THAT(pathOf(""), HasSubstr("no backup of its own yet"));
+    object["spec"]["database"]["backup"].erase("s3");
+    EXPECT_THAT(pathOf("lost"), HasSubstr("needs backups in a bucket"));
+}
+
+TEST(Restore, CheckFailsWhileADecisionIsNeeded) {
+    const Json rebuilt = rebuiltApp();
+    Json older = rebuilt;
+    older["status"]["backup"].erase("decisionNeeded");
+    EXPECT_TRUE(cli::allWell(cli::warningChecks({older, older})));
+    EXPECT_FALSE(cli::allWell(cli::warningChecks({older, rebuilt})));
+    auto checks =
+        cli::productionChecks(*api::parseScalableApp(rebuilt, api::UnknownFields::Ignore));
+    std::erase_if(checks, [](const cli::Check& one) { return one.what != "EarlierRepository"; });
+    EXPECT_FALSE(cli::allWell(checks));
 }
 
 TEST(BackupList, HasARangeForEachDatabase) {

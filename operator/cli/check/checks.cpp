@@ -181,16 +181,26 @@ Check appsCheck(const std::vector<Json>& apps) {
     return first.empty() ? good(what) : Check{Verdict::Warning, what, first};
 }
 
+Verdict verdictOfWarning(const Json& warning, const Json& status) {
+    const bool undecided = textAt(warning, "/reason") == "EarlierRepository" &&
+                           base::boolAt(status, "/backup/decisionNeeded").value_or(false);
+    return undecided ? Verdict::Bad : Verdict::Warning;
+}
+
 std::vector<Check> warningChecks(const std::vector<Json>& apps) {
     std::map<std::string, Check> first;
     std::map<std::string, std::set<const Json*>> affected;
     for (const auto& app : apps) {
         for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
             const auto reason = textAt(warning, "/reason");
-            first.try_emplace(reason, Check{Verdict::Warning,
-                                            reason + ": " + textAt(app, "/metadata/namespace") +
-                                                "/" + textAt(app, "/metadata/name"),
-                                            textAt(warning, "/message")});
+            const Check check{verdictOfWarning(warning, app.at("status")),
+                              reason + ": " + textAt(app, "/metadata/namespace") + "/" +
+                                  textAt(app, "/metadata/name"),
+                              textAt(warning, "/message")};
+            if (auto& shown = first.try_emplace(reason, check).first->second;
+                shown.verdict < check.verdict) {
+                shown = check;
+            }
             affected[reason].insert(&app);
         }
     }

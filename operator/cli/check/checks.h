@@ -40,6 +40,8 @@ Check definitionCheck(const std::string& name, const base::Json* definition);
 // `component`: "operator" or "chaos"; `deployments`: those with its labels, in any namespace.
 Check processCheck(const std::string& component, const std::vector<base::Json>& deployments);
 Check appsCheck(const std::vector<base::Json>& apps);
+// Of one item of `status.warnings`.
+Verdict verdictOfWarning(const base::Json& warning, const base::Json& status);
 // One for each reason in the applications' `status.warnings`, with the first that has it.
 std::vector<Check> warningChecks(const std::vector<base::Json>& apps);
 

@@ -61,8 +61,8 @@ class Checklist {
                                textAt(point, "/why")});
         }
         for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
-            checks_.push_back(
-                {Verdict::Warning, textAt(warning, "/reason"), textAt(warning, "/message")});
+            checks_.push_back({verdictOfWarning(warning, app_.lastStatus),
+                               textAt(warning, "/reason"), textAt(warning, "/message")});
         }
     }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/json.h"
+#include "base/lower_case.h"
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "cli/common/target.h"
@@ -173,7 +174,28 @@ std::string backupListText(const Json& list) {
                (gap.contains("to") ? " and before " + lineAt(gap, "/to") : "") +
                ": the archive lacks " + lineAt(gap, "/missing") + "\n";
     }
-    return rows.size() > 1 ? out + "\n" + alignedTable(rows) : out;
+    out += rows.size() > 1 ? "\n" + alignedTable(rows) : "";
+    if (const auto others = otherRepositoriesText(list); !others.empty()) {
+        out += "\n" + others +
+               "`restore --repository UID` reads these. They may be in use in another cluster.\n";
+    }
+    if (list.contains("otherRepositoriesError")) {
+        out += "\nThe search for other repositories of this name failed: " +
+               lineAt(list, "/otherRepositoriesError") + "\n";
+    }
+    return out;
+}
+
+std::string otherRepositoriesText(const Json& list) {
+    std::vector<std::vector<std::string>> rows{
+        {"OTHER-REPOSITORY", "LAST-BACKUP", "DATABASE", "OF-DATABASE"}};
+    for (const auto& other : base::arrayAt(list, "/otherRepositories")) {
+        rows.push_back({lineAt(other, "/name"), lineAt(other, "/lastBackupAt"),
+                        other.contains("databaseBytes") ? sizeAt(other, "/databaseBytes")
+                                                        : "(another passphrase)",
+                        base::lowerCase(lineAt(other, "/database"))});
+    }
+    return rows.size() > 1 ? alignedTable(rows) : "";
 }
 
 std::string fileListText(const Json& list) {

@@ -19,6 +19,9 @@ struct BackupFlags {
     bool yes = false;
 };
 
+// The table of `otherRepositories` in such a list or in `status.backup`; empty if there are none.
+std::string otherRepositoriesText(const base::Json& list);
+
 int backupNowCommand(const Globals& globals, const BackupFlags& flags);
 int backupListCommand(const Globals& globals, const BackupFlags& flags);
 int backupDiscardCommand(const Globals& globals, const BackupFlags& flags);

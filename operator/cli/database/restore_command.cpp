@@ -1,14 +1,17 @@
 #include "cli/database/restore_command.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <iostream>
 #include <regex>
+#include <sstream>
 
 #include "base/clock.h"
 #include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/manifest.h"
 #include "cli/common/target.h"
+#include "cli/database/backup_commands.h"
 #include "plan/backup/repository.h"
 
 namespace cli {
@@ -199,20 +202,49 @@ Json listOfCopies(const Globals& globals, const NamedApp* named, const api::Scal
     return list ? *list : Json();
 }
 
+std::string otherRepositoriesOf(const api::ScalableApp& app) {
+    const auto* backup = base::at(app.lastStatus, "/backup");
+    return backup == nullptr ? "" : otherRepositoriesText(*backup);
+}
+
+std::string repositoriesNote(const api::ScalableApp& app, const std::string& chosen) {
+    std::string table;
+    std::istringstream lines(otherRepositoriesOf(app));
+    for (std::string line; std::getline(lines, line);) {
+        table += "#   " + line + "\n";
+    }
+    return table.empty()
+               ? ""
+               : "# This restores " +
+                     (chosen == app.uid ? "the present database" : "the repository " + chosen) +
+                     ". --repository chooses among these:\n" + table;
+}
+
 // `named`: null for an application from a file.
-int print(const Globals& globals, const Json& object, const api::ScalableApp& app,
+int print(const Globals& globals, const Json& object, const api::ScalableApp& present,
           const RestoreFlags& flags, const NamedApp* named = nullptr) {
+    const auto chosen = withChosenRepository(present, flags.repository);
+    if (!chosen) {
+        return complain(chosen.error().message, kFailed);
+    }
+    const auto& app = *chosen;
     auto manifest = restoreManifest(object, app, flags);
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
     const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
-    const auto ofFiles = filesNote(app, time, listOfCopies(globals, named, app, time));
+    const bool isOwn = app.uid == present.uid;
+    auto notes = repositoriesNote(present, app.uid) +
+                 filesNote(app, time, isOwn ? listOfCopies(globals, named, app, time) : Json());
+    if (named != nullptr && !isOwn && flags.newName == app.name) {
+        notes += "# A restore never overwrites data. First suspend GitOps, and delete " + app.name +
+                 " and its PVCs,\n# as docs/disaster-recovery.md shows.\n";
+    }
     if (globals.output == "text") {
-        std::cout << notesFor(app, asRfc3339(flags.time)) << ofFiles << stepsFor(app, *manifest)
+        std::cout << notesFor(app, asRfc3339(flags.time)) << notes << stepsFor(app, *manifest)
                   << render(*manifest, "yaml");
     } else {
-        std::cerr << ofFiles;
+        std::cerr << notes;
         std::cout << render(*manifest, globals.output);
     }
     return kOk;
@@ -237,6 +269,42 @@ int printFromFile(const Globals& globals, const RestoreFlags& flags) {
 }
 
 }  // namespace
+
+base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const std::string& uid) {
+    constexpr size_t kMostInStatus = 8;
+    if (!app.database || !app.database->backup || !app.database->backup->bucket) {
+        if (!uid.empty()) {
+            return base::fail(
+                "--repository " + uid +
+                " needs backups in a bucket: for an earlier database on the PVC, use --time");
+        }
+        return app;
+    }
+    const auto table = otherRepositoriesOf(app);
+    const auto choices = ": set --repository to " + app.uid + " for the present database, or to " +
+                         (table.empty() ? "one that `backup list` shows"
+                                        : "one of these:\n" + table.substr(0, table.size() - 1));
+    const auto has = [&](const char* field) { return base::at(app.lastStatus, field) != nullptr; };
+    if (uid.empty() && has("/backup/decisionNeeded")) {
+        return base::fail(app.name + " started empty beside earlier backups" + choices);
+    }
+    // The backup pod searches for earlier backups only just before it takes the first one.
+    if (uid.empty() && has("/backup/location") && !has("/backup/last")) {
+        return base::fail(app.name + " reports no backup of its own yet" + choices);
+    }
+    if (uid.empty() || uid == app.uid) {
+        return app;
+    }
+    const auto& others = base::arrayAt(app.lastStatus, "/backup/otherRepositories");
+    if (!others.empty() && others.size() < kMostInStatus &&
+        std::none_of(others.begin(), others.end(),
+                     [&](const Json& one) { return textAt(one, "/name") == uid; })) {
+        return base::fail("the status lists no repository " + uid + choices);
+    }
+    app.uid = uid;
+    app.remember(Json::object());  // its times and gaps are those of another repository
+    return app;
+}
 
 base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& app,
                                    const RestoreFlags& flags) {

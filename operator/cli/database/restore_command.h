@@ -22,6 +22,10 @@ struct RestoreFlags {
     std::string repository = {};  // the UID that names a folder in the bucket
 };
 
+// The application as the owner of the repository that `--repository` names. Error: there is no such
+// repository, or the user has to choose because the application's own may be of an empty database.
+base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const std::string& uid);
+
 // Error: the application has no backups, or by its status none for that time.
 base::Result<base::Json> restoreManifest(const base::Json& object, const api::ScalableApp& app,
                                          const RestoreFlags& flags);

@@ -96,6 +96,10 @@ void declareRestore(CLI::App& app, CommandLine& line) {
         ->type_name("RFC3339");
     command->add_option("--name", flags->newName, "of the new ScalableApp; default: NAME-restored")
         ->type_name("NEW");
+    command
+        ->add_option("--repository", flags->repository,
+                     "a folder of `backup list`; default: its own")
+        ->type_name("UID");
     command->add_option("-f,--filename", flags->file, "its manifest, if the application is gone")
         ->type_name("FILE");
     addOutput(*command, line.globals);

@@ -123,11 +123,16 @@ def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
     return before[-1].lineage if continues else int(item["database"]["id"])
 
 
-def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
-    stanza = json.loads(configuration.run("info", "--output=json"), strict=False)[0]  # a message may quote binary data
+def read_stanza(configuration: pgbackrest.Configuration, *options: str) -> Any:
+    stanza = json.loads(configuration.run("info", "--output=json", *options), strict=False)[0]  # a message may quote binary data
     status = stanza["repo"][0]["status"]
     if status["code"] not in (0, NO_STANZA, NO_BACKUP, NO_STANZA_DATA):
         raise configuration.problem(status["message"])
+    return stanza
+
+
+def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
+    stanza = read_stanza(configuration)
     versions = {database["id"]: database["version"] for database in stanza["db"]}
     archives: dict[str, Archive] = {}
     backups: list[Backup] = []

@@ -9,7 +9,7 @@ import time
 from typing import Any
 
 from .. import certificates, contract, http_api
-from . import catalog, pgbackrest, stores
+from . import catalog, neighbors, pgbackrest, stores
 
 LIST_EVERY_SECONDS = 300
 FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
@@ -28,6 +28,8 @@ class Repository:
         self.own = certificates.Certificates(list(settings.tls_names))
         self.configuration = pgbackrest.Configuration("repository")
         self.server = pgbackrest.Server(self.configuration)
+        self.in_bucket = bool(stores.kind_of(self.repository))
+        self.neighbors = neighbors.Search(self.configuration, stores.bucket_of(self.repository).path if self.in_bucket else "")
         self.primary = ""
         self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
@@ -53,7 +55,7 @@ class Repository:
                    "pg1-path": self.settings.data_directory, "pg1-socket-path": self.settings.sockets, "pg1-user": "postgres"}
         if self.primary:
             options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings.members}"))
-        if stores.kind_of(self.repository):
+        if self.in_bucket:
             options.update(stores.bucket_options(self.repository))
         else:
             options.update({"repo1-path": self.settings.volume_path, "repo1-symlink": "n", **stores.encryption(self.repository),
@@ -158,6 +160,7 @@ class Repository:
             self.prepare_stanza()
             self.list_backups()
             self.system = system
+        self.neighbors.refresh(tags.restored is not None)
         archive = tags.archive or contract.ArchiveTag()
         if archive.id != self.repository.id:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive.error if archive.error else "")
@@ -190,7 +193,7 @@ class Repository:
         return 200, {"id": self.repository.id, "writable": self.writable, "running": self.running, "waiting": self.waiting,
                      "served": self.served, "failures": self.failures, **({"credentials": self.credentials} if self.credentials else {}),
                      **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
-                     **(catalog.summary_of(self.backups) if self.backups is not None else {})}
+                     **(catalog.summary_of(self.backups) if self.backups is not None else {}), **self.neighbors.report()}
 
     def list_now(self, _: dict[str, Any]) -> tuple[int, Any]:
         try:
@@ -199,7 +202,10 @@ class Repository:
             return 200, {"error": str(problem)}
         if self.needs_full():
             self.wake.set()
-        return 200, {**catalog.summary_of(backups), "backups": [catalog.describe(backup) for backup in backups]}
+        if self.writable:
+            self.neighbors.refresh(self.tags.restored is not None, at_once=True)
+        return 200, {**catalog.summary_of(backups), **self.neighbors.report(most=None),
+                     "backups": [catalog.describe(backup) for backup in backups]}
 
     def discard(self, _: dict[str, Any]) -> tuple[int, Any]:
         if not self.changing.acquire(blocking=False):
@@ -233,7 +239,7 @@ def main() -> None:
     while not stop.wait(1):
         if repository.own.refresh(time.time()):
             repository.server.reload()
-        if not stores.kind_of(repository.repository) and os.path.exists(repository.configuration.path):
+        if not repository.in_bucket and os.path.exists(repository.configuration.path):
             repository.server.start()
     repository.server.stop()
 

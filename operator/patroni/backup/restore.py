@@ -12,7 +12,7 @@ from typing import Any
 from .. import certificates, contract, data_directory, network, paths
 from ..copies import detach
 from ..patching import Method, patch
-from . import catalog, pgbackrest, recovery, stores
+from . import catalog, neighbors, pgbackrest, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
@@ -61,13 +61,15 @@ def source_options(source: contract.RestoreSource) -> pgbackrest.Options:
 def repository_below(configuration: pgbackrest.Configuration, kind: str, path: str, own: str) -> str:
     """People know the namespace and the name of a lost application, but rarely its UID. own: that of this application, whose first
     cluster already has backups there when the others restore."""
-    listing = json.loads(configuration.run("repo-ls", "--output=json"))
-    names = sorted(name for name, entry in listing.items() if entry["type"] == "path" and name not in (".", own))
+    names = [name for name in neighbors.folders_in(configuration, path) if name != own]
     if "backup" in names and "archive" in names:
         return path
-    if len(names) != 1:
-        raise recovery.failure(f'the bucket has nothing below "{path}": correct `from.{kind}.path`' if not names else
-                               f'"{path}" has several repositories: append one of {", ".join(names[:8])} to `from.{kind}.path`')
+    if not names:
+        raise recovery.failure(f'the bucket has nothing below "{path}": correct `from.{kind}.path`')
+    if len(names) > 1:
+        found = sorted((neighbors.read(configuration, f"{path}/{name}") for name in names), key=lambda one: -one.last_backup)
+        raise recovery.failure(f'"{path}" has several repositories: append one of these to `from.{kind}.path`: '
+                               + ", ".join(one.text() for one in found[:neighbors.MOST_REPORTED]))
     return f"{path}/{names[0]}"
 
 

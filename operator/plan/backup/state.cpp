@@ -6,6 +6,7 @@
 #include "api/condition.h"
 #include "base/text.h"
 #include "plan/backup/files.h"
+#include "plan/backup/neighbors.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/rehearsal.h"
 #include "plan/backup/report.h"
@@ -266,6 +267,7 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     }
     out.conditions.push_back(archiveOf(db, observed, out));
     warnOfReplacedDatabase(db.app, out);
+    reportNeighbors(db, observed, report, out);
     if (const Json last = lastRehearsal(db, observed); !last.is_null()) {
         out.summary["rehearsal"] = last;
         out.conditions.push_back(rehearsalOf(last));

@@ -12,7 +12,7 @@ namespace {
 
 using base::Json;
 
-constexpr size_t kLongestRestoreMessage = 400;
+constexpr size_t kLongestRestoreMessage = 700;
 constexpr size_t kLongestValue = 64;
 
 // What a member with the current template wrote when it gave up, after `prefix`.

@@ -6,7 +6,9 @@
 #include "base/quantity.h"
 #include "plan/database/declared.h"
 #include "plan/database/feature.h"
+#include "plan/database/for_backups.h"
 #include "plan/database/import.h"
+#include "plan/database/observed.h"
 #include "plan/database/pods.h"
 #include "plan/database/upgrade.h"
 #include "plan/stateful/volumes.h"
@@ -20,6 +22,7 @@ constexpr const char* kDuties = "scalableapp";
 // Written once, with the first settings. A database without it keeps the first release's defaults,
 // because the newer ones need a restart.
 constexpr const char* kCreated = "scalableapp_created";
+constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";  // below kCreated
 constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
 constexpr int64_t kLeastTunedMiB = 512;  // below it PostgreSQL's own defaults fit
 
@@ -132,7 +135,7 @@ bool hasTlsRule(const Json& settings) {
 }  // namespace
 
 Json firstSettings(const Cluster& db) {
-    Json created{{"locale", db.spec.restore ? "" : db.spec.locale}};
+    Json created{{"locale", db.spec.restore ? "" : db.spec.locale}, {kAsksAboutBackups, true}};
     if (db.spec.sharding && !db.spec.restore) {
         created["sharded"] = true;
     }
@@ -166,6 +169,17 @@ bool requiresTls(const Json& settings) {
 std::string localeIn(const Json& settings) {
     return base::stringAt(settings, std::string("/") + kCreated + "/locale")
         .value_or(api::kDefaultLocale);
+}
+
+std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& observed) {
+    const auto cluster = databaseCluster(db, observed);
+    const auto* primary = cluster.primary();
+    const auto settings =
+        primary == nullptr ? std::nullopt : presentSettings(observed, primary->name);
+    if (!settings) {
+        return std::nullopt;
+    }
+    return base::at(*settings, std::string("/") + kCreated + "/" + kAsksAboutBackups) != nullptr;
 }
 
 bool needsDuties(const api::Database& database) {

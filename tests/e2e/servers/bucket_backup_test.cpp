@@ -3,6 +3,7 @@
 
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <sstream>
 
 #include "e2e/servers/bucket.h"
@@ -130,6 +131,104 @@ TEST_F(BucketRestore, ThePrintedStepsBringBackEveryFile) {
     EXPECT_TRUE(eventually(120s, "the bucket has every file", [&] {
         return onObject("shop", "print(len(os.listdir(path)))").out == "5000\n";
     }));
+}
+
+class LostCluster : public WithBucket<BucketBackup> {
+  protected:
+    void syncFromGit() const {
+        const auto synced = kubectl(
+            {"apply", "--server-side", "--force-conflicts", "--field-manager=gitops", "-f", "-"},
+            kBucketSecrets + ("---\n" + files_.at("shop.yaml")));
+        ASSERT_TRUE(synced.ok()) << synced.err;
+        ASSERT_TRUE(becomesReady("shop", 400s));
+        ASSERT_TRUE(eventually(400s, "there is a backup",
+                               [&] { return conditionIs("shop", "BackupReady", "True"); }));
+    }
+
+    static std::vector<std::string> commandsOfTheManual() {
+        std::ifstream page(E2E_EXAMPLES "/../docs/disaster-recovery.md");
+        std::vector<std::string> out;
+        bool inSection = false;
+        for (std::string line; std::getline(page, line);) {
+            if (line.starts_with("## ")) {
+                inSection = line.starts_with("## A lost cluster");
+            } else if (inSection && line.starts_with("kubectl ")) {
+                out.push_back(line.substr(line.find(' ')));
+            }
+        }
+        return out;
+    }
+
+    void enter(const std::string& command, const std::string& uid) {
+        std::vector<std::string> arguments;
+        std::string input;
+        std::string output = "terminal";
+        std::istringstream line(command);
+        for (std::string word; line >> word;) {
+            if (word.starts_with('>')) {
+                output = word.substr(1);
+            } else if (files_.contains(word)) {
+                input = files_.at(word);
+                arguments.emplace_back("-");
+            } else {
+                arguments.push_back(word == "UID" ? uid : word);
+            }
+        }
+        const auto result = arguments.front() == "scalableapp"
+                                ? plugin({arguments.begin() + 1, arguments.end()}, 400s)
+                                : kubectl(arguments, input, 400s);
+        ASSERT_TRUE(result.ok()) << command << "\n" << result.err;
+        files_[output] += result.out;
+    }
+
+    std::map<std::string, std::string> files_;
+};
+
+// A deleted namespace stands for the lost cluster, and server-side apply for GitOps.
+TEST_F(LostCluster, TheManualBringsBackRowsAndFilesUnderTheOriginalName) {
+    if (!havePower()) {
+        GTEST_SKIP() << "the S3 server's image needs the local cluster";
+    }
+    const auto commands = commandsOfTheManual();
+    ASSERT_FALSE(commands.empty());
+    ASSERT_NO_FATAL_FAILURE(startStore());
+    files_["shop.yaml"] =
+        withDatabase(
+            "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 512Mi}}, "
+            "replicas: 0, backup: {" +
+            inBucket() + "}") +
+        "  bucket: {storage: {sizeGiB: 1}}\n";
+    ASSERT_NO_FATAL_FAILURE(syncFromGit());
+    ASSERT_TRUE(onObject("shop", "print('pixels', file=open(path, 'w'), flush=True)").ok());
+    ask(primary(), "create table written as select 4711 as number");
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 240s).ok());
+    const std::string lost = field("scalableapp", "shop", "/metadata/uid");
+    ASSERT_TRUE(cluster({"delete", "namespace", ns()}, "", 300s).ok());
+    ASSERT_TRUE(cluster({"create", "namespace", ns()}).ok());
+
+    ASSERT_NO_FATAL_FAILURE(syncFromGit());
+    EXPECT_EQ(ask(primary(), "select to_regclass('written') is null"), "t\n");
+    const auto checked = plugin({"check", "shop"});
+    EXPECT_FALSE(checked.ok());
+    EXPECT_THAT(checked.out, HasSubstr("--repository " + lost));
+    const auto unchosen = plugin({"restore", "shop"});
+    EXPECT_FALSE(unchosen.ok());
+    EXPECT_THAT(unchosen.err, HasSubstr(lost));
+
+    for (const auto& command : commands) {
+        ASSERT_NO_FATAL_FAILURE(enter(command, lost));
+    }
+    EXPECT_THAT(files_["terminal"], testing::ContainsRegex(lost + " +20[^ ]+Z .* earlier"));
+    ASSERT_NO_FATAL_FAILURE(syncFromGit());
+    // Removing `restore` replaces the pods once more.
+    EXPECT_TRUE(eventually(240s, "the rows and files are back, and `check` passes", [&] {
+        return plugin({"psql", "shop", "--", "-Atc", "select number from written"}).out ==
+                   "4711\n" &&
+               onObject("shop", "print(open(path).read(), end='')").out == "pixels\n" &&
+               plugin({"check", "shop"}).ok();
+    }));
+    EXPECT_THAT(plugin({"check", "shop"}).out, testing::Not(HasSubstr("EarlierRepository")));
+    EXPECT_FALSE(list("pods", "scalableapp.dev/tier=web").empty());
 }
 
 }  // namespace

@@ -152,6 +152,38 @@ TEST_F(Backups, OfAnEarlierDatabaseAreReportedWithTheirLastMoment) {
     EXPECT_THAT(base::textAt(next().status, "/warnings/0/message"), HasSubstr("--time T."));
 }
 
+TEST_F(Backups, InAnEarlierRepositoryNeedADecisionUnlessTheDatabaseIsOld) {
+    start(kBucket);
+    const auto warnings = [&] { return base::arrayAt(next().status, "/warnings").dump(); };
+    const auto undecided = [&] { return next().status["backup"].contains("decisionNeeded"); };
+    Json answer = backupFrom(1min);
+    answer["otherRepositories"] = *base::parseJson(R"([
+        {"name": "lost", "lastBackupAt": "T", "databaseBytes": 1, "database": "Same"},
+        {"name": "a; reboot", "database": "Earlier"}])");
+    report(answer);
+    EXPECT_EQ(warnings(), "[]");
+    answer["otherRepositories"][0]["database"] = "Earlier";
+    report(answer);
+    EXPECT_THAT(warnings(), testing::ContainsRegex("from T.*restore shop -n ns --repository lost"));
+    EXPECT_THAT(warnings(), testing::Not(testing::ContainsRegex("discard|delete")));
+    EXPECT_TRUE(undecided());
+
+    const auto answers = seen.answers;
+    seen.answers.clear();
+    EXPECT_TRUE(undecided()) << "silent pods decide nothing";
+    seen.answers = answers;
+    seen.answers["database/shop-pg-0/config"].body = R"({"scalableapp_created": {"locale": ""}})";
+    EXPECT_FALSE(undecided());
+    EXPECT_THAT(warnings(), HasSubstr("EarlierRepository"));
+
+    seen.answers = answers;
+    (*find(seen, "StatefulSet",
+           "shop-pg"))["metadata"]["annotations"]["scalableapp.dev/earlier-backups"] = "ignore";
+    EXPECT_FALSE(undecided());
+    EXPECT_EQ(warnings(), "[]");
+    EXPECT_EQ(base::textAt(next().status, "/backup/otherRepositories/0/name"), "lost");
+}
+
 TEST_F(Backups, TheServerOfARestoredCopyNeverSeesTheKeyOfItsSource) {
     start(R"({"replicas": 0, "restore": {"from": {"application": "live"}}})");
     const auto& pod = (*find(seen, "StatefulSet", "shop-pg"))["spec"]["template"]["spec"];

@@ -1,0 +1,20 @@
+// The repositories that other applications of this name have in the bucket. A cluster that is rebuilt
+// from Git starts an empty database beside them.
+//
+//   plan::reportNeighbors(db, observed, report, state);
+//
+// Thread safety: pure function.
+#pragma once
+
+#include <optional>
+
+#include "plan/database/cluster.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+// Requires `location` in the summary of `out`.
+void reportNeighbors(const Cluster& db, const Observed& observed,
+                     const std::optional<base::Json>& report, TierState& out);
+
+}  // namespace plan
