@@ -16,7 +16,7 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-from . import certificates, collation, contract, declared_objects, login_check, logins
+from . import age, certificates, collation, contract, declared_objects, login_check, logins
 from .backup import archiver, restore
 from .copies.mask import Masking
 from .guard.member import Guard
@@ -80,6 +80,7 @@ class Duties:
         self._follower = follower.Follower()
         self._guard = Guard(os.path.dirname(data))
         self._masking = Masking()
+        self._age = age.Watch(data)
         self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
@@ -101,7 +102,7 @@ class Duties:
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover,
-                            shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag)
+                            shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag())
         return [own, kept.tags(self._data), self._collation.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -195,6 +196,9 @@ class Duties:
     def follow_mask(self, ha: Any, settings: contract.MemberSettings) -> None:
         self._masking.follow(settings.masking, is_primary(ha))
 
+    def watch_age(self, ha: Any, _: contract.MemberSettings) -> None:
+        self._age.follow(is_primary(ha), time.monotonic())
+
     def watch_locks(self, _ha: Any, _: contract.MemberSettings) -> None:
         self._guard.watch_locks()
 
@@ -247,7 +251,7 @@ class Duties:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
-                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,)):
+                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,), (self.watch_age,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)

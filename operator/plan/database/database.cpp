@@ -4,6 +4,7 @@
 
 #include "plan/common/children.h"
 #include "plan/common/region.h"
+#include "plan/database/age.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
@@ -247,6 +248,7 @@ Tier databaseTier() {
         .hop = databaseHop,
         .probePort = "patroni",
         .polls = ofFirstCluster<databasePolls>,
+        .statusMetrics = {ageMetric()},
         .bindings = bindings,
         .remedies = {
             {"StandbyMissing", "see why it does not run: kubectl -n $NS describe pods -l $PODS"},
@@ -278,6 +280,8 @@ Tier databaseTier() {
             {"InitdbFailed", "see why: kubectl -n $NS logs -l $PODS -c postgres --previous"},
             {"LocaleFixed", "set `database.locale` back to the one in the message"},
             {"InvalidCertificate", "correct the Secret of `database.tls.secretName`"},
+            {"Wraparound",
+             "run the commands in the message; writes return when VACUUM has finished"},
             {"DiskFull", "raise `database.storage.sizeGiB`"},
             {"InvalidParameter", "correct the value in `database.parameters`"},
             {"PostgreSQLDown", "see why: kubectl -n $NS logs -l $PODS -c postgres --prefix"},

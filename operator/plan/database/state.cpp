@@ -8,6 +8,7 @@
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
+#include "plan/database/age.h"
 #include "plan/database/busy.h"
 #include "plan/database/causes.h"
 #include "plan/database/declared.h"
@@ -406,6 +407,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;
     }
+    reportAge(db, database.cluster, out);
     if (auto fault = primaryFault(db, database.cluster, observed)) {
         out.cause = fullDisk(db, database.cluster).value_or(*fault);
         out.serving = false;

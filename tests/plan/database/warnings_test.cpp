@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/database/age.h"
 #include "plan/database/members.h"
 #include "plan/database/settings.h"
 #include "plan/plan.h"
@@ -29,6 +30,26 @@ TEST(DatabaseWarnings, NameAParameterOfAlterSystemWithTheCommandThatResetsIt) {
     EXPECT_THAT(warningsOf(shop, R"({"overridden": ["work_mem"]})"),
                 HasSubstr("exec shop-pg-0 -c postgres -- psql -c 'ALTER SYSTEM RESET work_mem'"));
     EXPECT_EQ(warningsOf(shop, R"({"overridden": ["a'; rm -rf ~; '"]})"), "[]");
+}
+
+TEST(DatabaseWarnings, OfAgeLeaveItServingUntilIdsAreRefused) {
+    const auto shop = app(
+        R"({"replicas": 0, "parameters": [{"name": "vacuum_freeze_min_age", "value": "1000"}]})");
+    const auto planWith = [&](const std::string& reason) {
+        const auto tags = R"({"age": [{"message": "a slot", "reason": ")" + reason + R"("}]})";
+        return plan::planApp(shop, running(shop, {{"leader", {.tags = tags}}}));
+    };
+    for (const std::string reason :
+         {"TransactionIdsRunningOut", "MultixactsRunningOut", "SequenceRunningOut"}) {
+        const auto warned = planWith(reason);
+        EXPECT_EQ(conditionOf(warned, "DatabaseReady", "status"), "True");
+        EXPECT_EQ(base::textAt(warned.status, "/warnings/0/message"),
+                  "a slot. To connect: kubectl scalableapp psql shop -n ns");
+        EXPECT_EQ(plan::ageMetric().values(warned.status)[reason], 1);
+    }
+    const auto refused = planWith("Wraparound");
+    EXPECT_EQ(conditionOf(refused, "DatabaseReady", "status"), "False");
+    EXPECT_EQ(conditionOf(refused, "Ready"), "Wraparound");
 }
 
 TEST(DatabaseWarnings, NameWhatOnlyNewApplicationsAreRefused) {

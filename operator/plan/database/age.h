@@ -1,0 +1,18 @@
+// What an old database runs out of, as operator/patroni/age.py finds it.
+//
+//   plan::reportAge(db, cluster, state);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include "plan/database/patroni.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+// Only warns until PostgreSQL refuses new IDs, so that the migration to a wider key can run.
+void reportAge(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
+
+StatusMetric ageMetric();
+
+}  // namespace plan
