@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
+#include "plan/database/sets.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -30,6 +32,31 @@ MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
     }
     set.storageGiB = std::min(static_cast<int64_t>(size), *database.maxSizeGiB);
     return set;
+}
+
+// A new member's PVC starts with the size of the immutable claim template, and that of a removed member
+// is never resized. Limits that fell to their size would drop WAL that others need.
+int64_t smallestCapacityGiB(const Cluster& db, const DatabaseCluster& cluster,
+                            const Observed& observed) {
+    std::vector<int64_t> all;
+    std::vector<int64_t> inUse;
+    for (const auto* claim : observeSet(databaseSet(db), observed).claims) {
+        const auto capacity =
+            base::Quantity::parse(base::textAt(*claim, "/status/capacity/storage"));
+        if (!capacity) {
+            continue;
+        }
+        all.push_back(std::max<int64_t>(wholeMiB(*capacity) / 1024, 1));
+        const auto name = base::textAt(*claim, "/metadata/name");
+        const auto* member = cluster.find(name.substr(name.find('-') + 1));
+        if (member != nullptr &&
+            (member->role == "leader" || member->state == "running" || member->streams())) {
+            inUse.push_back(all.back());
+        }
+    }
+    return all.empty()     ? db.spec.storage.sizeGiB
+           : inUse.empty() ? std::ranges::max(all)
+                           : std::ranges::min(inUse);
 }
 
 }  // namespace plan

@@ -31,7 +31,7 @@ Json postgresParameters(const api::Database& database) {
              {"max_connections", "100"},
              {"max_wal_senders", "10"},
              {"max_replication_slots", "10"},
-             {"max_wal_size", megabytes(std::min<int64_t>(quarterOfVolume / 2, 4096))},
+             {"max_wal_size", megabytes(quarterOfVolume / 2)},
              {"max_slot_wal_keep_size", megabytes(quarterOfVolume)},
              {"wal_keep_size", "128MB"},
              // A member that is gone is noticed within 5 s: commits wait for it that long.

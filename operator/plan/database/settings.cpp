@@ -7,6 +7,7 @@
 #include "plan/database/declared.h"
 #include "plan/database/feature.h"
 #include "plan/database/for_backups.h"
+#include "plan/database/growth.h"
 #include "plan/database/import.h"
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
@@ -157,7 +158,9 @@ Json wantedSettings(const Cluster& db, const Observed& observed, const DatabaseC
     if (const int64_t major = confirmedMajor(db, cluster, observed); major > 0) {
         member.confirmedMajor = major;
     }
-    return settingsOf(inputOf(db, &observed, present, allHaveTls || hasTlsRule(present)),
+    Cluster actual = db;  // for the limits on WAL
+    actual.spec.storage.sizeGiB = smallestCapacityGiB(db, cluster, observed);
+    return settingsOf(inputOf(actual, &observed, present, allHaveTls || hasTlsRule(present)),
                       std::move(member));
 }
 

@@ -144,6 +144,23 @@ TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
     EXPECT_NE(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
 }
 
+TEST_F(Backups, WalLimitsFollowTheSmallestVolumeInUse) {
+    shop = app(R"({"storage": {"sizeGiB": 1}, "backup": {"whenStalled": "KeepServing"}})");
+    seen =
+        running(shop, {{"leader"}, {"sync_standby"}, {"replica", {.state = "creating replica"}}});
+    const auto claim = [&](size_t number) -> Json& {
+        return *find(seen, "PersistentVolumeClaim", "data-" + podName(number));
+    };
+    claim(0)["status"]["capacity"]["storage"] = "200Gi";
+    claim(1)["spec"]["resources"]["requests"]["storage"] = "200Gi";
+    EXPECT_EQ(settingsSent(next()), Json::object()) << "one resize is stuck";
+    claim(1)["status"]["capacity"]["storage"] = "100Gi";
+    const Json sent = settingsSent(next());
+    EXPECT_EQ(base::textAt(sent, "/postgresql/parameters/max_slot_wal_keep_size"), "25600MB");
+    EXPECT_EQ(base::textAt(sent, "/postgresql/parameters/max_wal_size"), "12800MB");
+    EXPECT_THAT(base::textAt(sent, "/scalableapp"), HasSubstr(R"("mostWaitingMiB":51200)"));
+}
+
 TEST_F(Backups, OfAnEarlierDatabaseAreReportedWithTheirLastMoment) {
     start(kBucket);
     Json answer = backupFrom(1min);
