@@ -1,10 +1,10 @@
 """What a repository can restore. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
 PostgreSQL ends a recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
-import bisect
 import dataclasses
 import json
 import re
 import time
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ..diverged_wal import position_of
@@ -16,6 +16,7 @@ NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
 LINEAGE = "lineage"  # an annotation of each backup
+LISTED_SEGMENT = re.compile(r'/([0-9A-F]{24})-[0-9a-f]{40}(?:\.zst)?":\{.*"time":(\d+)')
 
 Segment = tuple[int, int]  # timeline and number
 
@@ -58,61 +59,80 @@ def in_effect(ends: dict[int, int]) -> dict[int, int]:
     return {ancestor: min(end for later, end in ends.items() if later >= ancestor) for ancestor in ends}
 
 
-class Archive:
-    """The WAL of one cluster. segments: when each was archived. histories: by timeline, where each ancestor ended."""
+@dataclasses.dataclass
+class Run:
+    """Consecutive segments of one timeline."""
+    timeline: int
+    first: int
+    last: int
+    archived_at: int  # of the last
 
-    def __init__(self, segments: dict[Segment, int], histories: dict[int, dict[int, int]]) -> None:
-        self.segments = segments
+
+class Archive:
+    """The WAL of one cluster, as runs, because it may have millions of segments."""
+
+    def __init__(self, segments: Iterable[tuple[Segment, int]], histories: dict[int, dict[int, int]]) -> None:
+        """segments: in ascending order, with the time when each was archived. histories: by timeline, where each ancestor ended."""
         self.histories = {timeline: in_effect(ends) for timeline, ends in histories.items()}
-        self.ends = {timeline: number for timeline, number in sorted(segments)}
-        self._holes: dict[int, list[int]] = {}
+        # Runs are split at forks, so that a recovery reads each of them entirely or not at all.
+        forks = {end // SEGMENT_BYTES for ends in self.histories.values() for end in ends.values()}
+        self.runs: list[Run] = []
+        for (timeline, number), archived_at in segments:
+            if self.runs and (run := self.runs[-1]).timeline == timeline and number == run.last + 1 and number not in forks:
+                run.last, run.archived_at = number, archived_at
+            else:
+                self.runs.append(Run(timeline, number, number, archived_at))
+        self.runs.sort(key=lambda one: (one.first, one.last))
+        self.ends = {run.timeline: run.last for run in self.runs}
 
     def segment_on(self, timeline: int, number: int) -> Segment:
         """The segment in which a timeline begins is read from that timeline."""
         ancestors = sorted(self.histories.get(timeline, {}).items())
         return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
 
-    def holes_on(self, timeline: int) -> list[int]:
-        """The first number of each run of missing segments."""
-        if timeline not in self._holes:
-            present = {number for owner, number in self.segments if self.segment_on(timeline, number)[0] == owner}
-            self._holes[timeline] = sorted(number + 1 for number in present if number + 1 not in present)
-        return self._holes[timeline]
-
     def follow(self, backup: Backup) -> None:
         own = backup.first[0]
         timeline = max((other for other in self.ends if self.histories.get(other, {}).get(own, 0) >= backup.stop_position), default=own)
-        first = self.segment_on(timeline, backup.first[1])
-        if first not in self.segments:
-            backup.missing = name_of(first)
+        hole, archived_at = backup.first[1], 0
+        for run in self.runs:
+            if run.first <= hole <= run.last and self.segment_on(timeline, hole)[0] == run.timeline:
+                hole, archived_at = run.last + 1, run.archived_at
+        if hole == backup.first[1]:
+            backup.missing = name_of(self.segment_on(timeline, hole))
             return
-        holes = self.holes_on(timeline)
-        hole = holes[bisect.bisect_right(holes, first[1])]
         backup.last = self.segment_on(timeline, hole - 1)
         if hole <= self.ends[timeline]:
             backup.missing = name_of(self.segment_on(timeline, hole))
         elif timeline != max(self.ends):
             backup.missing = "the WAL that leads to timeline %d" % max(self.ends)
         if hole * SEGMENT_BYTES >= backup.stop_position:
-            backup.latest = max(self.segments[backup.last], backup.earliest)
+            backup.latest = max(archived_at, backup.earliest)
+
+
+def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[tuple[Segment, int]]:
+    entry = ""
+    for entry in configuration.stream("repo-ls", "--recurse", "--sort=asc", "--output=json", folder, separator="},"):
+        if found := LISTED_SEGMENT.search(entry):
+            yield segment_of(found[1]), int(found[2])
+    if not entry.endswith("}}\n"):  # pgBackRest reports success when its reader was too slow
+        raise pgbackrest.Problem("RepositoryUnavailable", "the listing of the WAL archive was cut off")
+
+
+def ends_in(history: str) -> dict[int, int]:
+    """Where each ancestor ended, by the text of a history file."""
+    return {int(ancestor): position_of(lsn) for ancestor, lsn in re.findall(r"^(\d+)\s+(\w+/\w+)", history, re.MULTILINE)}
 
 
 def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
     folder = f"archive/{pgbackrest.STANZA}/{name}"
-    segments, histories = {}, {}
-    for path, entry in json.loads(configuration.run("repo-ls", "--recurse", "--output=json", folder)).items():
-        if found := re.search(r"/([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?$", path):
-            segments[segment_of(found[1])] = entry["time"]
-        elif re.fullmatch(r"[0-9A-F]{8}\.history", path):
-            histories[int(path[:8], 16)] = path
+    histories = {int(path[:8], 16): path for path in configuration.run("repo-ls", r"--filter=^[0-9A-F]{8}\.history$", folder).split()}
     # Each history has those before it, so that many failovers cost one request.
     read: dict[int, dict[int, int]] = {}
     for timeline in sorted(histories, reverse=True):
         if timeline not in read:
-            lines = re.findall(r"^(\d+)\s+(\w+/\w+)", configuration.run("repo-get", f"{folder}/{histories[timeline]}"), re.MULTILINE)
-            ends = {int(ancestor): position_of(lsn) for ancestor, lsn in lines}
+            ends = ends_in(configuration.run("repo-get", f"{folder}/{histories[timeline]}"))
             read.update({one: {older: end for older, end in ends.items() if older < one} for one in (*ends, timeline)})
-    return Archive(segments, read)
+    return Archive(segments_in(configuration, folder), read)
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:

@@ -1,8 +1,11 @@
 """Configures and runs pgBackRest. Secrets go into a private file, never into arguments, and are removed from its messages."""
 import os
 import re
+import select
 import signal
 import subprocess
+import tempfile
+from collections.abc import Iterator
 
 from .. import certificates, paths
 
@@ -77,6 +80,27 @@ class Configuration:
         if result.returncode != 0:
             raise self.problem(result.stderr, result.returncode)
         return result.stdout
+
+    def stream(self, *arguments: str, separator: str, silence: float | None = 300) -> Iterator[str]:
+        """Yields the output in parts, as str.split would. It may take any time while output keeps coming."""
+        with tempfile.TemporaryFile(dir=paths.WORK) as errors, \
+                subprocess.Popen(self.command(*arguments), stdout=subprocess.PIPE, stderr=errors) as process:
+            assert process.stdout
+            rest = ""
+            try:
+                while True:
+                    if not select.select([process.stdout], [], [], silence)[0]:
+                        raise Problem("RepositoryUnavailable", f"pgbackrest {arguments[0]} made no progress for {silence} s")
+                    if not (block := os.read(process.stdout.fileno(), 1 << 16)):
+                        break
+                    *parts, rest = (rest + block.decode("latin-1")).split(separator)
+                    yield from parts
+                if process.wait() != 0:
+                    errors.seek(0)
+                    raise self.problem(errors.read().decode(errors="replace"), process.returncode)
+                yield rest
+            finally:
+                process.kill()
 
     def problem(self, text: str, code: int = 0) -> Problem:
         # With a wrong passphrase the message quotes what the file decrypts to.

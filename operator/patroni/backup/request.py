@@ -30,7 +30,7 @@ def back_up(host: str, port: int, full: bool) -> Any:
 def ask(host: str, port: int, verb: str, body: dict[str, Any]) -> None:
     try:
         is_backup = verb not in ("list", "discard")
-        result = back_up(host, port, verb == "full") if is_backup else http_api.call(host, "/" + verb, body, timeout=600, port=port)
+        result = back_up(host, port, verb == "full") if is_backup else http_api.call(host, "/" + verb, body, timeout=3600, port=port)
         if "error" in result:
             raise OSError(result["error"])
     except OSError as error:
