@@ -2,10 +2,11 @@
 import os
 import pathlib
 import resource
+import shutil
 import sys
 
 import backup_test
-from lab import USER, Pod, sh
+from lab import USER, Pod, eventually, get, sh
 from member_lab import main
 
 
@@ -46,6 +47,33 @@ class LongArchive(OwnVolume, backup_test.VolumeBackups):
         self.assertEqual(listing(), [deleted])
         print("MiB of the largest process:", peak_mib(), file=sys.__stderr__)
         self.assertLess(peak_mib(), 100)
+
+
+class FullVolume(OwnVolume, backup_test.Backdated):
+    def setUp(self) -> None:
+        super().setUp()
+        self.take_first_backup(days_ago=12)
+        for days in (8, 4):
+            self.backdate(days)
+            self.last = self.ask("full")["name"]
+
+    def test_a_lower_retention_frees_it(self) -> None:
+        sh("mount", "-o", f"remount,size={shutil.disk_usage(self.stored).used}", self.stored)
+        eventually("it is reported", lambda: get("backup", "/status")["usedPercent"] == 100)
+        self.restart_backup_pod(retention_days=2)
+        eventually("the old backups are gone", lambda: get("backup", "/status").get("count") == 1)
+        self.assertEqual([one["name"] for one in self.ask("list")["backups"]], [self.last])
+        self.insert(2)
+        self.assertEqual(self.restore(), "1,2")
+
+    def test_nothing_expires_before_a_new_database_has_a_backup(self) -> None:
+        self.end(self.backup_process)
+        self.primary.stop_postgres()
+        shutil.rmtree(self.primary.data)
+        self.primary.create_database(*self.archiving)
+        self.restart_backup_pod(retention_days=2)
+        eventually("it has one", lambda: (status := get("backup", "/status")).get("databases") and not status["running"])
+        self.assertEqual([one["database"] for one in self.ask("list")["backups"]], [1, 1, 1, 2])
 
 
 if __name__ == "__main__":

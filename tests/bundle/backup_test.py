@@ -198,7 +198,7 @@ class Stalled(VolumeBackups):
         self.assertEqual([self.restore(before_gap), self.restore()], ["1,2", "1,2,3,4,4,4,4,4,4"])
 
 
-class Retention(Backups):
+class Backdated(Backups):
     repository, source = VolumeBackups.repository, VolumeBackups.source
 
     def backdate(self, days: int) -> None:
@@ -213,6 +213,8 @@ class Retention(Backups):
         self.start_backup_pod()
         self.await_first_backup()
 
+
+class Retention(Backdated):
     def test_old_backups_expire_but_the_retention_period_stays_covered(self) -> None:
         self.take_first_backup(days_ago=30)
         folder = self.backup.path("repository/backup/app")

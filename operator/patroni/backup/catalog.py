@@ -193,6 +193,15 @@ def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
     return [backup for backup in backups if backup.lineage != backups[-1].lineage]
 
 
+def expired(backups: list[Backup], oldest_needed: float) -> list[Backup]:
+    """The full backups before the newest one that can be restored and is old enough. None until the current database has a backup,
+    because only that tells which of them are of a replaced database."""
+    if not any(backup.is_current and backup.latest for backup in backups):
+        return []
+    fulls = [backup for backup in backups if backup.lineage == backups[-1].lineage and backup.type == "Full"]
+    return fulls[:max((index for index, full in enumerate(fulls) if full.latest and full.earliest <= oldest_needed), default=0)]
+
+
 def databases_of(backups: list[Backup]) -> list[dict[str, Any]]:
     replaced = {backup.database for backup in of_replaced_databases(backups)}
     found: dict[int, dict[str, Any]] = {}

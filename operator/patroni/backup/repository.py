@@ -1,7 +1,9 @@
 """python3 -m backup.repository SETTINGS: the program of the backup pod. It takes backups from the current primary, lets old ones
 expire, and reports what can be restored. With a volume it also serves the repository to the members."""
+import glob
 import logging
 import os
+import shutil
 import signal
 import sys
 import threading
@@ -9,9 +11,11 @@ import time
 from typing import Any
 
 from .. import certificates, contract, http_api
+from ..bucket.volume import used_percent
 from . import catalog, neighbors, pgbackrest, stores
 
 LIST_EVERY_SECONDS = 300
+EXPIRE_EVERY_SECONDS = 3600
 FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
 LONGEST_BACKUP_SECONDS = 24 * 3600
 FIRST_RETRY_SECONDS = 5
@@ -38,7 +42,8 @@ class Repository:
         self.problem: pgbackrest.Problem | None = None
         self.waiting = ""
         self.running = False
-        self.next_list = 0.0
+        self.next_list = self.next_expiry = 0.0
+        self.used_percent: int | None = None  # of the volume
         # A request is answered by the first backup that starts after it.
         self.requested = self.served = 0.0
         self.full_requested = False
@@ -109,19 +114,42 @@ class Repository:
         fulls = sum(backup.type == "Full" for backup in self.backups or ())
         for backup in backups:
             if backup.type == "Full":
+                if self.used_percent == 100:  # pgBackRest writes its new catalog before it deletes the files
+                    for folder in glob.glob(f"{self.settings.volume_path}/backup/{pgbackrest.STANZA}/{backup.label}*"):
+                        shutil.rmtree(folder)
                 self.configuration.run("expire", "--set=" + backup.label, "--repo1-retention-full-type=count",
                                        "--repo1-retention-full=9999999", f"--repo1-retention-archive={(fulls := fulls - 1)}",
                                        timeout=LONGEST_BACKUP_SECONDS)
 
+    def expired(self) -> list[catalog.Backup]:
+        return catalog.expired(self.backups or [], time.time() - self.settings.retention_days * 86400)
+
     def expire(self) -> None:
-        """pgBackRest goes by age alone, and would also delete the backups of a database that this one has replaced."""
+        """pgBackRest also removes what failed backups have left. But it goes by age alone, so it would delete the backups of a
+        replaced database, or keep one that lacks WAL in place of one that works."""
         backups = self.list_backups()
-        if not catalog.of_replaced_databases(backups):
+        if catalog.of_replaced_databases(backups) or not all(backup.latest for backup in backups):
+            self.remove(self.expired())
+        else:
             self.configuration.run("expire", timeout=LONGEST_BACKUP_SECONDS)
+
+    def make_room(self) -> None:
+        """On a full volume no backup succeeds, so the expiry cannot wait for one. Nor may its failure prevent one."""
+        self.next_expiry = time.monotonic() + EXPIRE_EVERY_SECONDS
+        if self.in_bucket or not self.expired():
             return
-        oldest_needed = time.time() - self.settings.retention_days * 86400
-        old = [one for one in backups if one.lineage == backups[-1].lineage and one.type == "Full" and one.earliest <= oldest_needed]
-        self.remove(old[:-1])
+        try:
+            with self.changing:
+                self.prepare_stanza()  # notices a database that was recreated under the same member's name
+                self.list_backups()
+                self.remove(self.expired())
+                self.list_backups()
+        except (pgbackrest.Problem, OSError) as problem:
+            logger.error("cannot delete expired backups: %s", problem)
+
+    def measure_volume(self) -> None:
+        if not self.in_bucket and os.path.isdir(self.settings.volume_path):
+            self.used_percent = used_percent(self.settings.volume_path)
 
     def take_backup(self) -> None:
         started = time.time()
@@ -161,6 +189,8 @@ class Repository:
             self.list_backups()
             self.system = system
         self.neighbors.refresh(tags.restored is not None)
+        if time.monotonic() >= self.next_expiry or self.requested > self.served:
+            self.make_room()
         archive = tags.archive or contract.ArchiveTag()
         if archive.id != self.repository.id:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive.error if archive.error else "")
@@ -193,6 +223,7 @@ class Repository:
         return 200, {"id": self.repository.id, "writable": self.writable, "running": self.running, "waiting": self.waiting,
                      "served": self.served, "failures": self.failures, **({"credentials": self.credentials} if self.credentials else {}),
                      **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
+                     **({} if self.used_percent is None else {"usedPercent": self.used_percent}),
                      **(catalog.summary_of(self.backups) if self.backups is not None else {}), **self.neighbors.report()}
 
     def list_now(self, _: dict[str, Any]) -> tuple[int, Any]:
@@ -233,10 +264,12 @@ def main() -> None:
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     repository.own.refresh(time.time())
+    repository.measure_volume()
     threading.Thread(target=repository.work, name="backups", daemon=True).start()
     http_api.serve({"GET /status": repository.status, "POST /list": repository.list_now, "POST /backups": repository.request,
                     "POST /discard": repository.discard})
     while not stop.wait(1):
+        repository.measure_volume()
         if repository.own.refresh(time.time()):
             repository.server.reload()
         if not repository.in_bucket and os.path.exists(repository.configuration.path):

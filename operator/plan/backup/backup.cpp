@@ -5,6 +5,7 @@
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
 #include "plan/backup/state.h"
+#include "plan/backup/volume.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
@@ -130,6 +131,7 @@ Tier backupTier() {
                   "1 while the WAL archive keeps up and has no recent gap."},
                  {kRehearsalCondition, "scalableapp_rehearsal_passed",
                   "1 if the last restore rehearsal passed."}},
+            .statusMetrics = {backupVolumeMetric()},
             .remedies = {
                 {"RepositoryUnavailable", "correct `database.backup`, or the bucket and its keys"},
                 {"SecretMissing", "create the Secret with the key that the message names"},

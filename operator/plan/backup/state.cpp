@@ -11,6 +11,7 @@
 #include "plan/backup/rehearsal.h"
 #include "plan/backup/report.h"
 #include "plan/backup/repository.h"
+#include "plan/backup/volume.h"
 #include "plan/common/children.h"
 #include "plan/common/requeue.h"
 #include "plan/stateful/volumes.h"
@@ -267,6 +268,7 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     }
     out.conditions.push_back(archiveOf(db, observed, out));
     warnOfReplacedDatabase(db.app, out);
+    reportBackupVolume(db, report, out);
     reportNeighbors(db, observed, report, out);
     if (const Json last = lastRehearsal(db, observed); !last.is_null()) {
         out.summary["rehearsal"] = last;

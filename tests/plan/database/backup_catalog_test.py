@@ -1,5 +1,7 @@
 """Which WAL belongs to a backup."""
 import unittest
+from dataclasses import replace
+from typing import Any
 
 from scalableapp.backup import catalog
 from scalableapp.diverged_wal import position_of
@@ -37,6 +39,24 @@ class LargeArchive(unittest.TestCase):
         segments = {(1, 3): 30, (1, 4): 40, (1, 5): 50, (1, 6): 60, (2, 6): 70}
         catalog.Archive(segments.items(), {2: {1: position_of("0/50000A0")}}).follow(backup := backup_at(1, 3))
         self.assertEqual((backup.missing, backup.last, backup.latest), (catalog.name_of((2, 5)), (1, 4), 40))
+
+
+class Expiry(unittest.TestCase):
+    def expired(self, *backups: dict[str, Any]) -> str:
+        """Unless changed, each is a full backup that works and is older than the retention."""
+        old = replace(backup_at(1, 1), latest=30)
+        return "".join(one.label for one in catalog.expired([replace(old, label=str(n), **one) for n, one in enumerate(backups)], 100))
+
+    def test_the_retention_period_and_the_last_backup_that_works_stay(self) -> None:
+        self.assertEqual(self.expired({}, {}, {}, {"type": "Incremental"}), "01")
+        self.assertEqual(self.expired({}, {}, {"earliest": 101}), "0")
+        self.assertEqual(self.expired({}, {}, {"latest": 0}), "0")
+
+    def test_those_of_an_earlier_database_stay(self) -> None:
+        earlier = {"is_current": False}
+        self.assertEqual(self.expired(earlier, earlier), "")
+        self.assertEqual(self.expired(earlier, earlier, {"latest": 0}), "")
+        self.assertEqual(self.expired(earlier, earlier, {"lineage": 2}, {"lineage": 2}), "2")
 
 
 if __name__ == "__main__":

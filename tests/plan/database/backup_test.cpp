@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/backup/repository.h"
+#include "plan/backup/volume.h"
 #include "plan/database/members.h"
 #include "plan/database/settings.h"
 #include "plan/plan.h"
@@ -119,6 +120,20 @@ TEST_F(Backups, TheirVolumeIsRetainedWhenTheDataIsDeleted) {
     EXPECT_EQ(base::textAt(*find(plan, "StatefulSet", "shop-backup"),
                            "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted"),
               "Retain");
+}
+
+TEST_F(Backups, TheirVolumeIsWatched) {
+    start(R"({"replicas": 0, "backup": {}})");
+    report({{"usedPercent", 75}});
+    EXPECT_TRUE(base::arrayAt(next().status, "/warnings").empty());
+    report({{"usedPercent", 80}});
+    EXPECT_THAT(base::textAt(next().status, "/warnings/0/message"),
+                HasSubstr("data-shop-backup-0 is at least 80 % full"));
+    seen.answers.clear();
+    EXPECT_EQ(plan::backupVolumeMetric().values(next().status)["data-shop-backup-0"], 80);
+    EXPECT_EQ(plan::smallBackupVolume(shop), "");
+    EXPECT_THAT(plan::smallBackupVolume(app(R"({"storage": {"maxSizeGiB": 500}, "backup": {}})")),
+                HasSubstr("set it to about 1000"));
 }
 
 TEST_F(Backups, ARestoreOntoExistingDataIsNotReady) {

@@ -69,6 +69,9 @@ Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& 
     for (const auto& condition : state.conditions) {
         join(kShardsBackedUp, cluster.number, condition, out);
     }
+    // The other warnings would repeat those of cluster 0.
+    std::ranges::copy_if(state.warnings, std::back_inserter(out.warnings),
+                         [](const Warning& one) { return one.reason == "VolumeAlmostFull"; });
     followTiming(state, out);
     return std::move(state.summary);
 }
