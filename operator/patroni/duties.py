@@ -17,7 +17,7 @@ import psycopg2
 from psycopg2 import errors
 
 from . import age, certificates, collation, contract, declared_objects, login_check, logins
-from .backup import archiver, restore
+from .backup import archiver, progress, restore
 from .copies.mask import Masking
 from .guard.member import Guard
 from .mover import importer
@@ -101,7 +101,7 @@ class Duties:
         # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
-                            import_=self._importer.tag(), shards=self._follower.tag or mover,
+                            import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
                             shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag())
         return [own, kept.tags(self._data), self._collation.tags()]
 

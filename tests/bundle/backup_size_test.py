@@ -1,4 +1,6 @@
 """Backups of a large database: a long archive, a full volume, and a restore that takes long enough to lose its repository."""
+import concurrent.futures
+import glob
 import os
 import pathlib
 import resource
@@ -74,6 +76,44 @@ class FullVolume(OwnVolume, backup_test.Backdated):
         self.restart_backup_pod(retention_days=2)
         eventually("it has one", lambda: (status := get("backup", "/status")).get("databases") and not status["running"])
         self.assertEqual([one["database"] for one in self.ask("list")["backups"]], [1, 1, 1, 2])
+
+
+class AbsentRepository(backup_test.VolumeBackups):
+    def test_a_restore_waits_and_keeps_what_it_has_copied(self) -> None:
+        def shows(text: str) -> bool:
+            self.assertFalse(restored.done() and restored.result())
+            return any(text in path.read_text() for path in pathlib.Path(self.folder).glob("restore-*/work/restore-progress"))
+
+        def copied_at() -> int:
+            return os.stat(glob.glob(f"{self.folder}/restore-*/pgdata/{table}")[0]).st_mtime_ns
+
+        table = self.primary.sql("CREATE TABLE large AS SELECT generate_series(1, 200000)", "VACUUM FREEZE large",
+                                 "SELECT pg_relation_filepath('large')")
+        label = self.ask("full")["name"]
+        self.insert(2)
+        # A reader of these pipes waits, so the repository goes away at a known step.
+        held = {"copying the backup": f"{self.stored}/backup/app/{label}/bundle/1", "replaying WAL": self.archived(self.insert(3))}
+        self.insert(4)
+        for step, path in held.items():
+            os.rename(path, self.backup.path(step))
+        os.mkfifo(held["copying the backup"])
+        shutil.copy(self.backup.path("replaying WAL"), held["replaying WAL"])  # the listing counts only files
+        os.chmod(held["replaying WAL"], 0o644)
+        self.environment = {"PGBACKREST_JOB_RETRY": "0"}
+        restored = concurrent.futures.ThreadPoolExecutor().submit(self.restore)
+        eventually("the large table is copied", lambda: shows("copying") and not shows(" 0 %") and copied_at() % 10**9 == 0)
+        os.remove(f"{self.stored}/backup/app/{label}/pg_data/{table}.pgbi")  # so it cannot be copied again
+        os.remove(held["replaying WAL"])
+        os.mkfifo(held["replaying WAL"])
+        for step, path in held.items():
+            eventually("it is " + step, lambda: shows(step))
+            self.end(self.backup_process)
+            eventually("it waits", lambda: shows("waiting for the repository"), 240)
+            os.replace(self.backup.path(step), path)
+            self.backup_process = self.backup.start("env", "PGBACKREST_CONFIG=work/repository.conf", self.bundle + "/bin/pgbackrest",
+                                                    "server")
+        self.assertEqual(restored.result(), "1,2,3,4")
+        self.assertEqual(glob.glob(self.folder + "/restore-*/pgdata.*"), [])
 
 
 if __name__ == "__main__":

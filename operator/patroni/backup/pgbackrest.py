@@ -12,6 +12,7 @@ from .. import certificates, paths
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 STANZA = "app"
 PORT = 8432
+PROCESSES = int(os.environ.get("SCALABLEAPP_BACKUP_PROCESSES", "2"))  # the operator derives it from the resources
 SPOOL = os.path.join(paths.WORK, "spool")
 SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token", "repo1-azure-key")
 CRYPTO_ERROR, FORMAT_ERROR = 95, 29
@@ -55,6 +56,7 @@ def one_line(text: str, secrets: list[str]) -> str:
 
 class Configuration:
     def __init__(self, name: str) -> None:
+        self.name = name
         self.path = os.path.join(paths.WORK, name + ".conf")
         self.secrets: list[str] = []
 

@@ -1,8 +1,11 @@
 """Restores a backup and replays its WAL in a private server, which no client can reach and which archives nothing."""
 import contextlib
+import fcntl
+import glob
 import os
 import re
 import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -15,11 +18,13 @@ import psycopg2
 
 from .. import contract, paths, programs
 from ..diverged_wal import position_of
-from . import catalog, pgbackrest
+from . import catalog, pgbackrest, progress, retry
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
 # Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
 INHERITED = re.compile(r"\s*(archive_|recovery_|restore_command|primary_|synchronous_standby_names)", re.IGNORECASE)
+SPOOL = ".fetched"  # suffix of the data directory's path. It is on the volume, because /tmp may be memory
+SEGMENTS_AHEAD = 8  # for each process
 TARGET_NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 
@@ -67,8 +72,16 @@ def connect(user: str = "postgres", database: str = "postgres", options: str = "
     return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10, options=options)
 
 
+def reap_orphans(server: int) -> None:
+    """pgBackRest detaches a process for each few segments. In a Job they end as children of this one, and would use up its PIDs."""
+    while os.getpid() == 1 and (ended := os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)) and ended.si_pid != server:
+        os.waitpid(ended.si_pid, 0)
+
+
 class Server:
-    def __init__(self, data: str, settings: dict[str, str], program: str = "postgres") -> None:
+    def __init__(self, data: str, settings: dict[str, str], program: str = "postgres", segments: range = range(0)) -> None:
+        """segments: the numbers of those that it may have to replay."""
+        self._segments = segments
         paths.write_private("recovery/hba.conf", "local all all trust\n")
         private = {"listen_addresses": "", "port": "5432", "unix_socket_directories": SOCKETS, "ssl": "off", "archive_mode": "off",
                    "hba_file": os.path.join(SOCKETS, "hba.conf"), "ident_file": os.devnull, "hot_standby": "off", "lc_messages": "C",
@@ -89,6 +102,10 @@ class Server:
             print(line, end="", file=sys.stderr, flush=True)
             if found := re.search(r"redo done at (\w+/\w+)", line):
                 self.replayed = position_of(found[1])
+            elif found := re.search(r'restored log file "([0-9A-F]{24})"', line):
+                if (number := catalog.segment_of(found[1])[1]) in self._segments:
+                    count = len(self._segments)
+                    progress.report(f"replaying WAL, {100 * self._segments.index(number) // count} % of at most {count} files")
             elif found := re.search(r"(?:FATAL|PANIC): +(.*)", line):
                 self.fatal = self.fatal or found[1]
 
@@ -98,6 +115,7 @@ class Server:
             with contextlib.suppress(psycopg2.OperationalError):
                 connect().close()
                 return True
+            reap_orphans(self._process.pid)
             time.sleep(0.2)
         self._reader.join(10)
         return False
@@ -107,8 +125,45 @@ class Server:
         self._process.wait()
 
 
-def recovery_settings(configuration: pgbackrest.Configuration, backup: catalog.Backup) -> dict[str, str]:
-    fetch = shlex.join(configuration.command("archive-get")) + ' %f "%p"'
+def copy_backup(configuration: pgbackrest.Configuration, backup: catalog.Backup, data: str) -> None:
+    furthest = -1
+
+    def advance(percent: int) -> None:
+        nonlocal furthest
+        if percent > furthest or progress.current() == retry.WAITING:
+            furthest = max(percent, furthest)
+            progress.report(f"copying the backup {backup.label}, {furthest} % of {backup.database_bytes >> 20} MiB")
+
+    def attempt() -> None:
+        keep_copied = ["--delta"] if os.listdir(data) else []
+        for line in configuration.stream("restore", "--type=none", "--set=" + backup.label, f"--process-max={pgbackrest.PROCESSES}",
+                                         "--log-level-console=detail", *keep_copied, separator="\n", silence=None):
+            if found := re.search(r" (\d+)\.\d+%\)", line):
+                advance(int(found[1]))
+
+    if os.listdir(data):  # --delta would overwrite it
+        raise failure(f"{data} is not empty")
+    advance(0)
+    retry.persist(configuration, attempt)
+
+
+def remove_spool(data: str) -> None:
+    """Waits for a process that still fetches ahead."""
+    for path in glob.glob(glob.escape(data + SPOOL) + "/*.lock"):
+        with contextlib.suppress(FileNotFoundError), open(path, "r+b") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+    shutil.rmtree(data + SPOOL, ignore_errors=True)
+
+
+def fetch_command(configuration: pgbackrest.Configuration, data: str) -> str:
+    segments = max(min(SEGMENTS_AHEAD * pgbackrest.PROCESSES, shutil.disk_usage(data).free // 8 // catalog.SEGMENT_BYTES), 2)
+    ahead = configuration.command("archive-get", "--archive-async", f"--process-max={pgbackrest.PROCESSES}", "--spool-path=" + data + SPOOL,
+                                  "--lock-path=" + data + SPOOL, f"--archive-get-queue-max={segments * catalog.SEGMENT_BYTES}")
+    again = [os.path.join(paths.BIN, "python3"), "-I", "-m", retry.__name__, configuration.name]
+    return f'{shlex.join(ahead)} %f "%p" || {{ [ $? != {retry.NOT_FOUND} ] && exec {shlex.join(again)} %f "%p"; }}'
+
+
+def recovery_settings(fetch: str, backup: catalog.Backup) -> dict[str, str]:
     # The archive may grow meanwhile. The recovery ends at the segment that the catalog has checked.
     return {"restore_command": f'case %f in *.history) ;; *) [ ! %f \\> {catalog.name_of(backup.last)} ] || exit 1 ;; esac; {fetch}',
             "recovery_target_timeline": "current" if backup.last[0] == backup.first[0] else str(backup.last[0])}
@@ -121,22 +176,25 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
     check_version(backup)
     os.makedirs(data, mode=0o700, exist_ok=True)
     os.chmod(data, 0o700)
-    configuration.run("restore", "--type=none", "--set=" + backup.label, "--process-max=2", timeout=None)
+    remove_spool(data)
+    copy_backup(configuration, backup, data)
     drop_inherited_settings(data)
     with open(os.path.join(data, "recovery.signal"), "w", encoding="ascii"):
         pass
-    settings = recovery_settings(configuration, backup)
+    settings = recovery_settings(fetch_command(configuration, data), backup)
+    segments = range(backup.first[1], backup.last[1] + 1)
     last_segment = backup.last[1] * catalog.SEGMENT_BYTES
     at_time = {} if target is None else {
         "recovery_target_time": time.strftime("%Y-%m-%d %H:%M:%S", time.gmtime(target)) + f"{target % 1:.6f}+00"[1:],
         "recovery_target_action": "promote"}
-    server = Server(data, {**settings, **at_time})
+    server = Server(data, {**settings, **at_time}, segments=segments)
     try:
         if not server.await_end() and TARGET_NOT_REACHED in server.fatal and server.replayed >= last_segment:
             # PostgreSQL recognizes a time only by a later commit. There is none, so the end of the WAL is the state at that time.
-            server, at_time = Server(data, settings), {}
+            server, at_time = Server(data, settings, segments=segments), {}
         if not server.await_end():
-            raise failure("PostgreSQL could not replay the WAL: " + server.fatal)
+            raise failure("the repository has not answered for an hour" if f"exit code {retry.ABORT_RECOVERY}" in server.fatal else
+                          "PostgreSQL could not replay the WAL: " + server.fatal)
         with contextlib.closing(connect()) as connection:
             cursor = connection.cursor()
             cursor.execute("SELECT pg_last_wal_replay_lsn()::text, extract(epoch FROM pg_last_xact_replay_timestamp())::float8")
@@ -147,3 +205,4 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
         yield contract.RestoredTag(backup=backup.label, last_transaction_at=catalog.text_of(last_commit) if last_commit else None)
     finally:
         server.stop()
+        remove_spool(data)

@@ -55,8 +55,9 @@ class Repository:
         self.wake = threading.Event()
 
     def configure(self) -> None:
-        options = {"repo1-bundle": "y", "repo1-block": "y", "repo1-retention-full-type": "time", "start-fast": "y", "process-max": "2",
+        options = {"repo1-bundle": "y", "repo1-block": "y", "repo1-retention-full-type": "time", "start-fast": "y",
                    "repo1-retention-full": str(self.settings.retention_days), "archive-timeout": "300",
+                   "process-max": str(pgbackrest.PROCESSES),
                    "pg1-path": self.settings.data_directory, "pg1-socket-path": self.settings.sockets, "pg1-user": "postgres"}
         if self.primary:
             options.update(pgbackrest.client_options("pg1", f"{self.primary}.{self.settings.members}"))

@@ -12,7 +12,7 @@ from typing import Any
 from .. import certificates, contract, data_directory, network, paths
 from ..copies import detach
 from ..patching import Method, patch
-from . import catalog, neighbors, pgbackrest, recovery, stores
+from . import catalog, neighbors, pgbackrest, progress, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
@@ -112,6 +112,8 @@ def try_restore(settings: contract.Restore, data: str) -> bool:
         paths.report_at_exit(FAILED + str(problem))
         shutil.rmtree(data, ignore_errors=True)  # Patroni would keep it, and leave no room for the next attempt
         return False
+    finally:
+        progress.report("")
 
 
 def install(bootstrap: Any, settings: contract.Restore, data: str) -> None:
@@ -128,5 +130,6 @@ def install(bootstrap: Any, settings: contract.Restore, data: str) -> None:
 
     if os.path.exists(os.path.join(data, "PG_VERSION")):
         remove_certificate()
+    progress.report("")  # of a container that was killed
     patch(bootstrap, "_initdb", instead_of_initdb)
     patch(bootstrap, "clone", without_certificate)

@@ -1,9 +1,13 @@
 #include "plan/backup/pods.h"
 
+#include <algorithm>
+
 #include "api/labels.h"
 #include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/database/for_backups.h"
+#include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/stateful/stateful_set.h"
 
@@ -234,6 +238,17 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     }
     followServiceAccount(db.app, *repository);
     const auto set = backupSet(db);
+    const int64_t processes = backupProcesses(proxyResources(backup.resources));
+    setBackupProcesses(processes, kBackupContainer, *rehearsal);
+    // A running pod gets the variable with its next change, so that an operator upgrade restarts none.
+    const auto* running = plannedContainer(observed, set.name, kBackupContainer);
+    if (running == nullptr || hasBackupProcesses(*running) ||
+        differs(*repository,
+                findChild(observed, "StatefulSet", set.name)->at("spec").at("template"))) {
+        // Each process of a backup has a counterpart in the primary's container.
+        setBackupProcesses(std::min(processes, backupProcessesOfMembers(db)), kBackupContainer,
+                           *repository);
+    }
     Json members =
         statefulSet(db.app, set, observeSet(set, observed),
                     {.replicas = 1, .pod = std::move(*repository), .keepsTemplate = false});

@@ -14,4 +14,12 @@ namespace plan {
 // False for a database that 0.4 or an earlier release created. Empty: no primary answers.
 std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& observed);
 
+// How many processes pgBackRest may run in a container with these resources.
+int64_t backupProcesses(const base::Json& resources);
+int64_t backupProcessesOfMembers(const Cluster& db);
+
+// Passes that number to a container of the template, unless it is the default or a patch has set it.
+void setBackupProcesses(int64_t count, const char* container, base::Json& pod);
+bool hasBackupProcesses(const base::Json& container);
+
 }  // namespace plan

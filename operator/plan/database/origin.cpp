@@ -35,11 +35,20 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
     return "";
 }
 
-void reportFirstStart(const Cluster& db, const SetView& view, base::WallTime now, TierState& out) {
+void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
+                      base::WallTime now, TierState& out) {
+    constexpr size_t kLongestRestoreStep = 120;
+    std::string step;
+    for (const auto& member : cluster.members) {
+        if (!member.tags.restoring.empty()) {
+            step = "; " + member.name + " is " + lineOf(member.tags.restoring, kLongestRestoreStep);
+        }
+    }
+    out.progress += step;
     if (auto why = lastWords(view, "restore failed: "); !why.empty()) {
         out.cause = Cause{.reason = "RestoreFailed",
                           .subject = "",
-                          .detail = why,
+                          .detail = why + step,
                           .since = "",
                           .needsHelp = true};
     } else if (why = lastWords(view, "initdb failed: "); !why.empty()) {
@@ -52,7 +61,7 @@ void reportFirstStart(const Cluster& db, const SetView& view, base::WallTime now
                        {.kind = "Restore",
                         .set = db.name(),
                         .step = "Restoring",
-                        .message = "to " + (time.empty() ? "the end of the archive" : time)},
+                        .message = "to " + (time.empty() ? "the end of the archive" : time) + step},
                        now, out);
     }
 }
@@ -92,7 +101,7 @@ void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster&
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
         if (db.remembered.database.timeline == 0) {
-            reportFirstStart(db, view, now, out);
+            reportFirstStart(db, view, cluster, now, out);
         }
         return;
     }

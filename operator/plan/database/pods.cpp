@@ -10,6 +10,7 @@
 #include "plan/common/names.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
+#include "plan/database/for_backups.h"
 #include "plan/database/patroni.h"
 #include "plan/database/settings.h"
 #include "plan/pod/pod_template.h"
@@ -402,6 +403,9 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
                      {kBundleAnnotation, base::version()}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
+    if (db.spec.restore) {
+        setBackupProcesses(backupProcessesOfMembers(db), kPostgresContainer, pod);
+    }
     mountSecrets(secretMounts(db), pod);
     signInInitContainer(pod);
     followServiceAccount(db.app, pod);

@@ -144,6 +144,36 @@ TEST_F(Backups, ARestoreOntoExistingDataIsNotReady) {
     EXPECT_EQ(conditionOf(next(), "Stalled"), "");
 }
 
+TEST_F(Backups, ARestoreShowsItsProgress) {
+    shop = app(R"({"replicas": 0, "restore": {"from": {"application": "old"}}})");
+    seen = running(
+        shop,
+        {{"replica", {.ready = false, .state = "stopped", .tags = R"({"restoring": "at 40 %"})"}}});
+    EXPECT_EQ(base::textAt(next().status, "/operations/0/message"),
+              "to the end of the archive; shop-pg-0 is at 40 %");
+}
+
+TEST_F(Backups, TheirProcessesFollowTheResourcesAndRestartNoPod) {
+    const auto planned = [&](const char* kind, const char* name) {
+        return find(next(), kind, name)->dump();
+    };
+    const auto has = [](const std::string& count) {
+        return HasSubstr(R"(BACKUP_PROCESSES","value":")" + count);
+    };
+    start(R"({"replicas": 0, "restore": {"from": {"application": "old"}},
+        "resources": {"requests": {"cpu": "8"}, "limits": {"memory": "1Gi"}},
+        "backup": {"resources": {"requests": {"cpu": "3"}, "limits": {"memory": "4Gi"}}}})");
+    EXPECT_THAT(planned("StatefulSet", "shop-pg"), has("4"));
+    EXPECT_THAT(planned("StatefulSet", "shop-backup"), has("4"));
+    EXPECT_THAT(planned("CronJob", "shop-rehearsal"), has("6"));
+    auto& container =
+        (*find(seen, "StatefulSet", "shop-backup"))["spec"]["template"]["spec"]["containers"][0];
+    container["env"].erase(container["env"].size() - 1);
+    EXPECT_THAT(planned("StatefulSet", "shop-backup"), testing::Not(has("")));
+    container["image"] = "an earlier bundle";
+    EXPECT_THAT(planned("StatefulSet", "shop-backup"), has("4"));
+}
+
 TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
     start(kBucket, R"({"archive": {"stalledSince": 1800000000, "minutesLeft": 16}})");
     EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),

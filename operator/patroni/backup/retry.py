@@ -1,0 +1,64 @@
+"""Repeats a step of a restore while the repository is away. PostgreSQL takes any failure of restore_command for the end of the archive.
+
+python3 -m scalableapp.backup.retry CONFIGURATION NAME PATH fetches one file of the archive in that way."""
+import re
+import sys
+import time
+from collections.abc import Callable
+
+from . import pgbackrest, progress
+
+LONGEST_ABSENCE_SECONDS = 3600
+PAUSE_SECONDS = 2
+ATTEMPTS = 3  # while the repository answers: then a file is damaged, or the volume is full
+NOT_FOUND = 1  # the exit code of archive-get
+ABORT_RECOVERY = 200  # to PostgreSQL, a code above 125 is fatal
+WAITING = "waiting for the repository"
+
+
+class Absent(pgbackrest.Problem):
+    pass
+
+
+def answers(configuration: pgbackrest.Configuration) -> bool:
+    try:
+        configuration.run("repo-ls", f"archive/{pgbackrest.STANZA}")
+    except pgbackrest.Problem:
+        return False
+    return True
+
+
+def persist(configuration: pgbackrest.Configuration, step: Callable[[], object]) -> None:
+    failures, deadline, reached = 0, 0.0, None
+    while True:
+        try:
+            step()
+            return
+        except pgbackrest.Problem as problem:
+            if problem.code == NOT_FOUND:
+                raise
+            if not deadline or progress.current() not in (reached, WAITING):
+                failures, deadline, reached = 0, time.monotonic() + LONGEST_ABSENCE_SECONDS, progress.current()
+            # An overloaded store may still list its files.
+            if re.search(r"failed with (5\d\d|429)", str(problem)) or not answers(configuration):
+                progress.report(WAITING)
+                while time.monotonic() < deadline and not answers(configuration):
+                    time.sleep(PAUSE_SECONDS)
+                if time.monotonic() >= deadline:
+                    raise Absent(problem.reason, f"the repository has not answered for an hour: {problem}") from None
+            elif (failures := failures + 1) >= ATTEMPTS:
+                raise
+        time.sleep(PAUSE_SECONDS)
+
+
+def main(name: str, *arguments: str) -> None:
+    """Prints no error: the first attempt has done that, and this process does not know which secrets to remove."""
+    configuration = pgbackrest.Configuration(name)
+    try:
+        persist(configuration, lambda: configuration.run("archive-get", *arguments))
+    except pgbackrest.Problem as problem:
+        sys.exit(ABORT_RECOVERY if isinstance(problem, Absent) else NOT_FOUND)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
