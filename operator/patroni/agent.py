@@ -7,6 +7,7 @@ import time
 from typing import Any
 
 from . import contract, login_check, network, standby, waits
+from .backup import catch_up
 from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
@@ -31,6 +32,8 @@ class Agent:
         self._last_login: str | None = None
         self._next_login = 0.0
         self._next_clone = 0.0
+        self._catch_up: threading.Thread | None = None
+        self._catch_up_from: int | None = None
         self._waiting = contract.Tags()
 
     def tags(self) -> contract.Tags:
@@ -71,12 +74,31 @@ class Agent:
         self._last_login = result
         self._next_login = now + (LOGIN_EVERY_SECONDS if result == login_check.WORKS else LOGIN_EVERY_SECONDS / 3)
 
+    def try_archive(self, ha: Any, timeline: int, position: int) -> bool:
+        """False: there is no archive, or the last attempt has not got past this position. A region that follows archives nothing."""
+        server, leader = ha.state_handler, ha.cluster.leader
+        if position == self._catch_up_from or leader.data.get("role") != "primary" or \
+                not contract.member_settings(ha.patroni.config.dynamic_configuration).archive:
+            return False
+        logger.warning("the primary has removed WAL that this standby needs: reading it from the archive")
+        self._catch_up_from = position
+        self._catch_up = threading.Thread(target=catch_up.feed, args=(server, leader.conn_kwargs(server.config.replication), timeline),
+                                          name="catch-up", daemon=True)
+        self._catch_up.start()
+        return True
+
     def clone_if_wal_is_gone(self, ha: Any, now: float) -> None:
+        if self._catch_up:
+            if not self._catch_up.is_alive():  # its effect takes a moment to show
+                self._catch_up, self._next_clone = None, now + standby.STALLED_SECONDS
+            return
         server, cluster = ha.state_handler, ha.cluster
         if now < self._next_clone or cluster.is_unlocked() or not standby.waits_for_wal(server):
             return
         timeline, position = server.get_replica_timeline(), self.progress.received
         if timeline and standby.wal_is_removed(cluster.leader.conn_kwargs(server.config.replication), timeline, position):
+            if self.try_archive(ha, timeline, position):
+                return
             logger.warning("the primary has removed WAL that this standby needs: cloning the primary again")
             if refusal := ha.reinitialize(from_leader=True):
                 logger.warning("cannot clone the primary: %s", refusal)

@@ -1,0 +1,68 @@
+"""Gives a standby the WAL that the primary has removed, from the archive, because a clone of a large database takes hours.
+
+The segments go into pg_wal, where a standby looks whenever it cannot stream. A restore_command would also run before each attempt to
+stream and during a promotion, so a repository that hangs would delay a failover."""
+import contextlib
+import glob
+import logging
+import os
+import time
+from typing import Any
+
+from .. import data_directory, standby
+from ..diverged_wal import position_of
+from . import catalog, pgbackrest
+
+SEGMENTS_AHEAD = 8
+PAUSE_SECONDS = 0.5
+INCOMING = ".segment"  # suffix of the data directory's path
+
+logger = logging.getLogger(__name__)
+
+
+def segment_at(data: str, timeline: int, number: int) -> catalog.Segment:
+    """A standby gets the primary's history file even when it cannot stream."""
+    histories = {}
+    for path in sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "*.history")))[-1:]:
+        timeline = int(os.path.basename(path)[:8], 16)
+        with open(path, encoding="latin-1") as file:
+            histories[timeline] = catalog.ends_in(file.read())
+    return catalog.Archive((), histories).segment_on(timeline, number)
+
+
+def feed(server: Any, primary: dict[str, Any], timeline: int) -> None:
+    """Returns when the standby can stream again, or the archive does not help. server: Patroni's. primary: its address and login."""
+    data, configuration, postmaster = server.data_dir, pgbackrest.Configuration("archive"), server.is_running()
+
+    def is_same_standby() -> bool:
+        return bool(server.state == "running" and server.role == "replica" and server.is_running() == postmaster)
+
+    number, replayed, advanced_at = 0, 0, time.monotonic()
+    try:
+        while is_same_standby():
+            position = position_of(server.connection_pool.get("agent").query("SELECT pg_catalog.pg_last_wal_replay_lsn()::text")[0][0])
+            if position > replayed:
+                replayed, advanced_at = position, time.monotonic()
+            needed = replayed // catalog.SEGMENT_BYTES
+            if not standby.wal_is_removed(primary, segment_at(data, timeline, needed)[0], needed * catalog.SEGMENT_BYTES):
+                return
+            number = max(number, needed)
+            if number >= needed + SEGMENTS_AHEAD:
+                if time.monotonic() - advanced_at > standby.STALLED_SECONDS:
+                    return
+                time.sleep(PAUSE_SECONDS)
+            while number < needed + SEGMENTS_AHEAD:
+                name = catalog.name_of(segment_at(data, timeline, number))
+                configuration.run("archive-get", "--no-archive-async", name, data + INCOMING)
+                data_directory.sync(data + INCOMING)
+                if not is_same_standby():
+                    return
+                os.replace(data + INCOMING, os.path.join(data, "pg_wal", name))
+                data_directory.sync(os.path.join(data, "pg_wal"))
+                data_directory.create_marker(os.path.join(data, "pg_wal", "archive_status", name + ".done"))
+                number += 1
+    except Exception as error:  # Patroni has exceptions of its own for a server that has stopped
+        logger.warning("no more WAL is read from the archive: %s", str(error) or "it lacks the next segment")
+    finally:
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(data + INCOMING)
