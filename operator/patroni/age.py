@@ -51,7 +51,8 @@ SMALL_SEQUENCES = f"""
         SELECT seqrelid, format('%s.%I', attrelid::regclass, attname) AS name, most
         FROM uses JOIN pg_attribute USING (attrelid, attnum) JOIN pg_type t ON t.oid = atttypid
         JOIN (VALUES ('int2'::regtype, 32767), ('int4', 2147483647)) AS types (type, most) ON type IN (t.oid, typbasetype))
-    SELECT DISTINCT ON (seqrelid) seqrelid, seqrelid::regclass::text, CASE WHEN most <= greatest(seqmax, -(seqmin + 1)) THEN name END,
+    SELECT DISTINCT ON (seqrelid) seqrelid, seqrelid::regclass::text AS sequence,
+           CASE WHEN most <= greatest(seqmax, -(seqmin + 1)) THEN name END,
            seqincrement > 0, greatest(seqmin, -most), least(seqmax, most)
     FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid LEFT JOIN bounds USING (seqrelid)
     WHERE NOT seqcycle AND relpersistence <> 't' AND (most IS NOT NULL OR seqmax::numeric - seqmin < 2 ^ 40) AND seqrelid NOT IN (
