@@ -110,8 +110,9 @@ class AbsentRepository(backup_test.VolumeBackups):
             self.end(self.backup_process)
             eventually("it waits", lambda: shows("waiting for the repository"), 240)
             os.replace(self.backup.path(step), path)
-            self.backup_process = self.backup.start("env", "PGBACKREST_CONFIG=work/repository.conf", self.bundle + "/bin/pgbackrest",
-                                                    "server")
+            # Only the server, because the pod would take the pipe for a gap and start a backup.
+            self.backup_process = self.backup.start("env", "PGBACKREST_CONFIG=" + self.backup.path("work/repository.conf"),
+                                                    self.bundle + "/bin/pgbackrest", "server")
         self.assertEqual(restored.result(), "1,2,3,4")
         self.assertEqual(glob.glob(self.folder + "/restore-*/pgdata.*"), [])
 

@@ -72,12 +72,6 @@ def connect(user: str = "postgres", database: str = "postgres", options: str = "
     return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10, options=options)
 
 
-def reap_orphans(server: int) -> None:
-    """pgBackRest detaches a process for each few segments. In a Job they end as children of this one, and would use up its PIDs."""
-    while os.getpid() == 1 and (ended := os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)) and ended.si_pid != server:
-        os.waitpid(ended.si_pid, 0)
-
-
 class Server:
     def __init__(self, data: str, settings: dict[str, str], program: str = "postgres", segments: range = range(0)) -> None:
         """segments: the numbers of those that it may have to replay."""
@@ -115,7 +109,6 @@ class Server:
             with contextlib.suppress(psycopg2.OperationalError):
                 connect().close()
                 return True
-            reap_orphans(self._process.pid)
             time.sleep(0.2)
         self._reader.join(10)
         return False
