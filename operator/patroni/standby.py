@@ -113,8 +113,8 @@ def replay_cpu_ticks(postgresql: Any) -> int | None:
 
 
 def waits_for_wal(postgresql: Any) -> bool:
-    """False while the standby still has WAL of its own to replay."""
-    return replay_waits_for(postgresql).endswith("/RecoveryRetrieveRetryInterval")
+    """False while the standby still has WAL of its own to replay. If a connection takes longer than the retry interval, it never pauses."""
+    return replay_waits_for(postgresql).endswith(("/RecoveryRetrieveRetryInterval", "/RecoveryWalStream"))
 
 
 def yields_to_query(postgresql: Any) -> bool:

@@ -43,6 +43,11 @@ class Standby(unittest.TestCase):
         self.assertTrue(after((5, 5), *[(5, 6)] * 10, *[(5, None)] * 60).serves)
         self.assertTrue(after((5, None)).serves)
 
+    def test_it_waits_for_wal_also_while_it_connects(self) -> None:
+        for event, waits in (("Timeout/RecoveryRetrieveRetryInterval", True), ("Activity/RecoveryWalStream", True), ("IO/WALRead", False)):
+            with mock.patch.object(standby, "replay_waits_for", return_value=event):
+                self.assertEqual(standby.waits_for_wal(None), waits)
+
     def test_it_is_cloned_only_when_the_primary_says_that_the_wal_is_gone(self) -> None:
         for waits, removed, clones in ((True, True, 1), (True, False, 0), (False, True, 0)):
             ha = mock.MagicMock()
