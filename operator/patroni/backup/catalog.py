@@ -1,10 +1,11 @@
 """What a repository can restore. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
 PostgreSQL ends a recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
 import dataclasses
+import functools
 import json
 import re
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from ..diverged_wal import position_of
@@ -16,7 +17,7 @@ NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
 LINEAGE = "lineage"  # an annotation of each backup
-LISTED_SEGMENT = re.compile(r'/([0-9A-F]{24})-[0-9a-f]{40}(?:\.zst)?":\{.*"time":(\d+)')
+SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
 
 Segment = tuple[int, int]  # timeline and number
 
@@ -65,23 +66,24 @@ class Run:
     timeline: int
     first: int
     last: int
-    archived_at: int  # of the last
 
 
 class Archive:
     """The WAL of one cluster, as runs, because it may have millions of segments."""
 
-    def __init__(self, segments: Iterable[tuple[Segment, int]], histories: dict[int, dict[int, int]]) -> None:
-        """segments: in ascending order, with the time when each was archived. histories: by timeline, where each ancestor ended."""
+    def __init__(self, segments: Iterable[Segment], histories: dict[int, dict[int, int]],
+                 archived_at: Callable[[Segment], int] = lambda _: 0) -> None:
+        """segments: in ascending order. histories: by timeline, where each ancestor ended."""
+        self._archived_at = functools.cache(archived_at)
         self.histories = {timeline: in_effect(ends) for timeline, ends in histories.items()}
         # Runs are split at forks, so that a recovery reads each of them entirely or not at all.
         forks = {end // SEGMENT_BYTES for ends in self.histories.values() for end in ends.values()}
         self.runs: list[Run] = []
-        for (timeline, number), archived_at in segments:
+        for timeline, number in segments:
             if self.runs and (run := self.runs[-1]).timeline == timeline and number == run.last + 1 and number not in forks:
-                run.last, run.archived_at = number, archived_at
+                run.last = number
             else:
-                self.runs.append(Run(timeline, number, number, archived_at))
+                self.runs.append(Run(timeline, number, number))
         self.runs.sort(key=lambda one: (one.first, one.last))
         self.ends = {run.timeline: run.last for run in self.runs}
 
@@ -93,10 +95,10 @@ class Archive:
     def follow(self, backup: Backup) -> None:
         own = backup.first[0]
         timeline = max((other for other in self.ends if self.histories.get(other, {}).get(own, 0) >= backup.stop_position), default=own)
-        hole, archived_at = backup.first[1], 0
+        hole = backup.first[1]
         for run in self.runs:
             if run.first <= hole <= run.last and self.segment_on(timeline, hole)[0] == run.timeline:
-                hole, archived_at = run.last + 1, run.archived_at
+                hole = run.last + 1
         if hole == backup.first[1]:
             backup.missing = name_of(self.segment_on(timeline, hole))
             return
@@ -106,16 +108,22 @@ class Archive:
         elif timeline != max(self.ends):
             backup.missing = "the WAL that leads to timeline %d" % max(self.ends)
         if hole * SEGMENT_BYTES >= backup.stop_position:
-            backup.latest = max(archived_at, backup.earliest)
+            backup.latest = max(self._archived_at(backup.last), backup.earliest)
 
 
-def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[tuple[Segment, int]]:
-    entry = ""
-    for entry in configuration.stream("repo-ls", "--recurse", "--sort=asc", "--output=json", folder, separator="},"):
-        if found := LISTED_SEGMENT.search(entry):
-            yield segment_of(found[1]), int(found[2])
-    if not entry.endswith("}}\n"):  # pgBackRest reports success when its reader was too slow
-        raise pgbackrest.Problem("RepositoryUnavailable", "the listing of the WAL archive was cut off")
+def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[Segment]:
+    """As text, because pgBackRest keeps each entry of JSON in memory. It ends the listing without an error when its reader pauses for
+    io-timeout, so only the stream's own deadline applies."""
+    for path in configuration.stream("repo-ls", "--recurse", "--sort=asc", "--io-timeout=3600", folder, separator="\n"):
+        if found := SEGMENT_FILE.fullmatch(path.partition("/")[2]):
+            yield segment_of(found[1])
+
+
+def time_of(configuration: pgbackrest.Configuration, folder: str, segment: Segment) -> int:
+    """When it was archived; 0 if it has expired meanwhile."""
+    name = name_of(segment)
+    listing = json.loads(configuration.run("repo-ls", "--output=json", "--filter=^" + name, f"{folder}/{name[:16]}"))
+    return max((int(entry["time"]) for file, entry in listing.items() if SEGMENT_FILE.fullmatch(file)), default=0)
 
 
 def ends_in(history: str) -> dict[int, int]:
@@ -132,7 +140,7 @@ def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
         if timeline not in read:
             ends = ends_in(configuration.run("repo-get", f"{folder}/{histories[timeline]}"))
             read.update({one: {older: end for older, end in ends.items() if older < one} for one in (*ends, timeline)})
-    return Archive(segments_in(configuration, folder), read)
+    return Archive(segments_in(configuration, folder), read, functools.partial(time_of, configuration, folder))
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:

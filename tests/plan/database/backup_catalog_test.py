@@ -12,24 +12,28 @@ def backup_at(timeline: int, number: int) -> catalog.Backup:
                           first=(timeline, number), stop_position=number * catalog.SEGMENT_BYTES + 0x188)
 
 
+def archive_of(times: dict[catalog.Segment, int], histories: dict[int, dict[int, int]]) -> catalog.Archive:
+    return catalog.Archive(times, histories, lambda segment: times[segment])
+
+
 class RestoredToBeforeAFailover(unittest.TestCase):
     """The history is what PostgreSQL 17 wrote: the target was on timeline 2, and the source had reached timeline 3 later."""
     histories = {4: {1: position_of("0/60000A0"), 2: position_of("0/A0000A0"), 3: position_of("0/6012890")}}
 
     def test_its_first_backup_is_usable(self) -> None:
         backup = backup_at(4, 9)
-        catalog.Archive({(4, 8): 15, (4, 9): 30}.items(), self.histories).follow(backup)
+        archive_of({(4, 8): 15, (4, 9): 30}, self.histories).follow(backup)
         self.assertEqual((backup.missing, backup.last, backup.latest), ("", (4, 9), 30))
 
     def test_a_backup_from_after_the_fork_does_not_lead_to_it(self) -> None:
         backup = backup_at(2, 8)
-        catalog.Archive({(2, 8): 25, (4, 8): 40, (4, 9): 50}.items(), self.histories).follow(backup)
+        archive_of({(2, 8): 25, (4, 8): 40, (4, 9): 50}, self.histories).follow(backup)
         self.assertEqual((backup.last, backup.missing), ((2, 8), "the WAL that leads to timeline 4"))
 
 
 class LargeArchive(unittest.TestCase):
     def test_it_is_kept_as_runs_and_one_missing_segment_is_found(self) -> None:
-        archive = catalog.Archive((((1, number), number) for number in range(100_000) if number != 500), {})
+        archive = catalog.Archive(((1, number) for number in range(100_000) if number != 500), {}, lambda segment: segment[1])
         self.assertEqual(len(archive.runs), 2)
         for first, expected in ((9, (catalog.name_of((1, 500)), 499)), (500, (catalog.name_of((1, 500)), 0)), (501, ("", 99_999))):
             archive.follow(backup := backup_at(1, first))
@@ -37,7 +41,7 @@ class LargeArchive(unittest.TestCase):
 
     def test_what_a_former_primary_archived_past_the_fork_closes_no_gap(self) -> None:
         segments = {(1, 3): 30, (1, 4): 40, (1, 5): 50, (1, 6): 60, (2, 6): 70}
-        catalog.Archive(segments.items(), {2: {1: position_of("0/50000A0")}}).follow(backup := backup_at(1, 3))
+        archive_of(segments, {2: {1: position_of("0/50000A0")}}).follow(backup := backup_at(1, 3))
         self.assertEqual((backup.missing, backup.last, backup.latest), (catalog.name_of((2, 5)), (1, 4), 40))
 
 
