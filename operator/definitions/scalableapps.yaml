@@ -412,6 +412,22 @@ spec:
                           earliest: {description: "Its first moment that can be restored.", type: string, maxLength: 64}
                           latest: {description: "Its last moment that can be restored.", type: string, maxLength: 64}
                           replaced: {description: "True if an unrelated database took its place. Its backups do not expire.", type: boolean}
+                    otherRepositories:
+                      description: "The folders that other applications of this name have in the bucket. They may be in use in another cluster."
+                      type: array
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: "One folder."
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "The UID that names it, for `restore --repository`.", type: string, maxLength: 64}
+                          lastBackupAt: {description: "The time of its newest backup, updated every hour.", type: string, maxLength: 64}
+                          databaseBytes: {<<: *count, description: "Size of its database; absent if it has another passphrase."}
+                          database: {description: "`Same` as this one, `Earlier` if this one started empty after it, or `Other`.", type: string, maxLength: 64}
+                    decisionNeeded: {description: "True while `check` fails because of the warning `EarlierRepository`.", type: boolean}
+                    usedPercent: {<<: *count, description: "Used share of the PVC, rounded down to a multiple of 5."}
                     rehearsal:
                       description: "The last restore rehearsal."
                       type: object

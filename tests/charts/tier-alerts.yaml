@@ -40,6 +40,20 @@ tests:
           - {labels: '{alertname="ScalableAppCacheTooSmall", name="small"}', value: 1}
           - {labels: '{alertname="ScalableAppBacklogGrowing", name="backlog"}', value: 1}
           - {labels: '{alertname="ScalableAppVolumeAlmostFull", name="disk"}', value: 1}
+  - name: an old database and a full backup volume fire, and a volume with room does not
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x30'}
+      - {series: 'scalableapp_database_running_out{namespace="ns", name="old", reason="SequenceRunningOut"}', values: '1x30'}
+      - {series: 'scalableapp_backup_used_percent{namespace="ns", name="full", persistentvolumeclaim="a"}', values: '80x30'}
+      - {series: 'scalableapp_backup_used_percent{namespace="ns", name="roomy", persistentvolumeclaim="b"}', values: '75x30'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (alertname, name) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="ScalableAppDatabaseRunningOut", name="old"}', value: 1}
+          - {labels: '{alertname="ScalableAppBackupVolumeAlmostFull", name="full"}', value: 1}
   - name: maintenance silences the alerts about web pods and the backlog, and no others
     interval: 1m
     input_series:

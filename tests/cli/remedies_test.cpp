@@ -170,6 +170,7 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning : {"DatabaseExposed",
                                 "EarlierDatabase",
+                                "EarlierRepository",
                                 "EdgeConfigOutdated",
                                 "BalancerConfigOutdated",
                                 "OutlierPod",

@@ -54,6 +54,20 @@
   annotations:
     summary: "The backlog of the queue {{ $labels.queue }} of {{ $labels.namespace }}/{{ $labels.name }} keeps growing"
     description: "{{ $value }} messages wait, and they arrive faster than the workers acknowledge them."
+- alert: ScalableAppDatabaseRunningOut
+  expr: max by (namespace, name, reason) (scalableapp_database_running_out) == 1
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "The database of {{ $labels.namespace }}/{{ $labels.name }} is running out of IDs or keys"
+    description: "Writes fail when none are left. The warning {{ $labels.reason }} in the status has the command to run."
+- alert: ScalableAppBackupVolumeAlmostFull
+  expr: max by (namespace, name, persistentvolumeclaim) (scalableapp_backup_used_percent) >= 80
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "The backups fill {{ $value }} % of the PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}"
+    description: "When it is full, backups fail and waiting WAL fills the primary's volume."
 - alert: ScalableAppVolumeAlmostFull
   expr: >-
     max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_used_bytes / kubelet_volume_stats_capacity_bytes)

@@ -14,6 +14,7 @@
 #include "cli/plan/changes.h"
 #include "cli/plan/steps.h"
 #include "plan/adoption.h"
+#include "plan/backup/volume.h"
 #include "plan/bucket/address.h"
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
@@ -344,6 +345,9 @@ void warnOfWiring(const std::vector<Manifest>& apps) {
         for (const auto& mistake : plan::wiringMistakes(manifest.app)) {
             std::cerr << "warning: " << manifest.app.name << ": " << mistake.warning.message
                       << "\n";
+        }
+        if (const auto small = plan::smallBackupVolume(manifest.app); !small.empty()) {
+            std::cerr << "warning: " << manifest.app.name << ": " << small << "\n";
         }
         // The status has this as the warning BucketNotServed.
         const auto& app = manifest.app;
