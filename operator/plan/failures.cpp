@@ -82,6 +82,9 @@ std::vector<Failure> unconfigured() {
          kConfigMaps, true},
         {Config, kReason, "subpath", kReason, "",
          "correct `subPath` in `$TIER.overrides.podTemplatePatch`", kDescribe, true},
+        // The kubelet waits only a second for a Secret or ConfigMap, and then tries again.
+        {Config, kReason, "failed to sync", kReason, "",
+         "wait for the kubelet to retry: the API server was slow", kDescribe},
         {Config, kReason, "", kReason, "", "", kDescribe, true},
         {Config, kNotMade, "no command specified", kNotMade, "",
          "name the program: the image has none of its own", kDescribe},

@@ -360,6 +360,16 @@ TEST(Failures, AnEarlierRestartIsNoCrashLoop) {
     EXPECT_THAT(unreadyFrom("2026-01-01T00:05:00Z"), HasSubstr("web: NotReady"));
 }
 
+TEST(Failures, ASlowApiServerDoesNotStallAPodThatStarts) {
+    const auto stalls = [](const char* message) {
+        return plan::failureOf(plan::Source::Config, "CreateContainerConfigError", message)
+            ->needsHelp;
+    };
+    EXPECT_FALSE(stalls("failed to sync secret cache: timed out waiting for the condition"));
+    EXPECT_FALSE(stalls("failed to sync configmap cache: timed out waiting for the condition"));
+    EXPECT_TRUE(stalls(R"(secret "keys" not found)"));
+}
+
 TEST(Failures, ARebootIsNoCrash) {
     for (const auto& end :
          {terminated("Unknown", 255), terminated("ContainerStatusUnknown", 137)}) {
