@@ -50,10 +50,10 @@ std::vector<Failure> refused() {
         {Creation, "", "serviceaccount", "ServiceAccountMissing", "",
          "create that ServiceAccount, or correct `$TIER.overrides.serviceAccountName`",
          "kubectl -n $NS get serviceaccounts", true},
-        {Creation, "", " usage per ", "LimitRangeViolation", "", "keep `$RESOURCES` within it",
-         kLimits, true},
-        {Creation, "", " ratio per ", "LimitRangeViolation", "", "keep `$RESOURCES` within it",
-         kLimits, true},
+        {Creation, "", " usage per ", "LimitRangeViolation", "",
+         "keep `$RESOURCES` within the LimitRange", kLimits, true},
+        {Creation, "", " ratio per ", "LimitRangeViolation", "",
+         "keep `$RESOURCES` within the LimitRange", kLimits, true},
         {Creation, "", "no priorityclass with name", "PodCreationFailed", "",
          "create that class, or remove it from `$TIER.overrides.podTemplatePatch`",
          "kubectl get priorityclasses", true},
@@ -87,7 +87,7 @@ std::vector<Failure> unconfigured() {
          "wait for the kubelet to retry: the API server was slow", kDescribe},
         {Config, kReason, "", kReason, "", "", kDescribe, true},
         {Config, kNotMade, "no command specified", kNotMade, "",
-         "name the program: the image has none of its own", kDescribe},
+         "set `command`, because the image has no entrypoint", kDescribe},
         {Config, kNotMade, "", kNotMade, "", "", kDescribe},
     };
 }
@@ -99,7 +99,7 @@ std::vector<Failure> withoutImage() {
         {Image, kReason, "no match for platform", kReason,
          "the image has no variant for this node's CPU architecture", kOtherProcessor, ""},
         {Image, kReason, "toomanyrequests", kReason, "the registry's rate limit was reached",
-         "log in to it by `$TIER.overrides.imagePullSecrets`, or wait", kDescribe},
+         "log in to the registry with `$TIER.overrides.imagePullSecrets`, or wait", kDescribe},
         {Image, kReason, "no space left", kReason, "the node's disk is full",
          "free the disk, or add a node", kNodes},
         {Image, kReason, "signature validation failed", kReason, "its signature is not accepted",
@@ -384,7 +384,7 @@ std::vector<Failure> written() {
     constexpr const char* kSilent =
         "bring back what it connects to, or correct the address in `$ENV`";
     constexpr const char* kReadOnly = "let the program write into a volume only";
-    constexpr const char* kPort = "let one program only listen at that port";
+    constexpr const char* kPort = "give each container its own port";
     return {
         {Log, "", "exec format error", kReason, "", kOtherProcessor, ""},
         {Log, "", "address already in use", kReason, "", kPort, ""},

@@ -185,7 +185,7 @@ TEST(Cluster, StatusShowsTheLastWordsOfAProgramThatEnded) {
     auto status = cluster.run({"status", "shop"});
     EXPECT_THAT(status.out,
                 HasSubstr("  its last log line: listen tcp :8080: bind: address already in use\n"));
-    EXPECT_THAT(status.out, HasSubstr("what to do: let one program only listen at that port\n"));
+    EXPECT_THAT(status.out, HasSubstr("what to do: give each container its own port\n"));
 }
 
 TEST(Cluster, StatusSaysWhenNoOperatorIsRunning) {

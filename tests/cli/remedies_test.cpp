@@ -66,8 +66,7 @@ TEST(Remedies, CommandsNameAPodAndItsContainer) {
     where.told = plan::toldIn("web: CrashLoopBackOff: exit code 3 (1 pod)");
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "see why: kubectl -n ns logs shop-web-1");
     where.lastWords = "listen tcp :8080: bind: address already in use";
-    EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where),
-              "let one program only listen at that port");
+    EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "give each container its own port");
 }
 
 // By their place below the planner's folder.

@@ -136,7 +136,7 @@ std::vector<FailureCase> failureCases() {
          "access denied", "`web.overrides.imagePullSecrets`"},
         {"RateLimit",
          pod(waiting("ErrImagePull", pull("429 Too Many Requests: toomanyrequests: slow down"))),
-         "rate limit", "log in to it"},
+         "rate limit", "log in to the registry"},
         {"ShortName",
          pod(waiting("ImageInspectError",
                      "Failed to inspect image: short name mode is enforcing, but image name shop:1 "

@@ -159,7 +159,7 @@ Tier queueTier() {
                      {"TooManyPolicies",
                       "remove those that are not needed: kubectl -n $NS exec $APP-rabbitmq-0 -- "
                       "rabbitmqctl clear_policy NAME"},
-                     {"UnsupportedUpgrade", "set `queue.image` to the release that is named"},
+                     {"UnsupportedUpgrade", "set `queue.image` to the version in the message"},
                      {"LoginRefused",
                       "restore the Secret `scalableapp-key` in the operator's namespace, as it was "
                       "when the brokers were made"},

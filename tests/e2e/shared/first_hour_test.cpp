@@ -65,7 +65,7 @@ std::vector<Mistake> mistakes() {
         {"twin",
          patched("{\"containers\":[" + container("twin", R"("env":[])") + "]}"),
          {"CrashLoopBackOff in container \"twin\""},
-         "let one program only listen at that port"},
+         "give each container its own port"},
         {"flag", "args: [--no-such-flag]", {"CrashLoopBackOff: exit code 2"}, "logs flag-web"},
         {"program",
          "command: [/no/such]",
