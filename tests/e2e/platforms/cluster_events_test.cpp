@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <set>
+#include <sstream>
 #include <thread>
 
 #include "e2e/support/cluster.h"
@@ -228,7 +229,12 @@ class ClusterEvents : public ClusterTest {
         const auto created =
             here({"create", "--validate=false", "-f", "-"},
                  base::dumpJson({{"apiVersion", "v1"}, {"kind", "List"}, {"items", items}}));
-        ASSERT_TRUE(created.ok()) << created.err;
+        // Since Kubernetes 1.34, a pod with matchLabelKeys cannot be created again as it was stored.
+        std::istringstream errors(created.err);
+        for (std::string line; std::getline(errors, line);) {
+            ASSERT_THAT(line, testing::AnyOf(testing::StartsWith("Warning"),
+                                             HasSubstr("exists in both matchLabelKeys")));
+        }
     }
 
   private:
